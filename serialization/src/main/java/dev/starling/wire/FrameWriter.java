@@ -4,6 +4,7 @@ import static dev.starling.wire.FrameLayout.ORDER;
 
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameKind.Payload;
+import dev.starling.learning.message.FrameView;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import org.agrona.MutableDirectBuffer;
@@ -162,17 +163,12 @@ public final class FrameWriter {
       int parameterOffset,
       int count) {
     requirePayload(kind, Payload.PARAMETERS);
-    if (buffer.byteArray() != null) {
-      throw new IllegalArgumentException("parameters are written to memory outside the heap only");
-    }
     requireSlice(parameterOffset, count, theta.length(), "parameters");
     int bytes = parameterFrameBytes(count);
     requireRoom(buffer, frameOffset, bytes);
     encodeHeader(buffer, frameOffset, kind, parameterOffset, count);
-    UnsafeApi.copyMemory(
-        theta.address() + (long) parameterOffset * Float.BYTES,
-        buffer.addressOffset() + frameOffset + FrameLayout.HEADER_BYTES,
-        (long) count * Float.BYTES);
+    copyParameters(
+        theta.address(), parameterOffset, buffer, frameOffset + FrameLayout.HEADER_BYTES, count);
     return bytes;
   }
 
@@ -190,6 +186,52 @@ public final class FrameWriter {
     requireRoom(buffer, frameOffset, parameterFrameBytes(words));
     encodeHeader(buffer, frameOffset, FrameKind.NODE_PARAMETERS, parameterOffset, words);
     payload.wrap(buffer, frameOffset + FrameLayout.HEADER_BYTES, words);
+  }
+
+  /**
+   * Returns the size of a frame with {@code count} of the versions or parameters of {@code frame}.
+   */
+  public static int partBytes(FrameView frame, int count) {
+    return frame.carriesVersions() ? versionFrameBytes(count) : parameterFrameBytes(count);
+  }
+
+  /**
+   * Writes a frame with the header of {@code frame}, and with {@code count} of its versions or
+   * parameters from index {@code from} on. Replaces the header fields set by {@link #push}.
+   *
+   * @param buffer must be off-heap
+   */
+  public void encodePart(
+      MutableDirectBuffer buffer, int frameOffset, long run, FrameView frame, int from, int count) {
+    requireSlice(from, count, frame.length(), "elements");
+    requireRoom(buffer, frameOffset, partBytes(frame, count));
+    push(
+        run,
+        frame.source(),
+        frame.target(),
+        frame.pushSequence(),
+        frame.sourceVersion(),
+        frame.capacityIntegral());
+    encodeHeader(buffer, frameOffset, frame.kind(), frame.offset() + from, count);
+    int payloadOffset = frameOffset + FrameLayout.HEADER_BYTES;
+    if (frame.carriesVersions()) {
+      for (int i = 0; i < count; i++) {
+        buffer.putLong(payloadOffset + i * Long.BYTES, frame.version(from + i), ORDER);
+      }
+    } else {
+      copyParameters(frame.parameters().address(), from, buffer, payloadOffset, count);
+    }
+  }
+
+  private static void copyParameters(
+      long address, int from, MutableDirectBuffer buffer, int payloadOffset, int count) {
+    if (buffer.byteArray() != null) {
+      throw new IllegalArgumentException("parameters are written to memory outside the heap only");
+    }
+    UnsafeApi.copyMemory(
+        address + (long) from * Float.BYTES,
+        buffer.addressOffset() + payloadOffset,
+        (long) count * Float.BYTES);
   }
 
   /**

@@ -179,7 +179,7 @@ final class MachineExchanges implements AutoCloseable {
       long stream = (long) slots[id].incarnation() << Integer.SIZE | id;
       exchange =
           new MachineExchange(
-              slots[id].learner().exchanged(),
+              slots[id].learner().exchanged(() -> nowNs),
               this,
               machine.measured,
               RandomStream.named(seed, "exchange", stream));

@@ -1,8 +1,10 @@
 package dev.starling.gossiprate;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -78,6 +80,21 @@ public final class Placement {
    */
   public int fanOut() {
     return fanOut;
+  }
+
+  /** Returns the lowest learner that passes {@code test} on each thread of a machine. */
+  public int[] onePerThread(int machine, IntPredicate test) {
+    BitSet covered = new BitSet();
+    IntStream.Builder lowest = IntStream.builder();
+    for (int learner : learnersOn(machine)) {
+      if (!covered.get(learner) && test.test(learner)) {
+        lowest.add(learner);
+        for (int next = learner; !covered.get(next); next = nextOnThread[next]) {
+          covered.set(next);
+        }
+      }
+    }
+    return lowest.build().toArray();
   }
 
   /** Returns the next learner in a ring over the learners of {@code learner}'s thread. */

@@ -6,9 +6,11 @@ import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.params.ParameterVector;
 import dev.starling.version.VersionVector;
+import org.agrona.concurrent.NanoClock;
 
 /** A learner as the delegate of its machine. Used by the learner's thread. */
-record ExchangedLearner(Learner learner, LearnerParts parts) implements ExchangedModel {
+record ExchangedLearner(Learner learner, LearnerParts parts, NanoClock clock)
+    implements ExchangedModel {
   @Override
   public ParameterVector parameters() {
     return parts.theta();
@@ -30,16 +32,16 @@ record ExchangedLearner(Learner learner, LearnerParts parts) implements Exchange
   }
 
   @Override
-  public boolean canExchange(long nowNs) {
-    return learner.state().isActive() && !parts.silence().isActive(nowNs);
+  public boolean canExchange() {
+    return learner.state().isActive() && !parts.silence().isActive(clock.nanoTime());
   }
 
   @Override
-  public boolean needsModel(long nowNs) {
+  public boolean needsModel() {
     LearnerState state = learner.state();
     return state == LearnerState.AWAITING_MODEL
         || state == LearnerState.QUARANTINED
-        || (state.isActive() && parts.silence().isActive(nowNs));
+        || (state.isActive() && parts.silence().isActive(clock.nanoTime()));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.starling.learning;
 
-import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
@@ -34,10 +33,6 @@ final class IncomingMoves implements AutoCloseable {
     this.updates = updates;
     this.statistics = statistics;
     validator = new FrameValidator(model.versions(), model.parameters());
-  }
-
-  static boolean handles(FrameKind kind) {
-    return kind == FrameKind.MOVE || kind == FrameKind.MOVE_VERSIONS;
   }
 
   /** Returns whether the frame completed an exchange. */

@@ -3,6 +3,7 @@ package dev.starling.learning;
 import dev.starling.algorithm.Anchor;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.exchange.ExchangedModel;
+import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
@@ -25,6 +26,7 @@ import dev.starling.topology.Topology;
 import dev.starling.version.VersionVector;
 import java.util.BitSet;
 import java.util.Optional;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * One learner as a pure state machine: it trains its model on its local data on one clock, pushes
@@ -256,7 +258,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     if (refuses(frame)) {
       return;
     }
-    if (IncomingMoves.handles(frame.kind())) {
+    if (MachineExchange.isMove(frame.kind())) {
       onMove(frame, nowNs, effects);
       return;
     }
@@ -460,9 +462,13 @@ public final class Learner implements LearnerView, AutoCloseable {
     return parts.draws();
   }
 
-  /** Returns the view of this learner that a {@link MachineExchange} needs. */
-  public ExchangedModel exchanged() {
-    return new ExchangedLearner(this, parts);
+  /**
+   * Returns the view of this learner that a {@link MachineExchange} needs.
+   *
+   * @param clock the time that this learner's inputs carry
+   */
+  public ExchangedModel exchanged(NanoClock clock) {
+    return new ExchangedLearner(this, parts, clock);
   }
 
   /** Frees θ and all other native memory. Idempotent. */

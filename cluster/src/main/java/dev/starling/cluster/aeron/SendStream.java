@@ -97,6 +97,18 @@ public final class SendStream {
     return publication.termBufferLength() / 2 - publication.availableWindow();
   }
 
+  /**
+   * Returns whether a claim would be back-pressured now, for a sender whose frames are expensive to
+   * prepare. A true result counts as a refused claim.
+   */
+  public boolean isBackPressured() {
+    if (retired || hasRoom() || !publication.isConnected()) {
+      return false;
+    }
+    onRefused(clock.nanoTime());
+    return true;
+  }
+
   /** Returns whether the last claim was back-pressured. */
   public boolean isFull() {
     return refused;

@@ -2,6 +2,8 @@ package dev.starling.cluster.frames;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.gossiprate.Placement;
+import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.push.LagSampler;
 import dev.starling.measure.LaneCounter;
@@ -119,6 +121,12 @@ public final class FrameReceiver implements FragmentHandler {
     FrameRun.Taker taker = run.takerOf(frame.target());
     if (taker == null) {
       log.add(LaneCounter.DROPPED_ABSENT, 1);
+    } else if (MachineExchange.isPartOf(frame.kind()) && run.exchanges() == null) {
+      // A move would bypass the run's mixing rule.
+      log.add(LaneCounter.DROPPED_MALFORMED, 1);
+    } else if (MachineExchange.isMove(frame.kind())) {
+      // Faults were injected on the way to the delegate.
+      run.exchanges().fanOut(frame, Placement.NOWHERE);
     } else if (run.faults().isLost(frame)) {
       log.add(LaneCounter.DROPPED_FAULT, 1);
     } else if (run.faults().hold()) {
@@ -132,6 +140,10 @@ public final class FrameReceiver implements FragmentHandler {
   private void deliver(FrameRun.Taker taker) {
     if (frame.kind().payload() == FrameKind.Payload.PARAMETERS) {
       run.watch().onMixed(frame.parameters().address(), frame.length() * Float.BYTES);
+    }
+    if (MachineExchange.handles(frame.kind())) {
+      run.exchanges().onFrame(frame);
+      return;
     }
     if (RemotePushes.handles(frame.kind())) {
       remote.onFrame(frame, run, taker, clock.nanoTime());

@@ -37,6 +37,11 @@ public interface FrameRun {
   /** Returns the lane's connection to the node's controller. */
   LaneLink link();
 
+  /** Returns the lane's part in the exchange between machines; null if the run has none. */
+  default LaneExchanges exchanges() {
+    return null;
+  }
+
   /** Returns the traffic counters of each pair of learners. */
   LinkLog links();
 

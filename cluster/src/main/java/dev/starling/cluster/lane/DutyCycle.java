@@ -10,11 +10,11 @@ import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The event loop of a lane. A cycle runs, in this order: due clock ticks, Aeron's fragments,
- * back-pressured pushes, and then one mailbox, which is at most one mini-batch. A mini-batch is
- * thus the longest gap between two polls. If all mailboxes were drained first, gossip would wait
- * for every learner's step, and staleness would grow with the number of learners on the lane. A
- * back-pressured push never blocks a pending mini-batch.
+ * The event loop of a lane. A cycle runs, in this order: due clock ticks, Aeron's fragments, the
+ * exchange between machines, back-pressured pushes, and then one mailbox, which is at most one
+ * mini-batch. A mini-batch is thus the longest gap between two polls. If all mailboxes were drained
+ * first, gossip would wait for every learner's step, and staleness would grow with the number of
+ * learners on the lane. A back-pressured push never blocks a pending mini-batch.
  *
  * <p>All time between the start and the stop of the clocks is attributed to exactly one activity,
  * or to idling.
@@ -137,6 +137,10 @@ final class DutyCycle {
     long polledNs = spend(LaneCounter.POLL_NS, frames, run);
     quietNs = frames > 0 ? 0 : quietNs + Math.min(polledNs - lastPollNs, MAX_POLL_GAP_NS);
     lastPollNs = polledNs;
+    int exchanged = run.exchanges() == null ? 0 : run.exchanges().poll();
+    if (exchanged > 0) {
+      spend(LaneCounter.SEND_NS, exchanged, run);
+    }
     // Running the driver now frees space for waiting pushes, and cleans log memory that is still
     // in the CPU cache.
     int driverWork = plane.runDriver(lane);
@@ -145,7 +149,7 @@ final class DutyCycle {
     }
     int sends = run.learnerSlots().sendWaiting();
     spend(LaneCounter.SEND_NS, sends, run);
-    return ticks + driverWork + frames + sends;
+    return ticks + driverWork + frames + exchanged + sends;
   }
 
   private int runOne(Runnable task) {

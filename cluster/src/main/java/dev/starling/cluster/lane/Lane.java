@@ -99,7 +99,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     try {
       int work = cycle.run(run);
       if (run != null) {
-        run.pollControl(plane, directory);
+        run.pollControl(plane, directory, index);
       }
       return work;
     } finally {

@@ -3,12 +3,16 @@ package dev.starling.cluster.lane;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.frames.LaneExchanges;
 import dev.starling.cluster.frames.LaneLink;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.Placement;
+import dev.starling.learning.exchange.Delegates;
 import dev.starling.measure.LaneCounter;
 import dev.starling.run.NodeControl;
+import java.util.BitSet;
+import java.util.function.IntPredicate;
 
 /**
  * Connects a lane to its node's controller: reports what the lane has measured, and hands each new
@@ -27,6 +31,13 @@ final class LaneControl {
   /** The directory's table from which the placement was built. */
   private int[] nodeByLearner;
 
+  private Placement placement;
+
+  /** Null unless machines exchange, and until the lane has had a learner. */
+  private LaneExchanges exchanges;
+
+  private IntPredicate isLive = learner -> true;
+  private boolean areExchangesPlaced;
   private long reportedNs;
   private long polledNs;
   private long updates;
@@ -44,6 +55,24 @@ final class LaneControl {
     return link;
   }
 
+  LaneExchanges exchanges() {
+    return exchanges;
+  }
+
+  void exchangeThrough(LaneExchanges host) {
+    exchanges = host;
+  }
+
+  /**
+   * Must be called after a learner has come or gone, here or elsewhere.
+   *
+   * @param known the reachable learners; null while all are reachable
+   */
+  void onLearnersChanged(BitSet known) {
+    isLive = known == null ? learner -> true : known::get;
+    areExchangesPlaced = false;
+  }
+
   /** Counts updates that a learner of this lane has made. */
   void onUpdates(long made) {
     updates += made;
@@ -56,7 +85,7 @@ final class LaneControl {
    * @param laneNs the time on the learners' clock
    */
   @SuppressWarnings("ReferenceEquality") // Each decision is a new object.
-  void poll(DataPlane plane, Directory directory, long nowNs, long laneNs) {
+  void poll(DataPlane plane, Directory directory, int lane, long nowNs, long laneNs) {
     if (nodeByLearner == null) {
       reportedNs = nowNs;
       polledNs = nowNs;
@@ -83,6 +112,12 @@ final class LaneControl {
       link.follow(choice);
       prepared.grid().setUpdateLength(choice.plan().updateLength());
       slots.forEach(slot -> slot.onPlan(choice.plan(), laneNs));
+      if (exchanges != null) {
+        exchanges.follow();
+      }
+    }
+    if (exchanges != null && !areExchangesPlaced) {
+      placeExchanges(plane, lane);
     }
   }
 
@@ -103,6 +138,17 @@ final class LaneControl {
     gossipNs = log.get(LaneCounter.POLL_NS) + log.get(LaneCounter.SEND_NS);
   }
 
+  private void placeExchanges(DataPlane plane, int lane) {
+    areExchangesPlaced = true;
+    Route own = plane.route(HERE);
+    IntPredicate isOnThisLane =
+        learner -> nodeByLearner[learner] == HERE && own.laneOf(learner) == lane;
+    exchanges.place(
+        new Delegates(placement, nodeByLearner.length, isLive),
+        slots.taken().stream().mapToInt(LearnerSlot::learnerId).toArray(),
+        placement.onePerThread(HERE, isLive.and(isOnThisLane.negate())));
+  }
+
   /** Nodes that share a media driver count as one machine, because no link lies between them. */
   private void place(DataPlane plane) {
     int[] machineOf = new int[nodeByLearner.length];
@@ -117,7 +163,8 @@ final class LaneControl {
         hosted += node == HERE ? 1 : 0;
       }
     }
-    Placement placement = new Placement(machineOf, threadOf);
+    placement = new Placement(machineOf, threadOf);
+    areExchangesPlaced = false;
     Route own = plane.route(HERE);
     link.place(placement, HERE);
     control.place(placement, HERE, hosted, Math.min(hosted, own.lanes()));

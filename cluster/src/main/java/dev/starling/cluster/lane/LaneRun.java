@@ -11,6 +11,7 @@ import dev.starling.cluster.frames.FrameRun;
 import dev.starling.cluster.frames.FrameSender;
 import dev.starling.cluster.frames.FrameWatch;
 import dev.starling.cluster.frames.InjectedFaults;
+import dev.starling.cluster.frames.LaneExchanges;
 import dev.starling.cluster.frames.LaneLink;
 import dev.starling.cluster.frames.VersionLimits;
 import dev.starling.cluster.measure.ConsensusSample;
@@ -85,11 +86,11 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     this.laneClock = laneClock;
     this.log = log;
     this.watch = watch;
-    know(prepared.liveAtFirst());
     workspace = prepared.assembly().newNodeWorkspace();
     slots = new SlotTable(prepared.description().learners(), lanes, laneClock);
     membership = new LaneMembership(slots);
     control = new LaneControl(prepared, workspace.parameters(), slots, log);
+    know(prepared.liveAtFirst());
     checkpoints = new LaneCheckpoints(prepared, this, clock, log);
     returns = new LaneReturns(prepared, this);
   }
@@ -106,6 +107,16 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   @Override
   public LearnerSlot takerOf(int learner) {
     return slots.get(learner);
+  }
+
+  private Learner learnerOf(int learner) {
+    LearnerSlot slot = slots.get(learner);
+    return slot == null ? null : slot.learner();
+  }
+
+  @Override
+  public LaneExchanges exchanges() {
+    return control.exchanges();
   }
 
   SlotTable learnerSlots() {
@@ -165,6 +176,18 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     finished.clear(learner);
     Learner built = prepared.assembly().newLearner(learner, incarnation, workspace);
     cursors = fresh -> new FrameSender(fresh, plane, directory, lane, this, log, clock);
+    if (exchanges() == null && prepared.description().gossip().control().exchanges()) {
+      control.exchangeThrough(
+          new LaneExchanges(
+              this,
+              this::learnerOf,
+              peer -> plane.streamTo(directory.nodeOf(peer), peer, lane),
+              log,
+              clock,
+              laneClock,
+              prepared.description().seed()));
+    }
+    control.onLearnersChanged(known);
     boolean isPresent = prepared.liveAtFirst().get(learner);
     LearnerSlot slot;
     try {
@@ -229,6 +252,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
 
   private void know(BitSet reachable) {
     known = reachable.cardinality() == prepared.description().learners() ? null : reachable;
+    control.onLearnersChanged(known);
   }
 
   /**
@@ -260,9 +284,9 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   /** Lets the node's controller act, if the run has one and the clocks are running. */
-  void pollControl(DataPlane plane, Directory directory) {
+  void pollControl(DataPlane plane, Directory directory, int lane) {
     if (begun && !stopped && prepared.description().gossip().control().isOn()) {
-      control.poll(plane, directory, laneClock.cycleStartNs(), laneClock.nanoTime());
+      control.poll(plane, directory, lane, laneClock.cycleStartNs(), laneClock.nanoTime());
     }
   }
 
@@ -430,6 +454,9 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   @Override
   public void close() {
     membership.dismissAll();
+    if (exchanges() != null) {
+      exchanges().close();
+    }
     workspace.close();
   }
 

@@ -82,9 +82,9 @@ final class ExchangeResponder implements AutoCloseable {
   }
 
   /** Hands the complete requests to a learner that needs a model, as ordinary pushes. */
-  void donateModels(long nowNs) {
+  void donateModels() {
     isBlocked = false;
-    for (int i = 0; i < slots.size() && context.model.needsModel(nowNs); i++) {
+    for (int i = 0; i < slots.size() && context.model.needsModel(); i++) {
       Slot slot = slots.get(i);
       if (slot.isOpen && slot.request.isComplete()) {
         slot.isOpen = false;

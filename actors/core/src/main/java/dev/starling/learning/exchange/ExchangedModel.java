@@ -20,10 +20,10 @@ public interface ExchangedModel {
   LearnerCounters counters();
 
   /** Returns whether the model is current: it is not missing, diverged, outdated or stopped. */
-  boolean canExchange(long nowNs);
+  boolean canExchange();
 
   /** Returns whether the model must be replaced by a peer's. */
-  boolean needsModel(long nowNs);
+  boolean needsModel();
 
   /** Returns the optimizer whose second moment the machines share; null if there is none. */
   AdamOptimizer sharedAdam();

@@ -60,6 +60,16 @@ public final class MachineExchange implements AutoCloseable {
         || kind == FrameKind.REPLY_MOVE;
   }
 
+  /** Returns whether frames of this kind carry the result of an exchange to a learner. */
+  public static boolean isMove(FrameKind kind) {
+    return kind == FrameKind.MOVE || kind == FrameKind.MOVE_VERSIONS;
+  }
+
+  /** Returns whether frames of this kind occur only in runs whose machines exchange. */
+  public static boolean isPartOf(FrameKind kind) {
+    return handles(kind) || isMove(kind);
+  }
+
   /** Applies a placement and a decision of the node's controller. Only a delegate initiates. */
   public void follow(Delegates delegates, NodeChoice choice, long nowNs) {
     context.delegates = delegates;
@@ -83,9 +93,9 @@ public final class MachineExchange implements AutoCloseable {
     if (context.delegates == null) {
       return 0;
     }
-    if (!context.model.canExchange(nowNs)) {
+    if (!context.model.canExchange()) {
       initiator.abandon();
-      responder.donateModels(nowNs);
+      responder.donateModels();
       return 0;
     }
     // Replies go first: their requests only grow older while they wait.
@@ -142,7 +152,7 @@ public final class MachineExchange implements AutoCloseable {
       return LearnerCounter.FRAMES_STALE;
     }
     ExchangedModel model = context.model;
-    ParameterVector similar = isRequest && model.canExchange(nowNs) ? model.parameters() : null;
+    ParameterVector similar = isRequest && model.canExchange() ? model.parameters() : null;
     if (!context.decode(frame.parameters(), similar, frame.offset())) {
       return LearnerCounter.FRAMES_INSANE;
     }

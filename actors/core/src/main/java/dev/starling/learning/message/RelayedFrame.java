@@ -3,11 +3,13 @@ package dev.starling.learning.message;
 import dev.starling.params.ParameterView;
 
 /**
- * Presents a frame of a push from another machine as an ordinary push to one of the learners that
- * mix it. A flyweight, valid as long as the original frame. Used by one thread.
+ * Presents a frame to one of several learners that mix it: a move as it is, and a frame of a push
+ * from another machine as that of an ordinary push. A flyweight, valid as long as the original
+ * frame. Used by one thread.
  */
 public final class RelayedFrame implements FrameView {
   private FrameView frame;
+  private FrameKind kind;
   private int target;
   private ParameterView decoded;
 
@@ -18,7 +20,20 @@ public final class RelayedFrame implements FrameView {
     this.frame = frame;
     this.target = target;
     this.decoded = decoded;
+    kind = decoded == null ? FrameKind.PUSH_VERSIONS : FrameKind.PUSH_PARAMETERS;
     return this;
+  }
+
+  /** Changes only the target of a frame of versions or parameters. */
+  public RelayedFrame wrap(FrameView frame, int target) {
+    wrap(frame, target, frame.carriesVersions() ? null : frame.parameters());
+    kind = frame.kind();
+    return this;
+  }
+
+  @Override
+  public FrameKind kind() {
+    return kind;
   }
 
   @Override
