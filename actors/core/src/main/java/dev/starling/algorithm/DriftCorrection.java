@@ -24,14 +24,14 @@ import dev.starling.params.ParameterView;
  * Used by one thread.
  */
 public final class DriftCorrection implements AutoCloseable {
-  /** α. */
-  private static double GAIN = Double.parseDouble(System.getProperty("x.gain", "0.5"));
+  /** α. VRL-SGD has 1; the moves here act with a delay, and training diverges at 2. */
+  private static final double GAIN = 0.8;
 
   /** δ. */
-  private static double DECAY = Double.parseDouble(System.getProperty("x.decay", "0.02"));
+  private static final double DECAY = 0.005;
 
   /** Lower bound on T. A move that undoes fewer steps is mostly gradient noise. */
-  private static double MIN_SPAN_STEPS = Double.parseDouble(System.getProperty("x.span", "32"));
+  private static final double MIN_SPAN_STEPS = 50;
 
   /** Lower bound on the γ of a move, as a share of the initial learning rate. */
   private static final double MIN_RATE_SHARE = 0.05;

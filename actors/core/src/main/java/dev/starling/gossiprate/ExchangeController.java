@@ -28,6 +28,9 @@ public final class ExchangeController implements NodeController {
 
   private static final long PERIOD_NS = 200_000_000;
 
+  /** The rate until the learners' speed is known; most links allow less. */
+  private static final double FIRST_EXCHANGES_PER_SECOND = 1000;
+
   /** Weight of the latest period in the moving averages. */
   private static final double SMOOTHING = 0.3;
 
@@ -36,8 +39,14 @@ public final class ExchangeController implements NodeController {
   private static final double MAX_EFFORT = 4;
   private static final double MAX_GOSSIP_PER_STEP_TIME = 2;
 
-  /** Factor on the lead per unit of the update length. */
-  private static final int LEAD_PER_LENGTH = 2;
+  /** The smallest factor on the lead, which applies within the machine. */
+  private static final int MIN_LEAD_FACTOR = 2;
+
+  /**
+   * That factor times the learners of a machine that has few; it gives them the lead of a run of
+   * their own.
+   */
+  private static final int LEAD_FACTORS_OF_FEW = 16;
 
   /** Share by which a need must pass a whole number before the update length follows. */
   private static final double HYSTERESIS = 0.15;
@@ -83,7 +92,7 @@ public final class ExchangeController implements NodeController {
   private double exchangeSeconds = Double.NaN;
   private double exchangeRate = Double.NaN;
   private double linkBytesPerSecond = Double.NaN;
-  private double minRoundTripSeconds = Double.POSITIVE_INFINITY;
+  private double transferSeconds = Double.NaN;
 
   /**
    * @param target S*, in updates
@@ -148,7 +157,8 @@ public final class ExchangeController implements NodeController {
     if (measured.exchanges > 0) {
       exchangeSeconds =
           smooth(exchangeSeconds, measured.exchangeNs / NS_PER_SECOND / measured.exchanges);
-      minRoundTripSeconds = Math.min(minRoundTripSeconds, measured.minRoundTripNs / NS_PER_SECOND);
+      transferSeconds =
+          smooth(transferSeconds, measured.transferNs / NS_PER_SECOND / measured.exchanges);
     }
     unmeasuredSeconds += seconds;
     if (measured.remote.count > 0) {
@@ -181,48 +191,41 @@ public final class ExchangeController implements NodeController {
   }
 
   private NodeChoice choose() {
-    int length = Math.max(cpuLength, isBehind() ? lengthFor(staleness / target) : 1);
+    int length = Math.max(cpuLength, linkLength());
     double seconds = Double.isNaN(stalenessSeconds) ? unmeasuredSeconds : stalenessSeconds;
     double maxRate = settings.maxStaleness() / Math.max(seconds, 1 / NS_PER_SECOND);
-    GossipPlan plan =
-        new GossipPlan(
-            length,
-            LEAD_PER_LENGTH * cpuLength,
-            neighbours.length < 2
-                ? 0
-                : StalenessLaw.harmonic(neighbours.length - 1) / localStaleness(),
-            0,
-            1,
-            maxRate,
-            neighbours);
-    double rest =
-        (cpuLength * target - Math.min(localStaleness(), LOCAL_SHARE * cpuLength * target))
-            / remotePairs;
-    double perUpdate = effort * StalenessLaw.harmonic(machines - 1) / (2 * rest);
-    // Until the learners' speed is known, exchanges follow each other as fast as the link allows.
-    double perSecond =
-        Double.isNaN(updateRate) ? NS_PER_SECOND / FIRST_PERIOD_NS * 40 : perUpdate * updateRate;
-    if (Boolean.getBoolean("x.trace") && neighbours[0] == 0)
-      System.err.printf(
-          "len %d cpu %d effort %.2f S %.2f load %.2f bits %d rate %.0f exch %.1f link %.0f%n",
-          length,
-          cpuLength,
-          effort,
-          staleness,
-          exchangeRate * exchangeSeconds,
-          bits,
-          updateRate,
-          exchangeRate,
-          linkBytesPerSecond);
+    double localPushes =
+        neighbours.length < 2 ? 0 : StalenessLaw.harmonic(neighbours.length - 1) / localStaleness();
+    int leadFactor = cpuLength * Math.max(MIN_LEAD_FACTOR, LEAD_FACTORS_OF_FEW / neighbours.length);
     return new NodeChoice(
-        plan,
+        new GossipPlan(length, leadFactor, localPushes, 0, 1, maxRate, neighbours),
         bits,
-        perSecond,
+        exchangesPerSecond(),
         NodeChoice.NONE.demand(),
         bottleneck(length),
         updateRate > SATURATED * maxRate,
         length > cpuLength ? linkBytesPerSecond : Double.POSITIVE_INFINITY,
         target);
+  }
+
+  /** Returns the update length at which the staleness that the link allows equals the target. */
+  private int linkLength() {
+    if (Double.isNaN(staleness)) {
+      // No model has arrived yet, so the other machines' models are as old as the run.
+      return Double.isNaN(updateRate)
+          ? 1
+          : lengthFor(remotePairs * unmeasuredSeconds * updateRate / target);
+    }
+    return isBehind() ? lengthFor(staleness / target) : 1;
+  }
+
+  private double exchangesPerSecond() {
+    if (Double.isNaN(updateRate)) {
+      return FIRST_EXCHANGES_PER_SECOND;
+    }
+    double whole = cpuLength * target;
+    double rest = (whole - Math.min(localStaleness(), LOCAL_SHARE * whole)) / remotePairs;
+    return updateRate * effort * StalenessLaw.harmonic(machines - 1) / (2 * rest);
   }
 
   /** Returns whether more exchanges cannot bring the staleness down to its target. */
@@ -244,7 +247,8 @@ public final class ExchangeController implements NodeController {
     if (length == cpuLength) {
       return cpuLength > 1 ? Bottleneck.CPU : Bottleneck.NONE;
     }
-    return 2 * minRoundTripSeconds > exchangeSeconds ? Bottleneck.LATENCY : Bottleneck.BANDWIDTH;
+    // Each link carries one request and one reply per exchange, so this is half of its duration.
+    return 4 * transferSeconds < exchangeSeconds ? Bottleneck.LATENCY : Bottleneck.BANDWIDTH;
   }
 
   private static int lengthFor(double need) {

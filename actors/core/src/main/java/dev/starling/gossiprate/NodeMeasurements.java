@@ -21,7 +21,7 @@ public final class NodeMeasurements {
   long encodingNs;
   long exchanges;
   long exchangeNs;
-  long minRoundTripNs = Long.MAX_VALUE;
+  long transferNs;
 
   long demands;
   double excessSum;
@@ -62,12 +62,12 @@ public final class NodeMeasurements {
   /**
    * Records a paired exchange that this node started and that was answered completely.
    *
-   * @param roundTripNs the time until the first move arrived
+   * @param modelNs the time in which the link carries one model, without latency
    */
-  public void addExchange(long durationNs, long roundTripNs) {
+  public void addExchange(long durationNs, long modelNs) {
     exchanges++;
     exchangeNs += durationNs;
-    minRoundTripNs = Math.min(minRoundTripNs, roundTripNs);
+    transferNs += modelNs;
   }
 
   /** Records another node's {@link NodeDemand#encode() encoded} demand. */
@@ -101,7 +101,7 @@ public final class NodeMeasurements {
     total.addEncoded(encodedValues, encodingNs);
     total.exchanges += exchanges;
     total.exchangeNs += exchangeNs;
-    total.minRoundTripNs = Math.min(total.minRoundTripNs, minRoundTripNs);
+    total.transferNs += transferNs;
     total.demands += demands;
     total.excessSum += excessSum;
     total.updateLength = Math.max(total.updateLength, updateLength);
@@ -122,7 +122,7 @@ public final class NodeMeasurements {
     encodingNs = 0;
     exchanges = 0;
     exchangeNs = 0;
-    minRoundTripNs = Long.MAX_VALUE;
+    transferNs = 0;
     demands = 0;
     excessSum = 0;
     updateLength = 0;

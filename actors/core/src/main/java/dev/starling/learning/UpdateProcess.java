@@ -47,6 +47,9 @@ final class UpdateProcess implements AutoCloseable {
    */
   static final long MAX_WAIT_NS = 32 * MIN_WAIT_NS;
 
+  /** Update lengths without a move after which the other machines count as stalled. */
+  private static final long STALL_LENGTHS = 16;
+
   /** Updates that may follow each other at once under a plan's pace, after a late start. */
   private static final int BURST_UPDATES = 2;
 
@@ -308,7 +311,7 @@ final class UpdateProcess implements AutoCloseable {
   private boolean leadsBy(long times) {
     long lead = times * allowedLead;
     if (plan.isLocal()) {
-      return (updatesSinceMove > lead * plan.updateLength() && !Boolean.getBoolean("x.nostall"))
+      return updatesSinceMove > times * STALL_LENGTHS * plan.updateLength()
           || versions.isAheadOfMany(lead, isLiveNeighbour);
     }
     return peers.areAll()

@@ -17,10 +17,10 @@ final class ExchangeContext implements AutoCloseable {
   static final int MAX_SLICE = 1 << 16;
 
   /** Slices per model, so that a reply can leave while the rest of the request arrives. */
-  private static int SLICES = Integer.getInteger("x.slices", 8);
+  private static final int SLICES = 8;
 
   /** Below this many values, the headers of a frame would add more than a twentieth. */
-  private static int MIN_SLICE = Integer.getInteger("x.minslice", 2048);
+  private static final int MIN_SLICE = 2048;
 
   /** Weight of the latest exchange in the moving averages. */
   private static final double SMOOTHING = 0.2;

@@ -41,6 +41,12 @@ final class ExchangeInitiator {
   private long begunSteps;
   private long activeNs;
   private long firstReplyNs;
+
+  /** Values in the first reply, and values that had been sent when it arrived. */
+  private int firstReplied;
+
+  private int train;
+
   private double rate;
 
   /** The next exchange is due an exponential time of {@link #draw}/{@link #rate} after this. */
@@ -137,15 +143,23 @@ final class ExchangeInitiator {
   private void onProgress(IncomingSlices reply, long nowNs) {
     if (answered == 0) {
       firstReplyNs = nowNs;
+      window.onFirstReply(nowNs - begunNs, context.steps() - begunSteps);
+      firstReplied = reply.done;
+      train = request.done;
       context.onRoundTrip(context.steps() - begunSteps);
+    } else if (answered < train && reply.done >= train) {
+      window.onTrain(
+          nowNs - firstReplyNs, (double) (reply.done - firstReplied) / context.parameters);
     }
     answered = reply.done;
     activeNs = nowNs;
     if (reply.isComplete()) {
       isOpen = false;
       timeout.sample(nowNs - begunNs);
-      window.onExchange(firstReplyNs - begunNs, nowNs - begunNs, context.steps() - begunSteps);
-      context.measured.addExchange(nowNs - begunNs, firstReplyNs - begunNs);
+
+      // A model of one slice has no train; its whole delay counts as latency.
+      context.measured.addExchange(
+          nowNs - begunNs, Double.isNaN(window.modelNs()) ? 0 : (long) window.modelNs());
     }
   }
 
@@ -182,7 +196,9 @@ final class ExchangeInitiator {
   }
 
   private boolean hasMoreToSend() {
-    return !request.isComplete() && request.done - answered < window.share() * context.parameters;
+    // A train needs two slices.
+    double limit = Math.max(window.share() * context.parameters, context.sliceValues() + 1.0);
+    return !request.isComplete() && request.done - answered < limit;
   }
 
   private boolean sendNext() {

@@ -22,8 +22,6 @@ final class ExchangeResponder implements AutoCloseable {
   /** The weight of the initiator's model. */
   private static final float WEIGHT = 0.5f;
 
-  private static float OVERLAP = Float.parseFloat(System.getProperty("x.overlap", "0.5"));
-
   private final ExchangeContext context;
   private final ExchangeInitiator initiator;
   private final List<Slot> slots = new ArrayList<>();
@@ -128,7 +126,7 @@ final class ExchangeResponder implements AutoCloseable {
     int count =
         reply.nextCount(Math.min(slot.request.done - reply.done, context.capacity(maxBytes)));
     // Two machines that exchange the same slice with each other would otherwise swap their values.
-    float weight = initiator.awaitsMoveOf(offset + count / 2) ? WEIGHT * OVERLAP : WEIGHT;
+    float weight = initiator.awaitsMoveOf(offset + count / 2) ? WEIGHT / 2 : WEIGHT;
     ParameterVector move = context.values;
     Kernels.clear(move, 0, count);
     Kernels.axpy(weight, context.view(slot.values, offset, count), move, 0);

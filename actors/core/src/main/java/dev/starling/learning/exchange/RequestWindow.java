@@ -2,22 +2,27 @@ package dev.starling.learning.exchange;
 
 /**
  * Limits the share of the model that an initiator has sent to one peer without an answer. Slices
- * that queue before a slow link grow old, and overlap with other exchanges; under label skew, a
- * whole model in the queue costs about two points of accuracy. A link that is limited by its
- * latency, however, needs the whole model under way.
+ * that queue before a slow link grow old, and overlap with other exchanges, which costs accuracy
+ * under label skew. A link that is limited by its latency, however, needs the whole model under
+ * way.
  *
- * <p>As in BBR (Cardwell et al. 2016), the window is twice the bandwidth-delay product. The
- * bandwidth is one model per duration of the last exchange. The delay is the shortest round trip,
- * plus one step at either end, because a busy thread reads only between steps. Used by one thread.
+ * <p>The window is the bandwidth-delay product. The bandwidth comes from the dispersion of the
+ * replies to the slices that were sent back to back, as with packet trains (Keshav 1991). The delay
+ * is the shortest round trip, plus one step at either end, because a busy thread reads only between
+ * steps. Used by one thread.
  */
 final class RequestWindow {
   /** The initial and smallest window. An exchange thus never needs more than four round trips. */
   static final double MIN_SHARE = 0.25;
 
-  private static double GAIN = 2;
   private static final double POLLING_STEPS = 2;
 
+  /** Weight of the latest train in the moving average. */
+  private static final double SMOOTHING = 0.2;
+
   private long minRoundTripNs = Long.MAX_VALUE;
+  private double stepNs;
+  private double modelNs = Double.NaN;
   private double share = MIN_SHARE;
 
   /** Returns the share of the model from which on no further slice is sent; may exceed 1. */
@@ -25,12 +30,26 @@ final class RequestWindow {
     return share;
   }
 
-  /** Adapts the window to a completed exchange, whose first slice had the given round trip. */
-  void onExchange(long roundTripNs, long durationNs, long durationSteps) {
+  /** Returns the time in which the link carries one model; NaN if no train has had two slices. */
+  double modelNs() {
+    return modelNs;
+  }
+
+  /** Records the round trip of an exchange's first slice, in time and in the learner's steps. */
+  void onFirstReply(long roundTripNs, long roundTripSteps) {
     minRoundTripNs = Math.min(minRoundTripNs, roundTripNs);
-    double delayShare =
-        (double) minRoundTripNs / Math.max(1, durationNs)
-            + POLLING_STEPS / Math.max(1, durationSteps);
-    share = Math.max(MIN_SHARE, GAIN * delayShare);
+    stepNs = (double) roundTripNs / Math.max(1, roundTripSteps);
+  }
+
+  /**
+   * Adapts the window to the train of replies that followed the first one.
+   *
+   * @param dispersionNs the time from the first reply to the last
+   * @param modelShare the share of the model in the replies after the first, above 0
+   */
+  void onTrain(long dispersionNs, double modelShare) {
+    double latest = dispersionNs / modelShare;
+    modelNs = Double.isNaN(modelNs) ? latest : modelNs + SMOOTHING * (latest - modelNs);
+    share = Math.max(MIN_SHARE, (minRoundTripNs + POLLING_STEPS * stepNs) / Math.max(1, modelNs));
   }
 }
