@@ -31,6 +31,8 @@ public final class VirtualOptionsReader {
             () -> Latency.parse(Keys.NETWORK_LATENCY.name(), config.get(Keys.NETWORK_LATENCY)));
     List<NetworkPartition> partitions =
         config.parse(Keys.NETWORK_PARTITIONS, text -> partitions(text, run.learners()));
+    Bursts bursts =
+        config.make(() -> new Bursts(config.get(Keys.BURSTS), config.get(Keys.BURST_PERIOD)));
     return config.make(
         () ->
             new VirtualOptions(
@@ -54,8 +56,8 @@ public final class VirtualOptionsReader {
                     config.get(Keys.CHURN_CRASHES),
                     run.churn().detectionSeconds(),
                     config.get(Keys.CHURN_CHECKPOINT)),
-                new Bursts(config.get(Keys.BURSTS), config.get(Keys.BURST_PERIOD)),
-                machines(config, run)));
+                bursts,
+                machines(config, run, bursts)));
   }
 
   private static List<NetworkPartition> partitions(String text, int learners) {
@@ -79,8 +81,15 @@ public final class VirtualOptionsReader {
         LearnerRanges.parse(parts.group(3), learners));
   }
 
-  private static MachineOptions machines(VirtualConfig config, RunDescription run) {
+  private static MachineOptions machines(VirtualConfig config, RunDescription run, Bursts bursts) {
     int count = config.get(Keys.MACHINES);
+    double cores = config.get(Keys.MACHINE_CORES);
+    if (count == 0 && bursts.hasPauses() && run.gossip().control().exchanges()) {
+      // Each duty cycle is that of a machine, and machines exchange. As without simulated machines,
+      // every learner has a core of its own.
+      count = Math.min(bursts.shares().size(), run.learners());
+      cores = Math.ceil((double) run.learners() / count);
+    }
     if (count == 0) {
       return MachineOptions.NONE;
     }
@@ -95,7 +104,7 @@ public final class VirtualOptionsReader {
         MachineTransport.valueOf(config.get(Keys.MACHINE_TRANSPORT).toUpperCase(Locale.ROOT));
     return new MachineOptions(
         count,
-        config.get(Keys.MACHINE_CORES),
+        cores,
         config.get(Keys.MACHINE_BANDWIDTH),
         config.get(Keys.MACHINE_BANDWIDTH_PERIOD),
         config.get(Keys.MACHINE_LATENCY),

@@ -37,7 +37,7 @@ public record ControlSettings(
   public static final ControlSettings AUTO =
       new ControlSettings(true, true, MAX_NON_IID_LENGTH, true, true, false);
 
-  /** Creates the settings of a {@link PacingController}. */
+  /** Creates the settings of a {@code PacingController}. */
   public ControlSettings(
       boolean isOn,
       boolean choosesBits,

@@ -135,7 +135,7 @@ public final class ExchangeController implements NodeController {
   @Override
   public NodeChoice decide(NodeMeasurements measured, long elapsedNs) {
     // Without updates, as after the last one, the exchanges go on as they were.
-    if (neighbours != null && measured.updates > 0) {
+    if (neighbours != null && measured.updates() > 0) {
       observe(measured, elapsedNs / NS_PER_SECOND);
       adapt(measured);
       choice = choose();
@@ -146,24 +146,24 @@ public final class ExchangeController implements NodeController {
   }
 
   private void observe(NodeMeasurements measured, double seconds) {
-    updateRate = smooth(updateRate, (double) measured.updates / hosted / seconds);
-    linkBytesPerSecond = smooth(linkBytesPerSecond, measured.linkBytes / seconds);
-    exchangeRate = smooth(exchangeRate, measured.exchanges / seconds);
-    quantization.onEncoded(measured.encodedValues, measured.encodingNs);
-    if (measured.stepNs > 0) {
+    updateRate = smooth(updateRate, (double) measured.updates() / hosted / seconds);
+    linkBytesPerSecond = smooth(linkBytesPerSecond, measured.linkBytes() / seconds);
+    exchangeRate = smooth(exchangeRate, measured.exchanges() / seconds);
+    quantization.onEncoded(measured.encodedValues(), measured.encodingNs());
+    if (measured.stepNs() > 0) {
       gossipTimeRatio =
-          smooth(gossipTimeRatio, (double) cpuLength * measured.gossipNs / measured.stepNs);
+          smooth(gossipTimeRatio, (double) cpuLength * measured.gossipNs() / measured.stepNs());
     }
-    if (measured.exchanges > 0) {
+    if (measured.exchanges() > 0) {
       exchangeSeconds =
-          smooth(exchangeSeconds, measured.exchangeNs / NS_PER_SECOND / measured.exchanges);
+          smooth(exchangeSeconds, measured.exchangeNs() / NS_PER_SECOND / measured.exchanges());
       transferSeconds =
-          smooth(transferSeconds, measured.transferNs / NS_PER_SECOND / measured.exchanges);
+          smooth(transferSeconds, measured.transferNs() / NS_PER_SECOND / measured.exchanges());
     }
     unmeasuredSeconds += seconds;
-    if (measured.remote.count > 0) {
+    if (measured.remote().count() > 0) {
       // The samples are between delegates, which an update must reach first.
-      double latest = localStaleness() + remotePairs * Math.max(0, measured.remote.staleness());
+      double latest = localStaleness() + remotePairs * Math.max(0, measured.remote().staleness());
       staleness = smooth(staleness, latest);
       stalenessSeconds = staleness / updateRate;
       unmeasuredSeconds = 0;
@@ -175,11 +175,11 @@ public final class ExchangeController implements NodeController {
     if (cpuNeed > cpuLength * (1 + HYSTERESIS) || cpuNeed < (cpuLength - 1) * (1 - HYSTERESIS)) {
       cpuLength = lengthFor(Math.min(cpuNeed, settings.maxStaleness() / target));
     }
-    if (measured.remote.count > 0) {
+    if (measured.remote().count() > 0) {
       double error = staleness / (cpuLength * target);
       effort = Math.max(MIN_EFFORT, Math.min(MAX_EFFORT, effort * (1 + SMOOTHING * (error - 1))));
     }
-    if (choosesBits && measured.exchanges > 0) {
+    if (choosesBits && measured.exchanges() > 0) {
       double load = exchangeRate * exchangeSeconds;
       double nsPerByte = NS_PER_SECOND * exchangeSeconds / modelBytes.applyAsDouble(bits);
       if (!quantization.savesTime(nsPerByte) || load < AMPLE) {

@@ -33,17 +33,17 @@ public record NodeDemand(int updateLength, double linkRate, double excess) {
         && Float.intBitsToFloat((int) encoded) > 0;
   }
 
-  static int updateLengthOf(long encoded) {
+  public static int updateLengthOf(long encoded) {
     return (int) (encoded >> LENGTH_SHIFT);
   }
 
   /** Returns the link rate of any 64 bits; one that is not positive counts as no limit. */
-  static double linkRateOf(long encoded) {
+  public static double linkRateOf(long encoded) {
     float rate = Float.intBitsToFloat((int) encoded);
     return rate > 0 ? rate : Double.POSITIVE_INFINITY;
   }
 
-  static double excessOf(long encoded) {
+  public static double excessOf(long encoded) {
     return (encoded << (Long.SIZE - LENGTH_SHIFT) >> (Long.SIZE - EXCESS_BITS)) / EXCESS_UNITS;
   }
 }

@@ -6,27 +6,27 @@ package dev.starling.gossiprate;
  */
 public final class NodeMeasurements {
   /** The lag of received pushes from this machine. */
-  final Lag local = new Lag();
+  private final Lag local = new Lag();
 
   /** The lag of received pushes from other machines. */
-  final Lag remote = new Lag();
+  private final Lag remote = new Lag();
 
-  long updates;
-  long stepNs;
-  long gossipNs;
-  long blockedNs;
-  long threadNs;
-  long linkBytes;
-  long encodedValues;
-  long encodingNs;
-  long exchanges;
-  long exchangeNs;
-  long transferNs;
+  private long updates;
+  private long stepNs;
+  private long gossipNs;
+  private long blockedNs;
+  private long threadNs;
+  private long linkBytes;
+  private long encodedValues;
+  private long encodingNs;
+  private long exchanges;
+  private long exchangeNs;
+  private long transferNs;
 
-  long demands;
-  double excessSum;
-  int updateLength;
-  double linkRate = Double.POSITIVE_INFINITY;
+  private long demands;
+  private double excessSum;
+  private int updateLength;
+  private double linkRate = Double.POSITIVE_INFINITY;
 
   /**
    * Records a thread's work.
@@ -111,7 +111,75 @@ public final class NodeMeasurements {
     clear();
   }
 
-  void clear() {
+  public Lag local() {
+    return local;
+  }
+
+  public Lag remote() {
+    return remote;
+  }
+
+  public long updates() {
+    return updates;
+  }
+
+  public long stepNs() {
+    return stepNs;
+  }
+
+  public long gossipNs() {
+    return gossipNs;
+  }
+
+  public long blockedNs() {
+    return blockedNs;
+  }
+
+  public long threadNs() {
+    return threadNs;
+  }
+
+  public long linkBytes() {
+    return linkBytes;
+  }
+
+  public long encodedValues() {
+    return encodedValues;
+  }
+
+  public long encodingNs() {
+    return encodingNs;
+  }
+
+  public long exchanges() {
+    return exchanges;
+  }
+
+  public long exchangeNs() {
+    return exchangeNs;
+  }
+
+  public long transferNs() {
+    return transferNs;
+  }
+
+  public long demands() {
+    return demands;
+  }
+
+  public double excessSum() {
+    return excessSum;
+  }
+
+  public int updateLength() {
+    return updateLength;
+  }
+
+  public double linkRate() {
+    return linkRate;
+  }
+
+  public void clear() {
     updates = 0;
     stepNs = 0;
     gossipNs = 0;
@@ -132,18 +200,22 @@ public final class NodeMeasurements {
   }
 
   /** Sums of the samples of {@link #addLag}. */
-  static final class Lag {
-    long count;
+  public static final class Lag {
+    private long count;
     private double receiverSum;
     private double senderSum;
 
+    public long count() {
+      return count;
+    }
+
     /** Returns S; 0 without samples. */
-    double staleness() {
+    public double staleness() {
       return count == 0 ? 0 : (senderSum + receiverSum) / (2 * count);
     }
 
     /** Returns r·d; 0 without samples. */
-    double delay() {
+    public double delay() {
       return count == 0 ? 0 : (senderSum - receiverSum) / (2 * count);
     }
 

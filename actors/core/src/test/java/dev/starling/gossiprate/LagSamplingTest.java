@@ -24,6 +24,6 @@ class LagSamplingTest {
 
     LagSampler.sample(frame, known, true, measured);
 
-    assertThat(measured.remote.count).isEqualTo(samples);
+    assertThat(measured.remote().count()).isEqualTo(samples);
   }
 }

@@ -12,6 +12,7 @@ import dev.starling.cluster.frames.FrameReceiver;
 import dev.starling.cluster.frames.FrameWatch;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.run.InputLogs;
@@ -20,9 +21,12 @@ import dev.starling.run.RunDescription;
 import io.aeron.logbuffer.FragmentHandler;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
@@ -58,6 +62,7 @@ final class FuzzedLane implements AutoCloseable {
   private final NanoClock clock = () -> nowNs;
   private final LaneClock laneClock = new LaneClock(clock);
   private LaneRun run;
+  private IntPredicate isHosted = learner -> true;
 
   FuzzedLane(RunDescription description) {
     driver = EmbeddedDriver.launch(EmbeddedDriver.defaultParent(), "fuzz", 1, this::note);
@@ -94,11 +99,33 @@ final class FuzzedLane implements AutoCloseable {
     directory.publish(homes);
   }
 
-  /** PlacementTable new learners in the place of those before, and starts their clocks. */
+  /** Hosts only the learners whose route is this lane's, and sends to the others. */
+  void place(List<Route> routeByLearner) {
+    Map<Route, Integer> nodes = new HashMap<>(Map.of(plane.route(0), 0));
+    directory.publish(
+        routeByLearner.stream()
+            .mapToInt(route -> nodes.computeIfAbsent(route, plane::addRoute))
+            .toArray());
+    isHosted = learner -> directory.nodeOf(learner) == 0;
+  }
+
+  Learner learner(int id) {
+    return run.takerOf(id).learner();
+  }
+
+  /** Runs the node's controller, as a lane does after each duty cycle. */
+  void pollControl() {
+    run.pollControl(plane, directory, LANE);
+  }
+
+  /** Puts new learners in the place of those before, and starts their clocks. */
   void learnerSlot() {
     unseat();
     run = new LaneRun(prepared, 1, clock, laneClock, log, FrameWatch.NONE);
     for (int learner = 0; learner < prepared.description().learners(); learner++) {
+      if (!isHosted.test(learner)) {
+        continue;
+      }
       TestInbox<LearnerMessage> mailbox = TestInbox.create();
       LearnerSlot slot =
           run.take(learner, 0, StartingState.NEW, mailbox.getRef(), plane, directory, LANE);

@@ -1,7 +1,7 @@
 package dev.starling.sim.trial;
 
 import dev.starling.gossiprate.Placement;
-import dev.starling.gossiprate.TwoLevelLaw;
+import dev.starling.gossiprate.pacing.TwoLevelLaw;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;

@@ -107,7 +107,9 @@ final class ExchangeContext implements AutoCloseable {
 
   /** Returns 1/T, where T is the number of steps between two moves plus a round trip. */
   double moveRate() {
-    return 1 / Math.max(1, Math.max(intervalSteps, steps() - stepsAtLastMove) + roundTripSteps);
+    return 1
+        / Math.max(
+            1, Math.max(intervalSteps, (double) (steps() - stepsAtLastMove)) + roundTripSteps);
   }
 
   void onRoundTrip(long steps) {

@@ -1,6 +1,15 @@
-package dev.starling.gossiprate;
+package dev.starling.gossiprate.pacing;
 
+import dev.starling.gossiprate.ControlSettings;
+import dev.starling.gossiprate.GossipPlan;
+import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeChoice.Bottleneck;
+import dev.starling.gossiprate.NodeController;
+import dev.starling.gossiprate.NodeDemand;
+import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.gossiprate.Placement;
+import dev.starling.gossiprate.QuantizationCost;
+import dev.starling.gossiprate.StalenessLaw;
 import java.util.function.IntToDoubleFunction;
 
 /**
@@ -168,15 +177,15 @@ public final class PacingController implements NodeController {
   public boolean isDue(NodeMeasurements measured, long elapsedNs) {
     // A link that has collapsed delivers few demands, and must not wait for them.
     boolean isInformative =
-        measured.demands >= MIN_DEMANDS
-            || (measured.updates > 0 && measured.blockedNs > JAMMED * measured.threadNs);
+        measured.demands() >= MIN_DEMANDS
+            || (measured.updates() > 0 && measured.blockedNs() > JAMMED * measured.threadNs());
     return elapsedNs >= (isInformative ? periodNs : MAX_PERIOD_NS);
   }
 
   @Override
   public NodeChoice decide(NodeMeasurements measured, long elapsedNs) {
     // Without updates, as after the last one, there is nothing to learn about the limits.
-    if (layout != null && measured.updates > 0) {
+    if (layout != null && measured.updates() > 0) {
       observe(measured, elapsedNs / NS_PER_SECOND);
       choice = adapt(measured);
       periodNs = Math.min(PERIOD_NS, 2 * periodNs);
@@ -188,31 +197,32 @@ public final class PacingController implements NodeController {
   private void observe(NodeMeasurements measured, double seconds) {
     observeLink(measured, seconds);
     int length = choice.plan().updateLength();
-    double perLearner = (double) measured.updates / layout.hosted();
-    double busySeconds = (measured.stepNs + measured.gossipNs) / NS_PER_SECOND / layout.threads();
+    double perLearner = (double) measured.updates() / layout.hosted();
+    double busySeconds =
+        (measured.stepNs() + measured.gossipNs()) / NS_PER_SECOND / layout.threads();
     rate = smooth(rate, perLearner / seconds);
-    if (measured.stepNs > 0) {
+    if (measured.stepNs() > 0) {
       freeRate = smooth(freeRate, perLearner / busySeconds);
       gossipTimeRatio =
-          smooth(gossipTimeRatio, (double) length * measured.gossipNs / measured.stepNs);
+          smooth(gossipTimeRatio, (double) length * measured.gossipNs() / measured.stepNs());
     }
-    if (measured.remote.count > 0) {
+    if (measured.remote().count() > 0) {
       double staleness =
-          layout.localPairs() * measured.local.staleness()
-              + (1 - layout.localPairs()) * measured.remote.staleness();
+          layout.localPairs() * measured.local().staleness()
+              + (1 - layout.localPairs()) * measured.remote().staleness();
       ownExcess = smooth(ownExcess, staleness - length * target / effort);
-      delay = smooth(delay, measured.remote.delay());
+      delay = smooth(delay, measured.remote().delay());
     }
     excess =
-        measured.demands == 0
+        measured.demands() == 0
             ? ownExcess
-            : (ownExcess + (layout.machines() - 1) * measured.excessSum / measured.demands)
+            : (ownExcess + (layout.machines() - 1) * measured.excessSum() / measured.demands())
                 / layout.machines();
   }
 
   private void observeLink(NodeMeasurements measured, double seconds) {
-    double sent = measured.linkBytes / seconds;
-    double blockedShare = (double) measured.blockedNs / measured.threadNs;
+    double sent = measured.linkBytes() / seconds;
+    double blockedShare = (double) measured.blockedNs() / measured.threadNs();
     boolean isCalm = link.onPeriod(sent, blockedShare, pushBytes.applyAsDouble(bits));
     observeQuantization(measured);
     double own = linkRate();
@@ -230,20 +240,22 @@ public final class PacingController implements NodeController {
    * they are being encoded.
    */
   private void observeQuantization(NodeMeasurements measured) {
-    quantization.onEncoded(measured.encodedValues, measured.encodingNs);
-    if (measured.linkBytes > 0) {
+    quantization.onEncoded(measured.encodedValues(), measured.encodingNs());
+    if (measured.linkBytes() > 0) {
       double sendingNs =
-          Math.max((double) measured.blockedNs, NS_PER_SECOND * measured.linkBytes / link.budget());
+          Math.max(
+              (double) measured.blockedNs(), NS_PER_SECOND * measured.linkBytes() / link.budget());
       linkNsPerByte =
-          smooth(linkNsPerByte, Math.max(0, sendingNs - measured.encodingNs) / measured.linkBytes);
+          smooth(
+              linkNsPerByte, Math.max(0, sendingNs - measured.encodingNs()) / measured.linkBytes());
     }
   }
 
   private NodeChoice adapt(NodeMeasurements measured) {
-    int heardLength = Math.max(measured.updateLength, earlierLength);
-    double heardLinkRate = Math.min(measured.linkRate, earlierLinkRate);
-    earlierLength = measured.updateLength;
-    earlierLinkRate = measured.linkRate;
+    int heardLength = Math.max(measured.updateLength(), earlierLength);
+    double heardLinkRate = Math.min(measured.linkRate(), earlierLinkRate);
+    earlierLength = measured.updateLength();
+    earlierLinkRate = measured.linkRate();
 
     // A need is the update length at which a resource would keep up with the learners.
     double speed = settings.choosesPace() && freeRate > 0 ? SUSTAINED_SHARE * freeRate : rate;

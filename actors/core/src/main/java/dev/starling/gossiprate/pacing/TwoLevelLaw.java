@@ -1,4 +1,7 @@
-package dev.starling.gossiprate;
+package dev.starling.gossiprate.pacing;
+
+import dev.starling.gossiprate.Placement;
+import dev.starling.gossiprate.StalenessLaw;
 
 /**
  * Predicts the staleness of push gossip among N machines of m learners each; the two-level

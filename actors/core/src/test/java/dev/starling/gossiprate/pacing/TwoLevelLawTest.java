@@ -1,8 +1,9 @@
-package dev.starling.gossiprate;
+package dev.starling.gossiprate.pacing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;

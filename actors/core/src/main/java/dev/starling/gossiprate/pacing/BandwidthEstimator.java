@@ -1,4 +1,4 @@
-package dev.starling.gossiprate;
+package dev.starling.gossiprate.pacing;
 
 /**
  * Estimates the bytes per second that a node may send, by multiplicative decrease and accelerating

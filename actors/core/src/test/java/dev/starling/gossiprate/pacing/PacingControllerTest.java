@@ -1,8 +1,14 @@
-package dev.starling.gossiprate;
+package dev.starling.gossiprate.pacing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.gossiprate.ControlSettings;
+import dev.starling.gossiprate.GossipPlan;
+import dev.starling.gossiprate.NodeChoice;
+import dev.starling.gossiprate.NodeDemand;
+import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.gossiprate.Placement;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.HashSet;
