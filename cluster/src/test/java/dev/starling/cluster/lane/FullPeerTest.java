@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 class FullPeerTest {
   private static final long CYCLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** Shorter than after which the stream counts as stuck. */
   private static final int CYCLES = 1_000;
 
   private static final int LEARNERS = 2;
@@ -52,6 +51,10 @@ class FullPeerTest {
       sending.learnerSlot();
       still.learnerSlot();
       DutyCycle duty = sending.newDutyCycle();
+      // The driver connects in real time, and opens the stream's window only some time later.
+      while (sending.totals().get(LearnerCounter.PUSHES_SENT) == 0) {
+        cycle(sending, duty);
+      }
       CounterTotals before;
       CounterTotals after = sending.totals();
       do {

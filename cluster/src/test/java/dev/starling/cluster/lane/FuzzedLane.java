@@ -40,6 +40,7 @@ final class FuzzedLane implements AutoCloseable {
   private static final int LANE = 0;
   private static final int MAX_TICKS = 8;
   private static final int MAX_FRAGMENTS = 64;
+  private static final long START_NS = TimeUnit.HOURS.toNanos(1);
   private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   final List<GuardedParameters> models = new ArrayList<>();
@@ -58,7 +59,7 @@ final class FuzzedLane implements AutoCloseable {
   private final Directory directory = new Directory();
   private final List<LearnerSlot> slots = new ArrayList<>();
   private final List<TestInbox<LearnerMessage>> mailboxes = new ArrayList<>();
-  private long nowNs = TimeUnit.HOURS.toNanos(1);
+  private long nowNs = START_NS;
   private final NanoClock clock = () -> nowNs;
   private final LaneClock laneClock = new LaneClock(clock);
   private LaneRun run;
@@ -66,7 +67,7 @@ final class FuzzedLane implements AutoCloseable {
 
   FuzzedLane(RunDescription description) {
     driver = EmbeddedDriver.launch(EmbeddedDriver.defaultParent(), "fuzz", 1, this::note);
-    plane = planeOf(driver, Route.local("fuzz", "127.0.0.1", 1001, 1));
+    plane = planeOf(driver, Route.local("fuzz", "127.0.0.1", 1001, 1), clock);
     prepared = prepare(description, RunSecret.NONE);
     receiver = new FrameReceiver(plane, LANE, laneClock, log);
     directory.publish(new int[description.learners()]);
@@ -75,17 +76,21 @@ final class FuzzedLane implements AutoCloseable {
     }
   }
 
-  /** One whose learners push to none but those of {@link #pushTo}. */
+  /**
+   * Creates a lane whose learners push only to the lane of {@link #pushTo}. The data plane's clock
+   * stands still: a shared driver answers in real time, so by the lane's much faster clock its
+   * links would time out at random, and be opened anew.
+   */
   FuzzedLane(RunDescription description, RunSecret secret, NodeDriver shared, Route route) {
     driver = null;
-    plane = planeOf(shared, route);
+    plane = planeOf(shared, route, () -> START_NS);
     prepared = prepare(description, secret);
     receiver = new FrameReceiver(plane, LANE, laneClock, log);
     directory.reset(description.learners());
   }
 
-  private DataPlane planeOf(NodeDriver of, Route route) {
-    return new DataPlane(of, route, DataPlane.DEFAULT_UDP_MTU_BYTES, clock, this::note);
+  private DataPlane planeOf(NodeDriver of, Route route, NanoClock planeClock) {
+    return new DataPlane(of, route, DataPlane.DEFAULT_UDP_MTU_BYTES, planeClock, this::note);
   }
 
   private static PreparedRun prepare(RunDescription description, RunSecret secret) {
