@@ -7,11 +7,13 @@ import static dev.starling.keys.Keys.CAPACITY;
 import static dev.starling.keys.Keys.CLOCK;
 import static dev.starling.keys.Keys.COMPRESSION;
 import static dev.starling.keys.Keys.CONTROL;
+import static dev.starling.keys.Keys.DP_EPSILON;
 import static dev.starling.keys.Keys.FAULTS_EGRESS;
 import static dev.starling.keys.Keys.FEEDBACK;
 import static dev.starling.keys.Keys.LEAD;
 import static dev.starling.keys.Keys.LEARNERS;
 import static dev.starling.keys.Keys.MAX_STALENESS;
+import static dev.starling.keys.Keys.MIXING;
 import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.PROTOCOL;
@@ -20,6 +22,7 @@ import static dev.starling.keys.Keys.STAGES;
 import static dev.starling.keys.Keys.TAU;
 import static dev.starling.keys.Keys.TOPOLOGY;
 import static dev.starling.keys.Keys.UPDATES;
+import static dev.starling.keys.Keys.WEIGHT;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
@@ -37,6 +40,7 @@ import java.util.List;
 final class ControlRules {
   static final String OFF = "off";
   private static final String ON = "on";
+  static final String PUSH = "push";
   private static final String EXCHANGE = "exchange";
 
   static final List<Rule<?>> RULES =
@@ -49,7 +53,8 @@ final class ControlRules {
               .reads(ALGORITHM, CONTROL)
               .alsoFor(Compressors.ADAPTIVE),
           Rule.of(BETWEEN_MACHINES, ControlRules::betweenMachines)
-              .reads(ALGORITHM, CONTROL, CLOCK, TAU, ATOMIC, LEAD),
+              .reads(ALGORITHM, CONTROL, CLOCK, MIXING, WEIGHT, DP_EPSILON, TAU, ATOMIC, LEAD)
+              .alsoFor(EXCHANGE),
           Rule.of(TAU, ControlRules::tau),
           Rule.of(LEAD, ControlRules::lead).reads(ALGORITHM, CONTROL, LEARNERS, STAGES, CLOCK));
 
@@ -157,20 +162,43 @@ final class ControlRules {
   }
 
   private static Choice<String> betweenMachines(Inputs in) {
-    boolean canExchange = in.is(CONTROL, ON) && in.is(CLOCK, "natural");
+    String missing = missingForExchange(in);
     if (in.stated(BETWEEN_MACHINES).isPresent()) {
-      if (!canExchange && in.stated(BETWEEN_MACHINES).get().equals(EXCHANGE)) {
-        throw in.refused("exchange requires gossip.control = on and clock.kind = natural");
+      if (!missing.isEmpty()) {
+        throw in.refused("exchange requires " + missing);
       }
       return null;
     }
-    if (!canExchange || !in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)) {
-      return Choice.of(
-          "push", "only anchored-gossip with a controller and a natural clock exchanges");
+    if (!missing.isEmpty()) {
+      return Choice.of(PUSH, "an exchange requires " + missing);
     }
-    return in.stated(TAU).isPresent() || in.get(ATOMIC) || in.stated(LEAD).orElse(0) > 0
-        ? Choice.of("push", "steps.tau, steps.atomic or clock.lead limits the staleness")
-        : Choice.of(EXCHANGE, "no learner waits for a link");
+    if (!in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)) {
+      return Choice.of(PUSH, "only anchored-gossip exchanges by default");
+    }
+    if (in.get(DP_EPSILON) > 0) {
+      return Choice.of(PUSH, "the drift correction would learn from the noise of DP-SGD");
+    }
+    if (in.stated(TAU).isPresent() || in.get(ATOMIC) || in.stated(LEAD).orElse(0) > 0) {
+      return Choice.of(PUSH, "steps.tau, steps.atomic or clock.lead limits the staleness");
+    }
+    // Stays auto, so that a stored configuration can be reused with options that need pushes.
+    return Choice.of(EXCHANGE, "no learner waits for a link").keptAuto();
+  }
+
+  /** Returns the setting that an exchange between machines would need; empty if it lacks none. */
+  private static String missingForExchange(Inputs in) {
+    if (in.sites().isPresent()) {
+      return "a run without sites";
+    }
+    if (!in.is(CLOCK, "natural")) {
+      return "clock.kind = natural";
+    }
+    if (!in.is(CONTROL, ON)) {
+      return "gossip.control = on";
+    }
+    return in.isDefault(MIXING) && in.isDefault(WEIGHT)
+        ? ""
+        : "the defaults of gossip.mixing and gossip.weight";
   }
 
   private static Choice<Integer> tau(Inputs in) {

@@ -38,6 +38,7 @@ final class IdleKeys {
   private static final Rule TARGET_BESIDE_RATE =
       new Rule("gossip.staleness-target", "gossip.rate", "0");
 
+  private static final String MAX_STALENESS = Keys.MAX_STALENESS.name();
   private static final String CHECKPOINTS = "checkpoint.dir";
 
   private static final List<String> REAL_TIME_ONLY =
@@ -63,6 +64,11 @@ final class IdleKeys {
       Keys.all().stream()
           .filter(key -> key.section().equals("machines") && isSet(key.name(), settings))
           .forEach(key -> lines.add(settings.idle(key.name(), "machines.count is 0")));
+    }
+    if (settings.get(Keys.MACHINES) < 2 && isSet(MAX_STALENESS, settings) && !pushes(settings)) {
+      lines.add(
+          settings.idle(
+              MAX_STALENESS, "it applies between machines, and machines.count is below 2"));
     }
     if (isSet("churn.checkpoint", settings)
         && CHURN.stream().noneMatch(churn -> isSet(churn, settings))) {
@@ -93,6 +99,11 @@ final class IdleKeys {
     Stream.concat(RULES.stream(), Stream.of(TARGET_BESIDE_RATE).filter(rule -> isOpportunistic))
         .flatMap(rule -> rule.warning(settings))
         .forEach(lines::add);
+    if (isSet(MAX_STALENESS, settings) && pushes(settings)) {
+      lines.add(
+          settings.idle(
+              MAX_STALENESS, "gossip.between-machines is push, not exchange; --dry-run shows why"));
+    }
     if (isSet("checkpoint.interval", settings) && !isSet(CHECKPOINTS, settings)) {
       lines.add(settings.idle("checkpoint.interval", CHECKPOINTS + " names no directory"));
     }
@@ -109,6 +120,10 @@ final class IdleKeys {
       lines.add(settings.idle("run.init", "all learners begin from the model that run.from names"));
     }
     return lines;
+  }
+
+  private static boolean pushes(Settings settings) {
+    return settings.get(Keys.BETWEEN_MACHINES).equals(ControlRules.PUSH);
   }
 
   private static boolean isSet(String key, Settings settings) {

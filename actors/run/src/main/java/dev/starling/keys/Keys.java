@@ -257,7 +257,7 @@ public final class Keys {
                   + " data drift further apart.")
           .auto(
               "1",
-              "1; between machines, gossip.control may count up to 4 steps as one update, or up to 64 with IID data, which does not change the number of steps");
+              "1; between machines, gossip.control counts several steps as one update if the link is slow, which does not change the number of steps");
 
   public static final Key<Integer> BATCH =
       integer("steps.batch", "32", "[1, inf)")
@@ -401,7 +401,7 @@ public final class Keys {
                   + " fastest learners' data.")
           .auto(
               "2",
-              "2, or 32/n for gossip among n learners up to 4; between machines, gossip.control multiplies that by twice the steps per update");
+              "2, or 32/n for gossip among n learners up to 4; between machines, gossip.control widens that with the steps per update");
 
   public static final Key<Boolean> SPARE_SLOW_NODES =
       flag("clock.spare-slow-nodes", "auto")
@@ -485,19 +485,20 @@ public final class Keys {
       choice("gossip.control", "auto", "auto", "on", "off")
           .help(
               "Whether each node's controller holds the staleness target between machines.",
-              "It prefers peers on the same machine, and chooses the bits per push, the steps per update and the pace, unless algorithm.compression, steps.tau or a paced clock fixes them. auto is on for push gossip with a staleness target, natural clocks and the complete graph. A run says so if the controller is off.");
+              "It prefers peers on the same machine, and chooses the bits per parameter, the steps per update and, where gossip.between-machines is push, the pace, unless algorithm.compression, steps.tau or a paced clock fixes them. auto is on for push gossip with a staleness target, natural clocks and the complete graph. A run says so if the controller is off.");
 
   public static final Key<String> BETWEEN_MACHINES =
       choice("gossip.between-machines", "auto", "auto", "exchange", "push")
           .help(
               "How machines communicate under gossip.control.",
-              "exchange: they average in pairs as fast as the link allows and correct their drift, and no learner waits. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip with a natural clock, unless steps.tau, steps.atomic or a clock.lead above 0 is set.");
+              "exchange: they average in pairs as fast as the link allows and correct their drift, and no learner waits for the link. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip with a natural clock, except among sites, with DP-SGD, and if steps.tau, steps.atomic or a clock.lead above 0 is set.");
 
   public static final Key<Double> MAX_STALENESS =
-      number("gossip.max-staleness", "0", "[0, inf)")
+      number("gossip.max-staleness", "0", "[1, inf)")
+          .orZero()
           .help(
-              "Bound on the mean staleness between machines, in SGD steps; 0 for none.",
-              "Learners wait for a link that cannot hold it. Requires gossip.between-machines = exchange.");
+              "Bound on the mean staleness between machines, in SGD steps, for which learners wait on a slow link; 0 for none.",
+              "Without a bound, a slow link sets the staleness. Applies only where gossip.between-machines is exchange; with push, learners wait for gossip.staleness-target.");
 
   public static final Key<Boolean> FEEDBACK =
       flag("gossip.feedback", true)

@@ -8,13 +8,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ControlRulesTest {
+  private static final ControlSettings EXCHANGE =
+      ControlSettings.ofExchange(true, Double.POSITIVE_INFINITY);
+
   @TempDir private Path folder;
 
   @ParameterizedTest
@@ -41,9 +46,9 @@ class ControlRulesTest {
     "algorithm.name=exchange, false, false, 1, false, false",
     "algorithm.name=dsgd, false, false, 1, false, false"
   })
-  void shouldLeaveToTheControllerOnlyWhatIsNotSet(
+  void shouldLeaveToThePacingControllerOnlyWhatIsNotSet(
       String overrides, boolean isOn, boolean bits, int length, boolean pace, boolean lead) {
-    assertThat(load(overrides).describe().gossip().control())
+    assertThat(control("gossip.between-machines=push " + overrides))
         .isEqualTo(new ControlSettings(isOn, bits, length, pace, lead, overrides.contains("iid")));
   }
 
@@ -53,7 +58,7 @@ class ControlRulesTest {
 
     assertThat(stored)
         .contains("tau = auto", "lead = auto", "compression = \"auto\"", "control = \"auto\"");
-    assertThat(reload(stored).describe().gossip().control()).isEqualTo(ControlSettings.AUTO);
+    assertThat(reload(stored).describe().gossip().control()).isEqualTo(EXCHANGE);
   }
 
   @Test
@@ -67,6 +72,120 @@ class ControlRulesTest {
     assertThatThrownBy(() -> load("gossip.control=on run.topology=ring"))
         .isInstanceOf(RunConfigException.class)
         .hasMessageContainingAll("gossip.control", "run.topology = complete");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "run.seed=1",
+        "algorithm.name=anchored-gossip",
+        "algorithm.compression=adaptive",
+        "gossip.staleness-target=2",
+        "clock.lead=0",
+        "steps.optimizer=adam",
+        "algorithm.name=gossip gossip.between-machines=exchange",
+        "steps.tau=4 gossip.between-machines=exchange"
+      })
+  void shouldExchangeBetweenMachines(String overrides) throws IOException {
+    assertThat(control(overrides)).isEqualTo(EXCHANGE);
+    assertThat(reload(load(overrides).render()).describe().gossip().control()).isEqualTo(EXCHANGE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "algorithm.name=gossip",
+        "steps.tau=1",
+        "steps.atomic=true",
+        "clock.lead=2",
+        "clock.kind=paced",
+        "clock.kind=paced gossip.control=on",
+        "gossip.control=off",
+        "gossip.capacity=fixed",
+        "gossip.feedback=false",
+        "gossip.mixing=age",
+        "run.topology=ring",
+        "run.stages=2 run.model=mlp:8,8",
+        "algorithm.compression=half",
+        "algorithm.name=dsgd algorithm.mixing=trimmed",
+        "privacy.epsilon=1"
+      })
+  void shouldKeepPushesAndWarnThatTheStalenessBoundIsIdle(String overrides) {
+    RunConfig config = load(overrides + " gossip.max-staleness=10");
+
+    assertThat(config.describe().gossip().control().exchanges()).isFalse();
+    assertThat(config.describe().gossip()).isEqualTo(load(overrides).describe().gossip());
+    assertThat(config.warnings()).anyMatch(line -> line.matches(".*max-staleness.*is push.*"));
+  }
+
+  @Test
+  void shouldKeepPushesAmongSites() {
+    Map<String, String> keys = Map.of("algorithm.name", "anchored-gossip", "clock.kind", "natural");
+
+    ControlSettings control = SiteConfig.load(keys, 3, 900).describe().gossip().control();
+
+    assertThat(control.isOn()).isTrue();
+    assertThat(control.exchanges()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "clock.kind=paced gossip.control=on, clock.kind = natural",
+    "run.topology=ring, gossip.control = on",
+    "algorithm.compression=half, gossip.control = on",
+    "algorithm.name=dsgd algorithm.mixing=trimmed, gossip.control = on",
+    "gossip.mixing=age, gossip.mixing",
+    "gossip.weight=0.3, gossip.weight"
+  })
+  void shouldRefuseAnExchangeThatWouldIgnoreAnotherKey(String overrides, String needed) {
+    assertThatThrownBy(() -> load(overrides + " gossip.between-machines=exchange"))
+        .isInstanceOf(RunConfigException.class)
+        .hasMessageContainingAll("gossip.between-machines", needed);
+  }
+
+  @Test
+  void shouldExchangeWholeParametersWithoutCompression() {
+    assertThat(control("algorithm.compression=none"))
+        .isEqualTo(ControlSettings.ofExchange(false, Double.POSITIVE_INFINITY));
+  }
+
+  @Test
+  void shouldPushWhenAStoredConfigurationIsReusedWithAnOptionThatNeedsIt() throws IOException {
+    Path file = Files.writeString(folder.resolve("config.conf"), load("run.seed=1").render());
+
+    RunConfig reused = RunConfig.load(Optional.of(file), List.of("run.topology=ring"));
+
+    assertThat(reused.describe().gossip().control()).isEqualTo(ControlSettings.OFF);
+  }
+
+  @Test
+  void shouldConvertTheStalenessBoundFromStepsToUpdates() {
+    assertThat(control("gossip.max-staleness=10").maxStaleness()).isEqualTo(10);
+    assertThat(
+            control("gossip.max-staleness=10 steps.tau=4 gossip.between-machines=exchange")
+                .maxStaleness())
+        .isEqualTo(2.5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.5", "-1", "NaN", "soon"})
+  void shouldRefuseAStalenessBoundThatIsNotAtLeastOneStep(String steps) {
+    assertThatThrownBy(() -> load("gossip.max-staleness=" + steps))
+        .isInstanceOf(RunConfigException.class)
+        .hasMessageContaining("gossip.max-staleness");
+  }
+
+  @Test
+  void shouldWarnOfAStalenessBoundInASimulationWithoutLinks() {
+    assertThat(load("gossip.max-staleness=10").warningsInVirtualTime())
+        .anyMatch(line -> line.matches(".*max-staleness.*machines.count.*"));
+    RunConfig linked = load("gossip.max-staleness=10 machines.count=2");
+    assertThat(linked.warningsInVirtualTime()).isEmpty();
+    assertThat(linked.warnings()).isEmpty();
+  }
+
+  private static ControlSettings control(String overrides) {
+    return load(overrides).describe().gossip().control();
   }
 
   private static RunConfig load(String overrides) {

@@ -60,6 +60,7 @@ public enum TrainKeyOption {
   CLOCK(Group.GOSSIP, Keys.CLOCK, "natural|paced"),
   UPDATE_RATE(Group.GOSSIP, Keys.UPDATE_RATE, "R"),
   STALENESS_TARGET(Group.GOSSIP, Keys.STALENESS_TARGET, "S"),
+  MAX_STALENESS(Group.GOSSIP, Keys.MAX_STALENESS, "STEPS"),
   GOSSIP_RATE(Group.GOSSIP, Keys.GOSSIP_RATE, "LAMBDA"),
   MIXING(Group.GOSSIP, Keys.MIXING, "RULE"),
   WEIGHT(Group.GOSSIP, Keys.WEIGHT, "W"),
