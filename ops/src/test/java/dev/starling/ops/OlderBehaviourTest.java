@@ -124,6 +124,23 @@ class OlderBehaviourTest {
     assertThat(lastAccuracy(rows)).isEqualTo(former);
   }
 
+  @Test
+  void shouldContinueAnExperimentOfVersion4WithPushesBetweenMachines() throws IOException {
+    Path rows = folder.resolve("out/rows.csv");
+    String keys = "algorithm.name = anchored-gossip, machines { count = 2, latency = 5ms }";
+    experiment(2, keys + ", gossip.between-machines = push");
+    String former = lastAccuracy(rows);
+    Files.move(folder.resolve("out"), folder.resolve("former"));
+    experiment(2, keys);
+    assertThat(lastAccuracy(rows)).isNotEqualTo(former);
+    Files.write(rows, Files.readAllLines(rows).subList(0, 2));
+    Files.writeString(folder.resolve("out/behaviour-version.txt"), "behaviour-version 4\n");
+
+    assertThat(experiment(2, keys)).doesNotContain("behaviour version");
+
+    assertThat(lastAccuracy(rows)).isEqualTo(former);
+  }
+
   private static String lastAccuracy(Path rows) throws IOException {
     List<String> lines = Files.readAllLines(rows);
     int column = List.of(lines.get(0).split(",", -1)).indexOf("worst_accuracy");

@@ -31,6 +31,12 @@ import java.util.stream.Stream;
  * {@code versions.txt} records the behaviour version. Stateless.
  */
 public final class RunMigration {
+  /**
+   * The behaviour version of new runs. Versions 4 and 5 changed only defaults; 5 introduced the
+   * exchange between machines.
+   */
+  public static final int CURRENT_VERSION = 5;
+
   /** Precedes the behaviour version in its line. */
   public static final String VERSION_PREFIX = "behaviour-version ";
 
@@ -101,10 +107,18 @@ public final class RunMigration {
   }
 
   /**
-   * Resolves the keys of an experiment's run as behaviour version 3 did. An experiment stores no
+   * Resolves the keys of an experiment's run as a behaviour version did. An experiment stores no
    * resolved configuration, so its remaining runs need the defaults of its finished ones.
    */
-  public static RunConfig withDefaultsOfVersion3(List<String> overrides) {
+  public static RunConfig withDefaultsOf(int version, List<String> overrides) {
+    List<String> all = new ArrayList<>(overrides);
+    if (version <= 4) {
+      all.add(0, "gossip.between-machines=push");
+    }
+    return version <= 3 ? withDefaultsOfVersion3(all) : RunConfig.load(Optional.empty(), all);
+  }
+
+  private static RunConfig withDefaultsOfVersion3(List<String> overrides) {
     List<String> all = new ArrayList<>(List.of("data.reading=3", "machines.transport=udp"));
     all.addAll(overrides);
     Settings given = new Settings(SettingLayers.merge(SettingLayers.read(Optional.empty(), all)));

@@ -101,6 +101,37 @@ class RunMigrationTest {
         .isEqualTo(stored.describe().gossip());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "versions.txt, starling 0.1.0-SNAPSHOT, 3",
+    "versions.txt, starling 0.1.0-SNAPSHOT, 4",
+    "resume.conf, '# For starling train --resume.', 4"
+  })
+  void shouldKeepThePushesOfARunFromBeforeTheExchange(String record, String line, int version)
+      throws IOException {
+    write(record, line + "\nbehaviour-version " + version + "\n");
+    String current = RunConfig.load(Optional.empty(), List.of()).render();
+    Path file = write("config.conf", current);
+    assertThat(load(file).describe().gossip().control().exchanges()).isTrue();
+
+    write("config.conf", current.replaceAll("(?m)^  (between-machines|max-staleness) = .*", ""));
+
+    RunConfig stored = RunConfig.open(RunDirectory.at(folder));
+    assertThat(stored.describe().gossip().control()).isEqualTo(ControlSettings.AUTO);
+    assertThat(stored.warnings()).isEmpty();
+    assertThat(load(file).describe()).isEqualTo(stored.describe());
+    // A resumed run writes its configuration again.
+    assertThat(load(write("config.conf", stored.render())).describe()).isEqualTo(stored.describe());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "3, false", "4, false", "5, true"})
+  void shouldExchangeOnlyInAnExperimentThatBeganWithTheExchange(int version, boolean exchanges) {
+    RunConfig config = RunMigration.withDefaultsOf(version, List.of("machines.count=4"));
+
+    assertThat(config.describe().gossip().control().exchanges()).isEqualTo(exchanges);
+  }
+
   @Test
   void shouldKeepTheReasonsOfARunThatIsOpenedAgain() throws IOException {
     RunConfig first =
@@ -138,7 +169,7 @@ class RunMigrationTest {
             .map(each -> each.replace("@", table.toString()))
             .toList();
 
-    RunDescription.Steps steps = RunMigration.withDefaultsOfVersion3(overrides).describe().steps();
+    RunDescription.Steps steps = RunMigration.withDefaultsOf(3, overrides).describe().steps();
 
     assertThat(steps.stepSize()).isEqualTo(rate);
     assertThat(steps.optimizer().weightDecay()).isEqualTo(weightDecay);

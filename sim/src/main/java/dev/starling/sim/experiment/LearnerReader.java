@@ -77,7 +77,7 @@ final class LearnerReader {
               stepSizes(),
               number(LearnerSweep.STEP_SIZE_FACTOR, learners, lambda, 0),
               condition(texts.getOrDefault("algorithm.name", "gossip")),
-              host.hasFormerDefaults());
+              host.behaviourVersion());
       LearnerTrial trial = new LearnerTrial(host, plan, texts);
       trial.check(seed);
       return trial;

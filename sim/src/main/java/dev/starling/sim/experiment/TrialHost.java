@@ -1,5 +1,6 @@
 package dev.starling.sim.experiment;
 
+import dev.starling.config.RunMigration;
 import java.nio.file.Path;
 
 /** Trains learners in virtual time for experiments. Thread-safe. */
@@ -25,8 +26,8 @@ public interface TrialHost {
   /** Names the directory for the results of tuning, and loads those of an earlier start. */
   default void resumeIn(Path directory) {}
 
-  /** Returns whether the runs continue an experiment of behaviour version 3 or earlier. */
-  default boolean hasFormerDefaults() {
-    return false;
+  /** Returns the behaviour version under which the experiment began. */
+  default int behaviourVersion() {
+    return RunMigration.CURRENT_VERSION;
   }
 }

@@ -5,7 +5,6 @@ import dev.starling.config.RunMigration;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -22,7 +21,7 @@ import java.util.Set;
  *     is neither the smallest nor the largest; 0 to try only {@code stepSizes}
  * @param condition further overrides that are not applied while the learning rate is tuned; null if
  *     there is none. Without a condition or a factor, the rate is tuned anew in each run
- * @param hasFormerDefaults whether the experiment began under behaviour version 3 or earlier
+ * @param behaviourVersion the version under which the experiment began, whose defaults it keeps
  */
 public record TrialPlan(
     List<String> overrides,
@@ -33,7 +32,7 @@ public record TrialPlan(
     List<String> stepSizes,
     double stepSizeFactor,
     List<String> condition,
-    boolean hasFormerDefaults) {
+    int behaviourVersion) {
   /** Seed stride between repeats, large enough that runs of different seeds do not collide. */
   private static final long BETWEEN_REPEATS = 1_000_000;
 
@@ -63,7 +62,7 @@ public record TrialPlan(
     List<String> all = new ArrayList<>(overrides);
     all.add(override);
     return new TrialPlan(
-        all, method, burnInSeconds, repeats, figures, List.of(), 0, condition, hasFormerDefaults);
+        all, method, burnInSeconds, repeats, figures, List.of(), 0, condition, behaviourVersion);
   }
 
   /** Returns a copy with more overrides, which take precedence over those of the condition. */
@@ -79,7 +78,7 @@ public record TrialPlan(
         stepSizes,
         stepSizeFactor,
         all,
-        hasFormerDefaults);
+        behaviourVersion);
   }
 
   /** Returns whether the learning rate is tuned once, without the condition, and then reused. */
@@ -99,7 +98,7 @@ public record TrialPlan(
         stepSizes,
         stepSizeFactor,
         none,
-        hasFormerDefaults);
+        behaviourVersion);
   }
 
   /** Returns a copy that measures nothing. */
@@ -113,7 +112,7 @@ public record TrialPlan(
         stepSizes,
         stepSizeFactor,
         condition,
-        hasFormerDefaults);
+        behaviourVersion);
   }
 
   /** Returns the seed of repeat {@code k}, counted from 0; repeat 0 uses {@code seed} itself. */
@@ -141,8 +140,6 @@ public record TrialPlan(
   }
 
   private RunConfig load(List<String> all) {
-    return hasFormerDefaults
-        ? RunMigration.withDefaultsOfVersion3(all)
-        : RunConfig.load(Optional.empty(), all);
+    return RunMigration.withDefaultsOf(behaviourVersion, all);
   }
 }

@@ -1,6 +1,7 @@
 package dev.starling.sim.trial;
 
 import dev.starling.config.RunConfig;
+import dev.starling.config.RunMigration;
 import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -26,19 +27,19 @@ public final class VirtualTrials implements TrialHost {
   private final StepSizeChoice choice =
       new StepSizeChoice((plan, seed) -> log.loss(plan, seed, () -> validationLoss(plan, seed)));
 
-  private final boolean hasFormerDefaults;
+  private final int behaviourVersion;
 
   public VirtualTrials() {
-    this(false);
+    this(RunMigration.CURRENT_VERSION);
   }
 
-  public VirtualTrials(boolean hasFormerDefaults) {
-    this.hasFormerDefaults = hasFormerDefaults;
+  public VirtualTrials(int behaviourVersion) {
+    this.behaviourVersion = behaviourVersion;
   }
 
   @Override
-  public boolean hasFormerDefaults() {
-    return hasFormerDefaults;
+  public int behaviourVersion() {
+    return behaviourVersion;
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.starling.sim.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.config.RunMigration;
 import dev.starling.sim.trial.VirtualTrials;
 import java.util.List;
 import java.util.OptionalInt;
@@ -39,7 +40,7 @@ class ComparisonExperimentsTest {
             List.of(),
             0,
             null,
-            false);
+            RunMigration.CURRENT_VERSION);
 
     assertThat(plan.config(1).describe("trial").gossip().algorithm().name()).isEqualTo("gossip");
   }

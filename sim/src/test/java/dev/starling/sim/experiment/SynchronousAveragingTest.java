@@ -3,6 +3,7 @@ package dev.starling.sim.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.config.RunMigration;
 import dev.starling.sim.trial.VirtualTrials;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,16 @@ class SynchronousAveragingTest {
             "gossip.rate=" + gossipRate);
     Set<LearnerFigure> figures = Set.of(LearnerFigure.WORST_LOSS, LearnerFigure.MEAN_LOSS);
     TrialPlan plan =
-        new TrialPlan(run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null, false);
+        new TrialPlan(
+            run,
+            TrialMethod.SYNCHRONOUS,
+            0,
+            1,
+            figures,
+            List.of(),
+            0,
+            null,
+            RunMigration.CURRENT_VERSION);
     return new LearnerTrial(new VirtualTrials(), plan, Map.of());
   }
 }

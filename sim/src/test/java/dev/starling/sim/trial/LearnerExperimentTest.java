@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.config.RunMigration;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.TrialMethod;
 import dev.starling.sim.experiment.TrialPlan;
@@ -104,7 +105,15 @@ class LearnerExperimentTest {
         new VirtualTrials()
             .run(
                 new TrialPlan(
-                    growing, TrialMethod.GOSSIP, 0, 1, figures, List.of(), 0, null, false),
+                    growing,
+                    TrialMethod.GOSSIP,
+                    0,
+                    1,
+                    figures,
+                    List.of(),
+                    0,
+                    null,
+                    RunMigration.CURRENT_VERSION),
                 SEED);
     // Who has come stays in the window of 5 s, so it cannot be sooner.
     assertThat(of(measured, LearnerFigure.SETTLING)).as("seed %d", SEED).isBetween(5.0, 10.0);
@@ -134,7 +143,15 @@ class LearnerExperimentTest {
 
   private static TrialPlan plan(List<String> overrides, LearnerFigure... figures) {
     return new TrialPlan(
-        overrides, TrialMethod.GOSSIP, 0, REPEATS, Set.of(figures), List.of(), 0, null, false);
+        overrides,
+        TrialMethod.GOSSIP,
+        0,
+        REPEATS,
+        Set.of(figures),
+        List.of(),
+        0,
+        null,
+        RunMigration.CURRENT_VERSION);
   }
 
   private static double of(double[] figures, LearnerFigure figure) {

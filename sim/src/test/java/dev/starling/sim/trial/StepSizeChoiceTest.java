@@ -3,6 +3,7 @@ package dev.starling.sim.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.config.RunMigration;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.experiment.TrialMethod;
@@ -115,6 +116,14 @@ class StepSizeChoiceTest {
 
   private static TrialPlan plan(double factor, String... rates) {
     return new TrialPlan(
-        List.of(), TrialMethod.GOSSIP, 0, 1, Set.of(), List.of(rates), factor, List.of(), false);
+        List.of(),
+        TrialMethod.GOSSIP,
+        0,
+        1,
+        Set.of(),
+        List.of(rates),
+        factor,
+        List.of(),
+        RunMigration.CURRENT_VERSION);
   }
 }

@@ -146,7 +146,7 @@ public final class ExperimentCommand implements Callable<Integer> {
   }
 
   private static VirtualTrials trialsIn(Path directory) {
-    return new VirtualTrials(BehaviourVersion.hasFormerDefaults(directory.resolve(SweepRows.FILE)));
+    return new VirtualTrials(BehaviourVersion.ofExperiment(directory.resolve(SweepRows.FILE)));
   }
 
   private OptionalInt seedCount() {

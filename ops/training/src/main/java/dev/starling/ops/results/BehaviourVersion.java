@@ -18,8 +18,7 @@ import java.util.Optional;
  * 1. {@link RunMigration} migrates the runs of earlier versions.
  */
 public final class BehaviourVersion {
-  /** Version 4 changed only defaults, which a run stores as resolved values. */
-  private static final int CURRENT = 4;
+  private static final int CURRENT = RunMigration.CURRENT_VERSION;
 
   /** The line of {@code versions.txt}, with its line break. */
   static final String LINE = RunMigration.VERSION_PREFIX + CURRENT + "\n";
@@ -50,9 +49,9 @@ public final class BehaviourVersion {
         .toList();
   }
 
-  /** Returns whether an experiment has finished runs with the defaults of version 3 or earlier. */
-  public static boolean hasFormerDefaults(Path rows) {
-    return hasRuns(rows) && RunMigration.version(rows.resolveSibling(EXPERIMENT_FILE)) <= 3;
+  /** Returns the version of an experiment's finished runs; the current one if there are none. */
+  public static int ofExperiment(Path rows) {
+    return hasRuns(rows) ? RunMigration.version(rows.resolveSibling(EXPERIMENT_FILE)) : CURRENT;
   }
 
   /**
