@@ -74,7 +74,7 @@ public final class LanBenchmark implements Benchmark {
             "slowdown",
             () -> contenders(IID, UNLIMITED, methods(IID).subList(0, 1), Figure.SLOWDOWN, pace),
             new Target.WithoutTimeout(new Target.AtMostShareOf(DDP, 0.5)),
-            "the staleness target and bound, for which fast learners wait"));
+            "the straggler's fewer steps on its partition"));
     return all;
   }
 
@@ -89,17 +89,19 @@ public final class LanBenchmark implements Benchmark {
         "seconds",
         () -> contenders(workload, megabits, methods, Figure.SECONDS, pace),
         megabits == TARGET_MEGABITS
-            ? new Target.WithoutTimeout(target(methods))
+            ? new Target.WithoutTimeout(target(workload, methods))
             : new Target.None(),
-        "the staleness target, for which the nodes slow their learners down");
+        "the CPU time of the steps; on a slow link, the further steps that stale models need");
   }
 
-  /** Three times as fast as plain DDP, and no slower than any other method. */
-  private static Target target(List<Method> methods) {
+  /** Five times as fast as plain DDP, or three with label skew, and no slower than any method. */
+  private static Target target(LanWorkload workload, List<Method> methods) {
+    double shareOfDdp = workload.isSkewed() ? 1 / 3.0 : 1 / 5.0;
     return methods.stream()
         .<Target>map(
             method ->
-                new Target.AtMostShareOf(method.label(), method.label().equals(DDP) ? 1 / 3.0 : 1))
+                new Target.AtMostShareOf(
+                    method.label(), method.label().equals(DDP) ? shareOfDdp : 1))
         .reduce(Target.Both::new)
         .orElseThrow();
   }

@@ -111,7 +111,6 @@ final class StarlingLanTrainer implements LanTrainer {
             "steps.size=" + learningRate,
             "steps.schedule=constant",
             "measuring.evaluation=" + LanWorkload.EVALUATION_MILLIS + "ms",
-            "clock.spare-slow-nodes=false",
             "output.report=false"));
     keys.forEach(key -> words.addAll(List.of("--set", key)));
     int code = start(SUBMITTER, words, Path.of(run + ".log")).onExit().join().exitValue();
