@@ -1,12 +1,14 @@
 package dev.starling.summary;
 
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
+import dev.starling.run.RunDescription;
 
 /**
- * The settings that the nodes' controllers chose to hold the staleness target between machines.
- * Means are weighted by SGD steps.
+ * The settings that the nodes' controllers chose for the gossip between machines. Means are
+ * weighted by SGD steps.
  *
  * @param bits mean bits per parameter of a push to another machine
  * @param stepsPerUpdate mean SGD steps per update
@@ -14,9 +16,12 @@ import dev.starling.measure.LaneCounter;
  * @param remoteShare share of the pushes that went to another machine, 0 to 1
  * @param fanOut mean number of learners that mixed such a push
  * @param linkBytes bytes sent between machines
- * @param linkBudget mean bytes per second that a node allowed itself; null if no link was full
+ * @param linkBudget mean bytes per second that a node allowed itself, or under an exchange sent;
+ *     null if no link was full
  * @param bottleneck what was scarcest for most steps: {@code bandwidth}, {@code latency}, {@code
  *     cpu} or {@code none}
+ * @param exchanged true if machines exchanged in pairs; null if learners pushed between them
+ * @param maxStaleness the bound of {@code gossip.max-staleness}, in SGD steps; null without one
  */
 public record ControlSummary(
     double bits,
@@ -26,7 +31,12 @@ public record ControlSummary(
     double fanOut,
     long linkBytes,
     Double linkBudget,
-    String bottleneck) {
+    String bottleneck,
+    Boolean exchanged,
+    Double maxStaleness) {
+
+  /** A smaller share of slowed steps comes from the start of a run, before any measurement. */
+  private static final double NOTICEABLE_SHARE = 0.1;
 
   /** Returns null if no controller was active. */
   public static ControlSummary of(CounterTotals totals, int configuredSteps) {
@@ -44,7 +54,45 @@ public record ControlSummary(
         1 + (double) totals.get(LaneCounter.PUSHES_FANNED_OUT) / Math.max(1, remote),
         totals.get(LaneCounter.LINK_BYTES),
         budgeted == 0 ? null : (double) totals.get(LaneCounter.BUDGETED_BYTES) / budgeted,
-        bottleneck(totals));
+        bottleneck(totals),
+        null,
+        null);
+  }
+
+  /** Returns the summary with the run's own settings; null if no controller was active. */
+  static ControlSummary of(CounterTotals totals, RunDescription run) {
+    ControlSummary counted = of(totals, run.steps().perUpdate());
+    ControlSettings settings = run.gossip().control();
+    if (counted == null || !settings.exchanges()) {
+      return counted;
+    }
+    return new ControlSummary(
+        counted.bits,
+        counted.stepsPerUpdate,
+        counted.slowedShare,
+        counted.remoteShare,
+        counted.fanOut,
+        counted.linkBytes,
+        counted.linkBudget,
+        counted.bottleneck,
+        true,
+        Finite.orNull(settings.maxStaleness() * run.steps().perUpdate()));
+  }
+
+  /** Returns whether the learners were slowed down for a noticeable share of their steps. */
+  public boolean madeLearnersWait() {
+    return slowedShare >= NOTICEABLE_SHARE;
+  }
+
+  /** Returns whether machines exchanged in pairs. */
+  public boolean usedExchange() {
+    return Boolean.TRUE.equals(exchanged);
+  }
+
+  /** Returns whether the link, and neither the target nor a bound, set the staleness. */
+  public boolean leftStalenessToLink() {
+    boolean isLinkBound = bottleneck.equals("bandwidth") || bottleneck.equals("latency");
+    return usedExchange() && isLinkBound && !madeLearnersWait();
   }
 
   private static String bottleneck(CounterTotals totals) {

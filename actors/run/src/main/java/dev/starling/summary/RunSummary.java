@@ -1,5 +1,6 @@
 package dev.starling.summary;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.starling.measure.NodeOutages;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -105,6 +106,20 @@ public record RunSummary(
   /** Returns the name of each learner's site; empty unless the partitions are sites. */
   public List<String> siteNames() {
     return sites == null ? List.of() : sites.stream().map(SiteSummary::name).toList();
+  }
+
+  /**
+   * Returns whether the staleness is best told in SGD steps, because a link or a bound in steps
+   * limited the exchange between machines, whose updates then grow with the staleness.
+   */
+  @JsonIgnore
+  public boolean isStalenessInSteps() {
+    ControlSummary control = gossip == null ? null : gossip.control();
+    return control != null
+        && control.usedExchange()
+        && (control.leftStalenessToLink() || control.maxStaleness() != null)
+        && staleness != null
+        && staleness.steps() != null;
   }
 
   /** Returns the number of learners whose final model had diverged. */

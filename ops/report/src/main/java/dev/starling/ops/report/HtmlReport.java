@@ -105,7 +105,15 @@ public final class HtmlReport {
     page.close("header").line();
     page.open("div", "class", "tiles");
     scoreTiles(summary);
-    if (summary.staleness() != null && summary.staleness().mean() != null) {
+    if (summary.isStalenessInSteps()) {
+      tile(
+          "staleness, mean",
+          NumberFormats.fixed(summary.staleness().steps(), 1),
+          summary.gossip().control().leftStalenessToLink()
+              ? "SGD steps; set by the link"
+              : "SGD steps",
+          "");
+    } else if (summary.staleness() != null && summary.staleness().mean() != null) {
       Double law = summary.staleness().law();
       tile(
           "staleness, mean",
@@ -285,6 +293,12 @@ public final class HtmlReport {
         "The staleness of an origin at a holder is the number of the origin's updates that the"
             + " holder has not mixed yet. With n learners that update at rate r and push at rate λ,"
             + " its mean is r·H(n−1)/λ, so λ must grow as log n to hold it.");
+    if (summary.isStalenessInSteps()) {
+      paragraph(
+          "On a slow link between machines, an update grows with the staleness. The plots count"
+              + " such updates, of %s SGD steps on average."
+                  .formatted(NumberFormats.fixed(summary.gossip().control().stepsPerUpdate(), 1)));
+    }
     if (Boolean.TRUE.equals(summary.staleness().tooShort())) {
       page.element(
           "p",

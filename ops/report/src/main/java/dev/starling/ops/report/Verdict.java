@@ -45,7 +45,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
   }
 
   static Verdict of(RunSummary summary) {
-    Verdict verdict = ofScores(summary).with(backPressureNotice(summary.gossip()));
+    Verdict verdict = ofScores(summary).with(linkNotice(summary.gossip()));
     int diverged = summary.learnersDiverged();
     if (diverged > 0) {
       return new Verdict(
@@ -69,7 +69,10 @@ record Verdict(Outcome outcome, String headline, String detail) {
     return new Verdict(outcome, headline, sentence.isEmpty() ? detail : detail + " " + sentence);
   }
 
-  private static String backPressureNotice(GossipSummary gossip) {
+  private static String linkNotice(GossipSummary gossip) {
+    if (gossip != null && gossip.control() != null && gossip.control().leftStalenessToLink()) {
+      return "The link between machines set the staleness; --max-staleness bounds it.";
+    }
     if (gossip == null || !gossip.isHeldBack()) {
       return "";
     }

@@ -15,9 +15,11 @@ import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ClassScore;
 import dev.starling.summary.ClassesSummary;
 import dev.starling.summary.ClassifierMetrics;
+import dev.starling.summary.ControlSummary;
 import dev.starling.summary.DivergenceSummary;
 import dev.starling.summary.DivergenceSummary.Diverged;
 import dev.starling.summary.EvaluationSet;
+import dev.starling.summary.GossipSummary;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SampleSummary;
@@ -122,6 +124,17 @@ class ProblemDetectorTest {
         .isEqualTo("too little gossip for strongly non-IID partitions");
     assertThat(onlyOf(judge(bad.toBuilder().bounds(bounds).gossip(null).build(), PETS)).cause())
         .startsWith("gossip is off");
+  }
+
+  @Test
+  void shouldRecommendTheStalenessBoundIfTheLinkSetTheStaleness() {
+    ControlSummary control = new ControlSummary(8, 40, 0, 1, 1, 1, 1e5, "bandwidth", true, null);
+    GossipSummary gossip =
+        new GossipSummary(1.0, null, null, 1, 1, 0, 0, 0, null, 1, null, null, null, control);
+    RunSummary bad =
+        ofAccuracy(0.5, 0.9).toBuilder().loss(new Spread(0.1, 0.2, 0.3)).gossip(gossip).build();
+
+    assertThat(onlyOf(judge(bad, PETS)).remedy()).endsWith("--max-staleness");
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ClassesSummary;
 import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.EvaluationSet;
+import dev.starling.summary.GossipSummary;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunSummary;
@@ -246,6 +247,12 @@ public final class ProblemDetector {
               .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
           "more --updates");
     }
+    if ((isOnlyWorst || isPooledBetter()) && hasLinkSetStaleness()) {
+      return new Problem(
+          what,
+          "the link between machines carried too little gossip for strongly non-IID partitions",
+          "more --updates, or fresher models with --max-staleness");
+    }
     if (isOnlyWorst || isPooledBetter()) {
       return new Problem(
           what,
@@ -258,6 +265,11 @@ public final class ProblemDetector {
                 + " unsuitable")
             .formatted(run.model(), stepSize()),
         "another --step-size or --model, and check the target column");
+  }
+
+  private boolean hasLinkSetStaleness() {
+    GossipSummary gossip = summary.gossip();
+    return gossip != null && gossip.control() != null && gossip.control().leftStalenessToLink();
   }
 
   /** Returns whether the centralised baseline was computed and beats the trivial predictor. */

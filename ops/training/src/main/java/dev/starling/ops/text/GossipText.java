@@ -10,7 +10,6 @@ import dev.starling.summary.UpdateSummary;
 
 /** Formats the gossip section of a run summary. Not thread-safe. */
 final class GossipText {
-  private static final double NOTICEABLE_SHARE = 0.1;
   private static final double MBIT_PER_BYTE = 8e-6;
 
   private final SummaryLines lines;
@@ -45,7 +44,9 @@ final class GossipText {
         NumberFormats.count(gossip.lost()),
         NumberFormats.count(gossip.busy()),
         NumberFormats.bytes(gossip.bytes()));
-    if (gossip.control() != null) {
+    if (gossip.control() != null && gossip.control().usedExchange()) {
+      exchange(gossip.control());
+    } else if (gossip.control() != null) {
       lines.add("network", "%s", control(gossip.control()));
     } else if (gossip.isHeldBack()) {
       lines.add(
@@ -84,14 +85,48 @@ final class GossipText {
     }
   }
 
-  /** Returns what the nodes' controllers chose, and why. */
+  private void exchange(ControlSummary control) {
+    lines.add(
+        "network",
+        "machines averaged in pairs, at %.0f bits per parameter; %s",
+        control.bits(),
+        limitOfExchange(control));
+    if (control.madeLearnersWait()) {
+      lines.add(
+          "",
+          "learners waited for the link in %s %% of their steps, to hold --max-staleness %s",
+          NumberFormats.percent(control.slowedShare()),
+          figure(control.maxStaleness()));
+    } else if (control.leftStalenessToLink() && control.maxStaleness() == null) {
+      lines.add("", "for fresher models, --max-staleness STEPS makes learners wait for the link");
+    }
+  }
+
+  private static String limitOfExchange(ControlSummary control) {
+    String effect = control.madeLearnersWait() ? " limited the exchange" : " set the staleness";
+    return switch (control.bottleneck()) {
+      case "bandwidth" ->
+          "the link's bandwidth"
+              + (control.linkBudget() == null
+                  ? ""
+                  : " (" + figure(control.linkBudget() * MBIT_PER_BYTE) + " Mbit/s used)")
+              + effect;
+      case "latency" -> "the link's latency" + effect;
+      case "cpu" ->
+          NumberFormats.fixed(control.stepsPerUpdate(), 1)
+              + " steps per update saved CPU time on gossip";
+      default -> control.madeLearnersWait() ? "the link" + effect : "the link kept up";
+    };
+  }
+
+  /** Returns what the nodes' controllers chose for pushes, and why. */
   private static String control(ControlSummary control) {
     String choices =
         "%.0f bits per parameter, %s steps per update, %s"
             .formatted(
                 control.bits(),
                 NumberFormats.fixed(control.stepsPerUpdate(), 1),
-                control.slowedShare() < NOTICEABLE_SHARE ? "no waiting" : "learners waited");
+                control.madeLearnersWait() ? "learners waited" : "no waiting");
     return choices
         + switch (control.bottleneck()) {
           case "bandwidth" ->

@@ -2,12 +2,12 @@ package dev.starling.ops.text;
 
 import static dev.starling.ops.text.SummaryLines.figure;
 
+import dev.starling.summary.ControlSummary;
 import dev.starling.summary.InformationAge;
 import dev.starling.summary.MeasuredStaleness;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Settling;
-import java.util.List;
 
 /** Formats the staleness section of a run summary. Not thread-safe. */
 final class StalenessText {
@@ -21,25 +21,25 @@ final class StalenessText {
   static void add(RunSummary summary, SummaryLines lines) {
     StalenessText text = new StalenessText(lines);
     if (summary.staleness() != null) {
-      text.staleness(summary.staleness(), summary.siteNames());
+      text.staleness(summary);
     }
     if (summary.settling() != null) {
       text.settling(summary.settling());
     }
   }
 
-  private void staleness(MeasuredStaleness staleness, List<String> sites) {
+  private void staleness(RunSummary summary) {
+    MeasuredStaleness staleness = summary.staleness();
     if (staleness.mean() == null) {
       lines.add("staleness", "not measured: the run was too short");
       return;
     }
     lines.add(
         "staleness",
-        "%s%s updates%s%s%s",
-        NumberFormats.fixed(staleness.mean(), 3),
-        staleness.se() == null ? "" : " ± " + NumberFormats.fixed(staleness.se(), 3),
-        steps(staleness),
-        law(staleness),
+        "%s%s",
+        summary.isStalenessInSteps()
+            ? inSteps(staleness, summary.gossip().control())
+            : inUpdates(staleness),
         staleness.tooShort() == null ? "" : "; run too short for a reliable estimate");
     lines.detail(
         "",
@@ -63,9 +63,30 @@ final class StalenessText {
       lines.last(
           "stalest",
           staleness.stalest(),
-          sites,
+          summary.siteNames(),
           NumberFormats.fixed(staleness.stalest().staleness(), 2) + " updates");
     }
+  }
+
+  private static String inUpdates(MeasuredStaleness staleness) {
+    return "%s%s updates%s%s"
+        .formatted(
+            NumberFormats.fixed(staleness.mean(), 3),
+            staleness.se() == null ? "" : " ± " + NumberFormats.fixed(staleness.se(), 3),
+            steps(staleness),
+            law(staleness));
+  }
+
+  /** Leaves out the target, which an update that grows with the staleness would always meet. */
+  private static String inSteps(MeasuredStaleness staleness, ControlSummary control) {
+    String cause = control.leftStalenessToLink() ? ", set by the link" : "";
+    return "%s SGD steps%s%s; %s updates of %s steps"
+        .formatted(
+            NumberFormats.fixed(staleness.steps(), 1),
+            cause,
+            control.maxStaleness() == null ? "" : " (bound " + figure(control.maxStaleness()) + ")",
+            NumberFormats.fixed(staleness.mean(), 2),
+            NumberFormats.fixed(control.stepsPerUpdate(), 1));
   }
 
   private void age(InformationAge age) {
