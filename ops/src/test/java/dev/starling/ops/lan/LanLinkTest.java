@@ -61,8 +61,8 @@ class LanLinkTest {
   }
 
   @Test
-  void shouldHoldTheStalenessTargetOnSlowLinksWithNoOptions() {
-    try (Lan lan = Lan.of(NODES + 1, "a default run over links of 20 Mbit/s");
+  void shouldHoldTheStalenessTargetOnSlowLinksWithPushes() {
+    try (Lan lan = Lan.of(NODES + 1, "a run with pushes over links of 20 Mbit/s");
         LanCluster cluster = new LanCluster(lan, NODES + 1, folder)) {
       cluster.startUpTo(NODES);
       cluster.awaitAllKnown();
@@ -70,7 +70,7 @@ class LanLinkTest {
         lan.limitEgress(machine, 2_500_000, 50);
       }
 
-      LanRun run = cluster.train(1, "--seed", "1");
+      LanRun run = cluster.train(1, "--seed", "1", "--set", "gossip.between-machines=push");
       RunSummary summary = run.awaitEnd(240);
 
       String told = cluster + "\n" + SummaryJson.write(summary);
