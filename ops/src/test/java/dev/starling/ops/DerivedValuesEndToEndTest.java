@@ -36,14 +36,14 @@ class DerivedValuesEndToEndTest {
 
   @Test
   void shouldPrintADryRunAsJson() throws IOException {
-    JsonNode first =
+    JsonNode derived =
         new JsonMapper()
             .readTree(succeed("simulate --dry-run --format json " + SMALL, "run").out())
-            .at("/derived/0");
+            .at("/derived");
 
-    assertThat(first.get("key").asText()).isEqualTo("data.split");
-    assertThat(first.get("value").asText()).isEqualTo("dirichlet:0.1");
-    assertThat(first.get("reason").asText()).contains("label skew");
+    JsonNode split = derived.get(derived.findValuesAsText("key").indexOf("data.split"));
+    assertThat(split.get("value").asText()).isEqualTo("dirichlet:0.1");
+    assertThat(split.get("reason").asText()).contains("label skew");
   }
 
   @Test

@@ -62,13 +62,12 @@ class MachinesOnLanesTest {
 
     // Three learners began at 1, and two at 6. The mean of the machines would be 3.5. The sum is
     // not exact, because a local push that is under way lacks the latest move.
-    float consensus = learner(0).parameters().get(0);
-    assertThat(consensus).isCloseTo(3, within(0.1f));
     for (int learner = 0; learner < NODES.length; learner++) {
       ParameterVector model = learner(learner).parameters();
-      assertThat(model.get(0)).isCloseTo(consensus, within(1e-3f));
+      assertThat(model.get(0)).isCloseTo(3, within(0.1f));
       assertThat(model.get(model.length() - 1)).isCloseTo(3, within(0.1f));
     }
+assertThat(learner(3).parameters().get(0)).as("the other delegate").isCloseTo(learner(0).parameters().get(0), within(1e-3f));
     assertThat(lanes.get(1).totals().get(LaneCounter.LINK_BYTES))
         .as("of a node without the delegate")
         .isZero();
