@@ -1,5 +1,6 @@
 package dev.starling.cluster.placement;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.sharding.typed.ClusterShardingSettings;
@@ -13,10 +14,10 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * This node's shard regions and allocation strategies, which place learners and route messages to
- * them. Movable learners are placed by Akka's default strategy, constrained by {@link
- * RestingAllocation} and {@link SparingAllocation}. Learners with node-local data are pinned to
- * that node, as assigned by {@link dev.starling.run.DataPlacement}, and pipeline stages to the
- * nodes that {@link StagePlanner} chooses.
+ * them. Movable learners are placed by {@link RoundRobinAllocation} and Akka's default strategy,
+ * constrained by {@link RestingAllocation} and {@link SparingAllocation}. Learners with node-local
+ * data are pinned to that node, as assigned by {@link dev.starling.run.DataPlacement}, and pipeline
+ * stages to the nodes that {@link StagePlanner} chooses.
  */
 public record LearnerPlacement(
     ActorRef<ShardingEnvelope<LearnerMessage>> movable,
@@ -26,11 +27,14 @@ public record LearnerPlacement(
 
   /** Starts this node's shard regions. Every node must call this before it joins. */
   public static LearnerPlacement init(ActorSystem<?> system, LaneGroup lanes) {
+    Address self = Cluster.get(system).selfMember().address();
     SparingAllocation sparing =
         new SparingAllocation(
-            ClusterSharding.get(system)
-                .defaultShardAllocationStrategy(ClusterShardingSettings.create(system)),
-            Cluster.get(system).selfMember().address());
+            new RoundRobinAllocation(
+                ClusterSharding.get(system)
+                    .defaultShardAllocationStrategy(ClusterShardingSettings.create(system)),
+                self),
+            self);
     RestingAllocation allocation = new RestingAllocation(sparing, SystemNanoClock.INSTANCE);
     return new LearnerPlacement(
         LearnerShards.init(system, lanes, allocation),

@@ -55,6 +55,27 @@ class SparingAllocationTest {
     }
   }
 
+  @Test
+  void shouldSpreadTheFirstShardsEvenlyInWhateverOrderTheyAreAskedFor() {
+    try (TestMember first = new TestMember(QUICK).form();
+        TestMember second = new TestMember(ConfigFactory.empty()).join(first).awaitUp()) {
+      TestProbe<String> homes = TestProbe.create(first.system);
+      init(first, homes.getRef());
+      init(second, homes.getRef());
+      homes.awaitAssert(TIMEOUT, () -> assertThat(regions(first)).isEqualTo(2));
+
+      // By load alone, the shards 0 and 1 would share a node.
+      String[] nodes = new String[4];
+      for (int id : new int[] {0, 2, 1, 3}) {
+        ClusterSharding.get(first.system).entityRefFor(TYPE, Integer.toString(id)).tell("where");
+        nodes[id] = homes.receiveMessage(TIMEOUT);
+      }
+
+      assertThat(nodes[0]).isNotEqualTo(nodes[1]).isEqualTo(nodes[2]);
+      assertThat(nodes[3]).isEqualTo(nodes[1]);
+    }
+  }
+
   private static List<String> dealt(
       TestMember member, SparingAllocation allocation, TestProbe<String> homes, String... spared) {
     allocation.spare(List.of(spared));
@@ -91,7 +112,10 @@ class SparingAllocationTest {
     ClusterSharding sharding = ClusterSharding.get(member.system);
     SparingAllocation allocation =
         new SparingAllocation(
-            sharding.defaultShardAllocationStrategy(ClusterShardingSettings.create(member.system)),
+            new RoundRobinAllocation(
+                sharding.defaultShardAllocationStrategy(
+                    ClusterShardingSettings.create(member.system)),
+                member.system.address()),
             member.system.address());
     sharding.init(
         Entity.of(
