@@ -20,6 +20,7 @@ import java.util.Set;
  */
 final class SweepPoints {
   private static final String LABEL = "label";
+  private static final String SEED = "seed";
   private static final String SEEDS = "seeds";
   private static final int MAX_POINTS = 10_000;
 
@@ -67,12 +68,15 @@ final class SweepPoints {
     for (ConfigObject armBlock :
         file.blocks("arms", List.of(ConfigValueFactory.fromMap(Map.of())))) {
       Map<String, ConfigValue> arm = ExperimentText.leaves(armBlock, "");
-      file.requireKnown(arm, plus(plus(engine.known(arm.keySet()), SEEDS), LABEL), "arms.");
+      file.requireKnown(arm, plus(engine.known(arm.keySet()), SEED, SEEDS, LABEL), "arms.");
       String label = arm.containsKey(LABEL) ? ExperimentText.text(arm.get(LABEL)) : "measured";
       int seeds = file.whole(arm, SEEDS, file.whole(file.root(), SEEDS, 20, 1), 0);
+      int seed =
+          file.whole(
+              arm, SEED, file.whole(file.root(), SEED, 1, Integer.MIN_VALUE), Integer.MIN_VALUE);
       for (Map<String, ConfigValue> settings : product(sweep, arm)) {
         try {
-          points.add(point(label, settings, rules, seeds));
+          points.add(point(label, settings, rules, seed, seeds));
         } catch (RunConfigException refusal) {
           if (!reportsRefusals) {
             throw refusal;
@@ -127,6 +131,7 @@ final class SweepPoints {
       String label,
       Map<String, ConfigValue> settings,
       List<Map<String, ConfigValue>> rules,
+      int seed,
       int seeds) {
     int learners = file.whole(settings, engine.learnersKey(), 1, 1);
     Map<String, ConfigValue> chosen = new LinkedHashMap<>(settings);
@@ -142,7 +147,6 @@ final class SweepPoints {
     chosen.remove(SEEDS);
     chosen.put(engine.learnersKey(), settings.get(engine.learnersKey()));
     mentioned.addAll(chosen.keySet());
-    int seed = file.whole(file.root(), "seed", 1, Integer.MIN_VALUE);
     return new SweepPoint(
         label,
         engine.trial(chosen, seed, wanted, this::place),
@@ -181,9 +185,9 @@ final class SweepPoints {
     return all;
   }
 
-  private static List<String> plus(List<String> keys, String more) {
+  private static List<String> plus(List<String> keys, String... more) {
     List<String> all = new ArrayList<>(keys);
-    all.add(more);
+    all.addAll(List.of(more));
     return all;
   }
 

@@ -63,7 +63,7 @@ record SweepRow(
     List<List<String>> lines = new ArrayList<>();
     lines.add(List.of("arm", "experiment arm (one curve of the plot)"));
     experiment.keys().forEach(key -> lines.add(List.of(key.column(), key.meaning())));
-    lines.add(List.of("seed", "random seed; all arms use the same seeds"));
+    lines.add(List.of("seed", "random seed; all arms use the same seeds unless one sets its own"));
     lines.add(List.of("theory_kind", "exact, estimate, upper_bound or none"));
     experiment.engine().checks().forEach(each -> lines.add(List.of(each.column(), each.meaning())));
     for (SweptFigure figure : experiment.engine().figures()) {

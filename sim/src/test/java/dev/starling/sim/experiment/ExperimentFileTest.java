@@ -159,6 +159,17 @@ class ExperimentFileTest {
   }
 
   @Test
+  void shouldLetAnArmSetItsOwnFirstSeed() throws IOException {
+    Path file = write(HEAD + "seed = 5\narms = [{ label = a }, { label = b, seed = 11 }]\n");
+
+    assertThat(
+            ExperimentFile.read(file, List.of("sweep.learners=3"), OptionalInt.empty(), ENGINES)
+                .points())
+        .extracting(SweepPoint::firstSeed)
+        .containsExactly(5L, 11L);
+  }
+
+  @Test
   void shouldReadEveryBundledExperiment() throws IOException {
     Path folder = Path.of(Files.isDirectory(Path.of("experiments")) ? "." : "sim", "experiments");
     try (Stream<Path> files = Files.list(folder)) {
