@@ -69,6 +69,9 @@ final class ExchangeResponder implements AutoCloseable {
   /** Answers as much as the link takes, and returns the number of frames. */
   int poll() {
     isBlocked = false;
+    if (!context.model.canExchange() && !context.model.needsModel()) {
+      return 0;
+    }
     int frames = 0;
     for (int i = 0; i < slots.size(); i++) {
       Slot slot = slots.get(i);
@@ -77,24 +80,6 @@ final class ExchangeResponder implements AutoCloseable {
       }
     }
     return frames;
-  }
-
-  /** Hands the complete requests to a learner that needs a model, as ordinary pushes. */
-  void donateModels() {
-    isBlocked = false;
-    for (int i = 0; i < slots.size() && context.model.needsModel(); i++) {
-      Slot slot = slots.get(i);
-      if (slot.isOpen && slot.request.isComplete()) {
-        slot.isOpen = false;
-        long[] versions = slot.request.metadata.versions();
-        ExchangeFrame frame = context.aim(slot.request, 0);
-        context.host.deliverToOwn(
-            frame.carry(FrameKind.PUSH_VERSIONS, versions, 0, versions.length));
-        context.host.deliverToOwn(
-            frame.carry(
-                FrameKind.PUSH_PARAMETERS, 0, context.view(slot.values, 0, context.parameters)));
-      }
-    }
   }
 
   @Override
@@ -125,6 +110,9 @@ final class ExchangeResponder implements AutoCloseable {
     int offset = reply.nextOffset();
     int count =
         reply.nextCount(Math.min(slot.request.done - reply.done, context.capacity(maxBytes)));
+    if (context.model.needsModel()) {
+      return acknowledge(slot, offset, count);
+    }
     // Two machines that exchange the same slice with each other would otherwise swap their values.
     float weight = initiator.awaitsMoveOf(offset + count / 2) ? WEIGHT / 2 : WEIGHT;
     ParameterVector move = context.values;
@@ -150,6 +138,31 @@ final class ExchangeResponder implements AutoCloseable {
       slot.isOpen = false;
       context.onSent(reply.peer);
       context.complete(slot.request);
+    }
+    return true;
+  }
+
+  /**
+   * Answers with a move of zero for a learner that needs a model, because the initiator's {@link
+   * RequestWindow} holds back the rest of an unanswered request. Hands the complete request to that
+   * learner as an ordinary push.
+   */
+  private boolean acknowledge(Slot slot, int offset, int count) {
+    Kernels.clear(context.values, 0, count);
+    ExchangeFrame frame = slot.reply.aim(context.frame, context.model.versions(), slot.moveRate);
+    frame.carry(FrameKind.REPLY_MOVE, offset, context.encode(context.values, 0, count));
+    if (!context.host.send(frame)) {
+      return false;
+    }
+    slot.reply.done += count;
+    if (slot.reply.isComplete()) {
+      slot.isOpen = false;
+      context.onSent(slot.reply.peer);
+      long[] versions = slot.request.metadata.versions();
+      ParameterView model = context.view(slot.values, 0, context.parameters);
+      frame = context.aim(slot.request, 0);
+      context.host.deliverToOwn(frame.carry(FrameKind.PUSH_VERSIONS, versions, 0, versions.length));
+      context.host.deliverToOwn(frame.carry(FrameKind.PUSH_PARAMETERS, 0, model));
     }
     return true;
   }

@@ -30,7 +30,7 @@ import dev.starling.version.VersionVector;
  *
  * <p>Unlike {@link ExchangeProtocol}, there is no handshake and no retransmission, because each
  * would cost a round trip. A lost reply acts like a push. A learner that has no model takes the
- * next request as a push and does not answer.
+ * next request as a push, and answers with moves of zero.
  *
  * <p>The host passes frames to {@link #onFrame}, and calls {@link #poll} after them, when the link
  * has room again, and at {@link #deadlineNs}. Memory: one model for each request in progress, at
@@ -95,8 +95,7 @@ public final class MachineExchange implements AutoCloseable {
     }
     if (!context.model.canExchange()) {
       initiator.abandon();
-      responder.donateModels();
-      return 0;
+      return responder.poll();
     }
     // Replies go first: their requests only grow older while they wait.
     return responder.poll() + initiator.poll(nowNs);
