@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.run.RunAssembly;
 import dev.starling.summary.RunSummariser;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import org.deeplearning4j.nn.conf.layers.DenseLayer;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nd4j.linalg.activations.Activation;
 
 /** What becomes of the statistics of batch normalisation where learners know different classes. */
@@ -26,12 +29,40 @@ class RunningStatisticsTest {
 
   @Test
   void shouldTellTheClassesOfOthersBetterWhenTheyAreMixed() throws IOException {
+    Path file = network(true);
+
+    double mixed = worstAccuracy("dl4j:" + file);
+    double local = worstAccuracy("dl4j:" + file + "?batch-norm=local");
+
+    assertThat(mixed).as("mixed, while local gives %s", local).isGreaterThan(local + 0.02);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldStayValidWhenMachinesExchangeOnASlowLink(boolean keepsLogarithms) throws IOException {
+    VirtualOutcome outcome =
+        Configured.run(
+            "algorithm.name=anchored-gossip data.source=digits data.split=dirichlet:0.5"
+                + " run.learners=3 run.updates=300 machines.count=3 machines.bandwidth=[3e5]"
+                + " run.model=dl4j:"
+                + network(keepsLogarithms));
+
+    assertThat(outcome.counters().get(LearnerCounter.QUARANTINES)).isZero();
+    assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(0.85);
+  }
+
+  private Path network(boolean keepsLogarithms) throws IOException {
     MultiLayerConfiguration network =
         new NeuralNetConfiguration.Builder()
             .seed(1)
             .list()
             .layer(new DenseLayer.Builder().nIn(PIXELS).nOut(HIDDEN).build())
-            .layer(new BatchNormalization.Builder().nIn(HIDDEN).nOut(HIDDEN).build())
+            .layer(
+                new BatchNormalization.Builder()
+                    .useLogStd(keepsLogarithms)
+                    .nIn(HIDDEN)
+                    .nOut(HIDDEN)
+                    .build())
             .layer(
                 new OutputLayer.Builder()
                     .nIn(HIDDEN)
@@ -39,12 +70,7 @@ class RunningStatisticsTest {
                     .activation(Activation.SOFTMAX)
                     .build())
             .build();
-    Path file = Files.writeString(folder.resolve("network.json"), network.toJson());
-
-    double mixed = worstAccuracy("dl4j:" + file);
-    double local = worstAccuracy("dl4j:" + file + "?batch-norm=local");
-
-    assertThat(mixed).as("mixed, while local gives %s", local).isGreaterThan(local + 0.02);
+    return Files.writeString(folder.resolve("network.json"), network.toJson());
   }
 
   private static double worstAccuracy(String model) {

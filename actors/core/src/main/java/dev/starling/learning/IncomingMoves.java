@@ -17,21 +17,21 @@ import dev.starling.params.ParameterView;
 final class IncomingMoves implements AutoCloseable {
   private final MixedModel model;
   private final UpdateProcess updates;
-  private final int[] statistics;
+  private final int[] variances;
   private final FrameValidator validator;
   private final SourceMetadata metadata = new SourceMetadata();
   private final ParameterView slice = new ParameterView();
 
-  /** A copy of the move with {@link #limitStatistics limited} entries; null until needed. */
+  /** A copy of the move with {@link #limitVariances limited} entries; null until needed. */
   private ParameterVector limited;
 
   /**
-   * @param statistics indices of the model's running statistics; not copied
+   * @param variances indices of the model's running variances; not copied
    */
-  IncomingMoves(MixedModel model, UpdateProcess updates, int[] statistics) {
+  IncomingMoves(MixedModel model, UpdateProcess updates, int[] variances) {
     this.model = model;
     this.updates = updates;
-    this.statistics = statistics;
+    this.variances = variances;
     validator = new FrameValidator(model.versions(), model.parameters());
   }
 
@@ -46,7 +46,7 @@ final class IncomingMoves implements AutoCloseable {
     } else if (!model.guard().isSane(frame.parameters())) {
       model.counters().increment(LearnerCounter.FRAMES_INSANE);
     } else {
-      ParameterView move = limitStatistics(frame.offset(), frame.parameters());
+      ParameterView move = limitVariances(frame.offset(), frame.parameters());
       model.move(frame.offset(), move);
       updates.onMove(frame.offset(), move, frame.capacityIntegral(), nowNs, effects);
       model.counters().increment(LearnerCounter.FRAMES_MIXED);
@@ -80,11 +80,11 @@ final class IncomingMoves implements AutoCloseable {
   }
 
   /**
-   * A move was computed from earlier values, and could make a running variance negative. A
-   * statistic therefore moves by at most half of its magnitude.
+   * A move was computed from earlier values, and could make a running variance negative. A variance
+   * therefore loses at most half of its value.
    */
-  private ParameterView limitStatistics(int offset, ParameterView move) {
-    if (statistics.length == 0) {
+  private ParameterView limitVariances(int offset, ParameterView move) {
+    if (variances.length == 0) {
       return move;
     }
     if (limited == null || limited.length() < move.length()) {
@@ -93,10 +93,10 @@ final class IncomingMoves implements AutoCloseable {
     }
     Kernels.clear(limited, 0, move.length());
     Kernels.axpy(1, move, limited, 0);
-    for (int index : statistics) {
+    for (int index : variances) {
       if (index >= offset && index - offset < move.length()) {
-        float most = Math.abs(model.theta().get(index)) / 2;
-        limited.set(index - offset, Math.max(-most, Math.min(most, move.get(index - offset))));
+        float least = -model.theta().get(index) / 2;
+        limited.set(index - offset, Math.max(least, move.get(index - offset)));
       }
     }
     return slice.wrap(limited, 0, move.length());

@@ -180,7 +180,7 @@ record LearnerParts(
             .<GossipProtocol>map(passes -> new StageProtocol(protocol, passes, model))
             .orElse(protocol),
         Optional.ofNullable(anchor),
-        new IncomingMoves(model, updates, task.runningStatistics()),
+        new IncomingMoves(model, updates, task.runningVariances()),
         anchor != null && method.optimizer() instanceof AdamOptimizer adam ? adam : null,
         guard);
   }

@@ -48,6 +48,11 @@ public interface LocalTask {
     return new int[0];
   }
 
+  /** Returns those of the {@link #runningStatistics} that must stay positive; none by default. */
+  default int[] runningVariances() {
+    return new int[0];
+  }
+
   /** Completes the optimizer's step on θ; does nothing by default. */
   default void afterStep(ParameterVector theta, double stepSize) {}
 

@@ -19,6 +19,11 @@ public interface LibraryModel extends Model {
   /** Returns the indices in θ of the running statistics of batch normalization; not a copy. */
   int[] runningStatistics();
 
+  /** Returns those of the {@link #runningStatistics} that must stay positive; not a copy. */
+  default int[] runningVariances() {
+    return new int[0];
+  }
+
   /**
    * Announces the training step whose gradient is computed next.
    *

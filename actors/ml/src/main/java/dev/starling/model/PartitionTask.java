@@ -131,6 +131,11 @@ public final class PartitionTask implements LocalTask {
   }
 
   @Override
+  public int[] runningVariances() {
+    return library == null ? new int[0] : library.runningVariances();
+  }
+
+  @Override
   public void afterStep(ParameterVector theta, double stepSize) {
     if (library != null) {
       library.afterStep(theta, stepSize);

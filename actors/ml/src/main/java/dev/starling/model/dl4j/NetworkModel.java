@@ -92,6 +92,11 @@ final class NetworkModel implements LibraryModel {
   }
 
   @Override
+  public int[] runningVariances() {
+    return statistics.variances();
+  }
+
+  @Override
   public int[] ownParameters() {
     return spec.areStatisticsLocal()
         ? IntStream.concat(Arrays.stream(frozen), Arrays.stream(statistics.indices())).toArray()
