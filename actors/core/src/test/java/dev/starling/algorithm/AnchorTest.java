@@ -51,6 +51,37 @@ class AnchorTest {
   }
 
   @Test
+  void shouldTakeAMoveLikeTheModelThatWouldCauseIt() {
+    settleAtFourReceiptsPerUpdate();
+    // As above: y = -0.2 and p = 0.8, and a model of 10 moves y by 5.1.
+    step(1);
+    received.fill(5.1f);
+
+    // The slices of a move start anywhere, and wrap around.
+    anchor.move(y, 300, new ParameterView().wrap(received, 300, LENGTH - 300));
+    assertThat(y.get(299)).isCloseTo(-0.2f, within(1e-5f));
+    assertThat(anchor.model().get(299)).isZero();
+    anchor.move(y, 0, new ParameterView().wrap(received, 0, 300));
+
+    for (int index : new int[] {0, 299, 300, LAST}) {
+      assertThat(anchor.model().get(index)).isCloseTo(0.02f * 10, within(1e-5f));
+      assertThat(y.get(index)).isCloseTo((10 - 0.2f) / 2 - 0.2f * 0.8f, within(1e-5f));
+    }
+  }
+
+  @Test
+  void shouldApplyAWholeStepOnceEnoughMovesHaveArrived() {
+    settleAtFourReceiptsPerUpdate();
+    step(1);
+    received.fill(0);
+    for (int i = 0; i < 60; i++) {
+      anchor.move(y, 0, new ParameterView().wrap(received, 0, LENGTH));
+    }
+    assertThat(y.get(LAST)).isCloseTo(-1, within(1e-3f));
+    assertThat(anchor.pendingSteps()).isLessThan(1e-3);
+  }
+
+  @Test
   void shouldApplyAWholeStepOnceEnoughModelsHaveArrived() {
     settleAtFourReceiptsPerUpdate();
     step(1);

@@ -1,0 +1,138 @@
+package dev.starling.gossiprate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.starling.gossiprate.NodeChoice.Bottleneck;
+import dev.starling.random.RandomStream;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The contract of the controller, in an open loop with a staleness target of 1. */
+class ExchangeControllerTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final int UPDATES_PER_SECOND = 1000;
+  private static final int PARAMETERS = 100_000;
+  private static final double UNBOUNDED = Double.POSITIVE_INFINITY;
+  private static final ControlSettings DEFAULT = ControlSettings.ofExchange(true, UNBOUNDED);
+
+  private final NodeMeasurements measured = new NodeMeasurements();
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  void shouldNeverLimitThePaceWithoutABoundOnTheStaleness(long seed) {
+    RandomStream random = RandomStream.named(seed, "measurements", 0);
+    int hosted = 1 + random.nextInt(4);
+    ExchangeController controller = placed(DEFAULT, PARAMETERS, 2 + random.nextInt(15), hosted);
+
+    for (int period = 0; period < 300; period++) {
+      // Longer updates save gossip time in proportion.
+      long gossipNs = wide(random) / controller.choice().plan().updateLength();
+      measured.addWork(wide(random), wide(random), gossipNs, SECOND);
+      measured.addBlocked(wide(random));
+      measured.addLinkBytes(wide(random));
+      measured.addEncoded(wide(random), wide(random));
+      if (random.nextInt(3) > 0) {
+        measured.addExchange(wide(random), wide(random));
+        measured.addLag(true, wide(random), wide(random));
+      }
+      NodeChoice choice = controller.decide(measured, SECOND);
+
+      assertThat(choice.plan().maxRate()).as("seed %d", seed).isInfinite();
+      assertThat(choice.isSlowed()).as("seed %d", seed).isFalse();
+      assertThat(choice.plan().isLocal()).as("seed %d", seed).isTrue();
+      assertThat(choice.exchangesPerSecond()).as("seed %d", seed).isFinite().isPositive();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 100, 10_000})
+  void shouldLetTheUpdateLengthFollowTheStalenessWithoutACap(int staleness) {
+    NodeChoice choice = settle(placed(DEFAULT), 1, staleness);
+
+    assertThat(choice.plan().updateLength()).isCloseTo(staleness, withinPercentage(20));
+    assertThat(choice.bottleneck()).isEqualTo(Bottleneck.BANDWIDTH);
+  }
+
+  @Test
+  void shouldReturnToShortUpdatesAndWholeModelsWhenTheLinkRecovers() {
+    ExchangeController controller = placed(DEFAULT);
+    assertThat(settle(controller, 1, 100).bits()).isEqualTo(Byte.SIZE);
+
+    NodeChoice choice = settle(controller, 0.01, 1);
+
+    assertThat(choice.plan().updateLength()).isEqualTo(1);
+    assertThat(choice.bottleneck()).isEqualTo(Bottleneck.NONE);
+    assertThat(choice.bits()).isEqualTo(Float.SIZE);
+  }
+
+  @Test
+  void shouldAskForMoreExchangesWhileTheStalenessIsAboveItsTarget() {
+    assertThat(settle(placed(DEFAULT), 0.1, 1.1).exchangesPerSecond())
+        .isGreaterThan(settle(placed(DEFAULT), 0.1, 0.9).exchangesPerSecond());
+  }
+
+  @Test
+  void shouldQuantizeNeitherATinyModelNorAgainstTheSettings() {
+    ControlSettings exact = ControlSettings.ofExchange(false, UNBOUNDED);
+
+    assertThat(settle(placed(exact), 1, 100).bits()).isEqualTo(Float.SIZE);
+    assertThat(settle(placed(DEFAULT, 10, 4, 1), 1, 100).bits()).isEqualTo(Float.SIZE);
+  }
+
+  @Test
+  void shouldSlowDownByTheFactorByWhichTheStalenessExceedsItsBound() {
+    ControlSettings bounded = ControlSettings.ofExchange(true, 20);
+
+    NodeChoice exceeded = settle(placed(bounded), 1, 100);
+
+    assertThat(exceeded.plan().maxRate()).isCloseTo(UPDATES_PER_SECOND / 5.0, withinPercentage(25));
+    assertThat(exceeded.isSlowed()).isTrue();
+    assertThat(settle(placed(bounded), 1, 5).plan().maxRate()).isGreaterThan(UPDATES_PER_SECOND);
+  }
+
+  @Test
+  void shouldLeaveASingleMachineAlone() {
+    assertThat(settle(placed(DEFAULT, PARAMETERS, 1, 4), 0, 1)).isEqualTo(NodeChoice.NONE);
+  }
+
+  /**
+   * Repeats one period until the moving averages have settled.
+   *
+   * @param load the share of the time with an exchange in progress
+   */
+  private NodeChoice settle(ExchangeController controller, double load, double staleness) {
+    int exchanges = 10;
+    for (int period = 0; period < 100; period++) {
+      measured.addWork(UPDATES_PER_SECOND, SECOND, 0, SECOND);
+      for (int i = 0; i < exchanges; i++) {
+        long durationNs = (long) (load * SECOND / exchanges);
+        measured.addExchange(durationNs, durationNs / 2);
+        measured.addLag(true, staleness, staleness);
+      }
+      controller.decide(measured, SECOND);
+    }
+    return controller.choice();
+  }
+
+  private static ExchangeController placed(ControlSettings settings) {
+    return placed(settings, PARAMETERS, 4, 1);
+  }
+
+  private static ExchangeController placed(
+      ControlSettings settings, int parameters, int machines, int hosted) {
+    ExchangeController controller =
+        new ExchangeController(settings, 1, bits -> (double) parameters * bits / Byte.SIZE);
+    int[] machineOf = IntStream.range(0, machines * hosted).map(id -> id / hosted).toArray();
+    controller.place(
+        new Placement(machineOf, IntStream.of(machineOf).asLongStream().toArray()), 0, hosted, 1);
+    return controller;
+  }
+
+  /** Draws 0, or a number of any magnitude up to a million. */
+  private static int wide(RandomStream random) {
+    return random.nextInt(1 << random.nextInt(21));
+  }
+}
