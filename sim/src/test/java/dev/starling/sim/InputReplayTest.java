@@ -3,6 +3,7 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.config.RunConfig;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.recording.InputRecorder;
 import dev.starling.recording.InputReplay;
@@ -14,8 +15,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.channels.Channels;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One learner's inputs, recorded in company and fed to it again when it is alone. */
 class InputReplayTest {
@@ -56,6 +61,31 @@ class InputReplayTest {
                 VirtualOptions.DEFAULT.withMachines(machines.withControl(ControlSettings.OFF)),
                 20));
     assertThat(replay(RUN, recording).isEqual()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5})
+  void shouldRepeatALearnerWhoseMachineExchangesInPairs(int machines) {
+    RunConfig config =
+        RunConfig.load(
+            Optional.empty(),
+            List.of(
+                "data.source=digits",
+                "run.model=softmax",
+                "run.learners=5",
+                "run.updates=0",
+                "run.seconds=1",
+                "gossip.between-machines=exchange",
+                "machines.count=" + machines,
+                "machines.bandwidth=[1e5]"));
+    RunDescription run = config.describe("test");
+
+    byte[] recording = record(run, VirtualOptionsReader.read(config.virtual(), run), 1);
+
+    InputReplay.Result result = replay(run, recording);
+    assertThat(result.difference()).isEmpty();
+    assertThat(result.isEqual()).isTrue();
+    assertThat(result.inputs()).isGreaterThan(300);
   }
 
   @Test
@@ -113,7 +143,7 @@ class InputReplayTest {
             new VirtualCluster(
                 run.learners(),
                 run.seed(),
-                true,
+                run.clock().isPaced(),
                 0,
                 (id, incarnation) -> assembly.newLearner(id, incarnation, workspace),
                 options)) {

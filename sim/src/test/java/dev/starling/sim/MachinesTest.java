@@ -17,12 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Simulated machines, and their controllers in the closed loop. */
+/** Simulated machines, and their pacing controllers in the closed loop. */
 class MachinesTest {
   /** A tiny model, whose pushes cost as much as those of the default one. */
   private static final String TINY =
       "run.model=linear data.source=synthetic:linear data.split=ranges steps.size=0.01 steps.batch=1"
-          + " algorithm.name=gossip machines.parameters=13000 measuring.grid=50ms ";
+          + " algorithm.name=gossip gossip.between-machines=push machines.parameters=13000"
+          + " measuring.grid=50ms ";
 
   private static final String THREE = TINY + "run.learners=15 machines.count=3 ";
 
@@ -172,13 +173,15 @@ class MachinesTest {
     assertThat(ControlSummary.of(outcome.measured().totals(), 1)).isNull();
   }
 
-  @Test
-  void shouldLearnWithAdamWhoseSecondMomentCrossesTheLinksToo() {
+  @ParameterizedTest
+  @ValueSource(strings = {"push", "exchange"})
+  void shouldLearnWithAdamWhoseSecondMomentCrossesTheLinksToo(String betweenMachines) {
     VirtualOutcome outcome =
         Configured.run(
             "data.source=digits run.model=mlp:16 run.learners=10 run.updates=300 data.split=sorted"
                 + " algorithm.name=anchored-gossip steps.optimizer=adam machines.count=2"
-                + " machines.bandwidth=[1e6]");
+                + " machines.bandwidth=[1e6] gossip.between-machines="
+                + betweenMachines);
 
     assertThat(outcome.counters().get(LearnerCounter.FRAMES_OUT_OF_ORDER)).isZero();
     assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(0.8);
