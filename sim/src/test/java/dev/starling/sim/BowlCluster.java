@@ -6,6 +6,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.measure.StalenessSummary;
+import dev.starling.run.LearnerSource;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import java.util.function.IntFunction;
@@ -26,6 +27,20 @@ final class BowlCluster implements AutoCloseable {
       IntToDoubleFunction optimum,
       int parameters,
       VirtualOptions options) {
+    this(learners, seed, settings, optimum, id -> 1, parameters, options);
+  }
+
+  /**
+   * @param speeds by learner; for natural clocks only
+   */
+  BowlCluster(
+      int learners,
+      long seed,
+      IntFunction<LearnerSettings> settings,
+      IntToDoubleFunction optimum,
+      IntToDoubleFunction speeds,
+      int parameters,
+      VirtualOptions options) {
     topology = Topologies.parse("complete", learners, seed);
     tasks = new BowlTask[learners];
     for (int i = 0; i < learners; i++) {
@@ -39,8 +54,18 @@ final class BowlCluster implements AutoCloseable {
               seed,
               paced,
               0,
-              (id, incarnation) ->
-                  new Learner(id, settings.apply(id), tasks[id], topology, seed, incarnation),
+              new LearnerSource() {
+                @Override
+                public Learner newLearner(int id, int incarnation) {
+                  return new Learner(
+                      id, settings.apply(id), tasks[id], topology, seed, incarnation);
+                }
+
+                @Override
+                public double speed(int id) {
+                  return speeds.applyAsDouble(id);
+                }
+              },
               options);
     } catch (RuntimeException fault) {
       closeTasks();

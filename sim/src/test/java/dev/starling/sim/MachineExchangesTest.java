@@ -1,0 +1,197 @@
+package dev.starling.sim;
+
+import static dev.starling.sim.Configured.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.LaneCounter;
+import dev.starling.random.RandomStream;
+import dev.starling.summary.ControlSummary;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The default between simulated machines: the paired exchange with drift correction. Spaces
+ * separate the keys, so churn events are written with tabs.
+ */
+class MachineExchangesTest {
+  private static final double SECONDS = 2;
+  private static final double STEPS_PER_SECOND = 1000;
+
+  /** Four machines with label skew, and a model of several slices. */
+  private static final String FOUR =
+      "algorithm.name=anchored-gossip data.source=digits run.model=mlp:32 run.learners=4"
+          + " machines.count=4 run.updates=0 run.seconds=2 measuring.grid=20ms ";
+
+  /** A link needs the time of 20 steps for the 2,410 parameters at 8 bits. */
+  private static final String SLOW = FOUR + "machines.bandwidth=[1.3e5] ";
+
+  /** A model that costs little to train, for tests that ignore the accuracy. */
+  private static final String CHEAP =
+      "data.source=synthetic:linear run.model=linear data.split=ranges steps.size=0.01"
+          + " steps.batch=1 ";
+
+  /** Paced pushes reach about 0.55 in this time. */
+  private static final double ACCURATE = 0.9;
+
+  static IntStream seeds() {
+    return IntStream.rangeClosed(1, 12);
+  }
+
+  @Test
+  void shouldKeepTrainingOnASlowLinkAndBeatThePacedPushes() {
+    VirtualOutcome exchanged = run(SLOW);
+    VirtualOutcome pushed = run(SLOW + "gossip.between-machines=push");
+
+    assertThat(shareOfPossibleSteps(exchanged)).isGreaterThan(0.85);
+    assertThat(shareOfPossibleSteps(pushed)).isLessThan(0.2);
+    assertThat(Configured.worstAccuracy(exchanged))
+        .isGreaterThan(ACCURATE)
+        .isGreaterThan(Configured.worstAccuracy(pushed) + 0.1);
+    ControlSummary control = ControlSummary.of(exchanged.measured().totals(), 1);
+    assertThat(control.bottleneck()).isEqualTo("bandwidth");
+    assertThat(control.bits()).isLessThan(9);
+    assertThat(exchanged.measured().totals().get(LaneCounter.LINK_BYTES) / 4.0 / SECONDS)
+        .isBetween(0.7 * 1.3e5, 1.05 * 1.3e5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "run.learners=2 machines.count=2",
+        "run.learners=4",
+        "run.learners=12 machines.count=3 machines.cores=4"
+      })
+  void shouldHoldTheTargetStalenessOnALinkWithRoom(String cluster) {
+    VirtualOutcome outcome = run(FOUR + CHEAP + "virtual.step-time=10ms run.seconds=20 " + cluster);
+
+    assertThat(outcome.measured().staleness().meanVersions()).isBetween(0.6, 1.3);
+    assertThat(ControlSummary.of(outcome.measured().totals(), 1).bottleneck()).isEqualTo("none");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2ms", "20ms", "100ms"})
+  void shouldNotSlowDownForLatency(String latency) {
+    VirtualOutcome outcome = run(FOUR + "machines.latency=" + latency);
+
+    assertThat(shareOfPossibleSteps(outcome)).isGreaterThan(0.85);
+  }
+
+  @Test
+  void shouldWaitForTheLinkOnlyToHoldABoundOnTheStaleness() {
+    String poor = FOUR + CHEAP + "machines.bandwidth=[1e4] run.seconds=10 ";
+
+    assertThat(run(poor).measured().staleness().meanVersions()).isGreaterThan(30);
+    assertThat(run(poor + "gossip.max-staleness=10").measured().staleness().meanVersions())
+        .isBetween(5.0, 13.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "steps.optimizer=adam",
+        "data.split=sorted",
+        "data.split=quantity:0.5",
+        "run.learners=8 machines.cores=2",
+        "run.learners=7 machines.count=3 machines.cores=3",
+        "machines.transport=udp",
+        "network.loss=0.05"
+      })
+  void shouldLearnOnASlowLink(String condition) {
+    VirtualOutcome outcome = run(SLOW + condition);
+
+    assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(ACCURATE);
+    assertThat(shareOfPossibleSteps(outcome)).isGreaterThan(0.85);
+    assertThat(outcome.counters().get(LearnerCounter.FRAMES_MALFORMED)).isZero();
+    assertThat(outcome.counters().get(LearnerCounter.QUARANTINES)).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "churn.events=0.5s\tcrash\t0;1s\tjoin\t0",
+        "churn.events=0.5s\tcrash\t0;1s\tjoin\t0 churn.checkpoint=0.2s",
+        "churn.events=0.5s\tleave\t1;1s\tjoin\t1 churn.detection=0.1s",
+        "churn.events=1s\tjoin\t3",
+        "churn.events=0.5s\tcrash\t0;1s\tjoin\t0 run.learners=8 machines.cores=2"
+      })
+  void shouldLetALearnerThatComesLateOrReturnsCatchUp(String churn) {
+    VirtualOutcome outcome = run(SLOW + churn);
+
+    assertThat(outcome.learners()).hasSize(churn.contains("learners=8") ? 8 : 4);
+    assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(ACCURATE);
+    assertThat(shareOfPossibleSteps(outcome)).isGreaterThan(0.7);
+  }
+
+  @Test
+  void shouldGoOnWithoutAMachineThatHasCrashed() {
+    VirtualOutcome outcome = run(SLOW + "churn.events=1s\tcrash\t0 churn.detection=0.2s");
+
+    assertThat(outcome.learners()).hasSize(3);
+    assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(0.85);
+    // The machines are up for 7 s in all.
+    assertThat((double) outcome.counters().get(LearnerCounter.STEPS))
+        .isGreaterThan(0.85 * 7 * STEPS_PER_SECOND);
+  }
+
+  @Test
+  void shouldNotWaitForAMachineAtAQuarterOfTheSpeed() {
+    VirtualOutcome outcome = run(SLOW + "clock.speeds=[0.25,1,1,1]");
+
+    assertThat(shareOfPossibleSteps(outcome)).isGreaterThan(0.85 * 3.25 / 4);
+    assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(ACCURATE);
+  }
+
+  @Test
+  void shouldBeAsAccurateAsPlainGossipIfMachinesStallInTurn() {
+    String bursts = FOUR + "run.learners=2 machines.count=2 virtual.bursts=[0.5,0.5] ";
+
+    assertThat(Configured.worstAccuracy(run(bursts)))
+        .isGreaterThan(Configured.worstAccuracy(run(bursts + "algorithm.name=gossip")) - 0.02);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void shouldFinishTheWorkOfARandomCluster(int seed) {
+    RandomStream random = RandomStream.named(seed, "cluster", 0);
+    int machines = 2 + random.nextInt(5);
+    int learners = machines + random.nextInt(3 * machines);
+    String cluster =
+        ("run.seed=%d run.learners=%d machines.count=%d machines.cores=%d machines.bandwidth=[%d]"
+                + " machines.latency=%dms network.loss=0.%02d")
+            .formatted(
+                seed,
+                learners,
+                machines,
+                1 + random.nextInt(3),
+                10_000 << random.nextInt(12),
+                random.nextInt(3) * random.nextInt(20),
+                random.nextInt(2) * random.nextInt(20));
+
+    VirtualOutcome outcome = run(FOUR + CHEAP + "run.seconds=60 run.updates=1000 " + cluster);
+
+    assertThat(outcome.counters().get(LearnerCounter.STEPS))
+        .as(cluster)
+        .isEqualTo(1000L * learners);
+    assertThat(outcome.counters().get(LearnerCounter.QUARANTINES)).as(cluster).isZero();
+  }
+
+  @Test
+  void shouldRepeatARunFromItsSeed() {
+    String keys = SLOW + "run.seconds=0.5 run.learners=6 network.loss=0.05 ";
+    VirtualOutcome first = run(keys);
+    VirtualOutcome second = run(keys);
+
+    assertThat(second.traceHash()).isEqualTo(first.traceHash());
+    assertThat(second.parameterHash()).isEqualTo(first.parameterHash());
+    assertThat(run(keys + "run.seed=99").parameterHash()).isNotEqualTo(first.parameterHash());
+  }
+
+  private static double shareOfPossibleSteps(VirtualOutcome outcome) {
+    return outcome.counters().get(LearnerCounter.STEPS)
+        / (outcome.learners().size() * SECONDS * STEPS_PER_SECOND);
+  }
+}
