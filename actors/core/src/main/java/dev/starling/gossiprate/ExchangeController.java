@@ -39,6 +39,9 @@ public final class ExchangeController implements NodeController {
   private static final double MAX_EFFORT = 4;
   private static final double MAX_GOSSIP_PER_STEP_TIME = 2;
 
+  /** Ends the growth of the update if gossip has a cost that does not fall with its rate. */
+  private static final int MAX_CPU_LENGTH = 1 << 10;
+
   /** The smallest factor on the lead, which applies within the machine. */
   private static final int MIN_LEAD_FACTOR = 2;
 
@@ -165,7 +168,13 @@ public final class ExchangeController implements NodeController {
       // The samples are between delegates, which an update must reach first.
       double latest = localStaleness() + remotePairs * Math.max(0, measured.remote().staleness());
       staleness = smooth(staleness, latest);
-      stalenessSeconds = staleness / updateRate;
+      // The bound counts only this machine's own updates that the others lack. With the mean of
+      // both directions, a machine that has been slowed down would slow down further.
+      double unseen =
+          localStaleness()
+              + remotePairs
+                  * Math.max(0, measured.remote().staleness() + measured.remote().delay());
+      stalenessSeconds = smooth(stalenessSeconds, unseen * hosted * seconds / measured.updates());
       unmeasuredSeconds = 0;
     }
   }
@@ -173,7 +182,8 @@ public final class ExchangeController implements NodeController {
   private void adapt(NodeMeasurements measured) {
     double cpuNeed = gossipTimeRatio / MAX_GOSSIP_PER_STEP_TIME;
     if (cpuNeed > cpuLength * (1 + HYSTERESIS) || cpuNeed < (cpuLength - 1) * (1 - HYSTERESIS)) {
-      cpuLength = lengthFor(Math.min(cpuNeed, settings.maxStaleness() / target));
+      cpuLength =
+          lengthFor(Math.min(cpuNeed, Math.min(MAX_CPU_LENGTH, settings.maxStaleness() / target)));
     }
     if (measured.remote().count() > 0) {
       double error = staleness / (cpuLength * target);

@@ -67,9 +67,10 @@ class MachinesOnLanesTest {
       assertThat(model.get(0)).isCloseTo(3, within(0.1f));
       assertThat(model.get(model.length() - 1)).isCloseTo(3, within(0.1f));
     }
+    // Models agree up to the spacing of the 8-bit grid, 3/127.
     assertThat(learner(3).parameters().get(0))
         .as("the other delegate")
-        .isCloseTo(learner(0).parameters().get(0), within(1e-3f));
+        .isCloseTo(learner(0).parameters().get(0), within(3f / 127));
     assertThat(lanes.get(1).totals().get(LaneCounter.LINK_BYTES))
         .as("of a node without the delegate")
         .isZero();

@@ -2,9 +2,9 @@ package dev.starling.sim.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.config.RunMigration;
 import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.config.RunConfig;
+import dev.starling.config.RunMigration;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.MachineOptions;
 import dev.starling.sim.VirtualOptionsReader;

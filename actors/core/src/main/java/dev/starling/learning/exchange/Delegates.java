@@ -52,12 +52,6 @@ public final class Delegates {
     return Arrays.binarySearch(delegates, learner);
   }
 
-  /** Returns whether both learners are known to be on different machines. */
-  boolean areApart(int learner, int other) {
-    int machine = placement.machineOf(other);
-    return machine != Placement.NOWHERE && machine != placement.machineOf(learner);
-  }
-
   /**
    * Returns the factor on a move at the machine of {@code learner}, which is 1 between machines of
    * equal size. The smaller machine moves further, so that the sum over all learners is conserved.

@@ -55,7 +55,9 @@ final class ExchangeContext implements AutoCloseable {
     this.measured = measured;
     id = model.versions().owner();
     parameters = model.parameters().length();
-    sliceValues = Math.min(MAX_SLICE, Math.max(MIN_SLICE, (parameters + SLICES - 1) / SLICES));
+    // Two slices are the least from which the RequestWindow can tell bandwidth from latency.
+    int least = Math.min(MIN_SLICE, (parameters + 1) / 2);
+    sliceValues = Math.min(MAX_SLICE, Math.max(least, (parameters + SLICES - 1) / SLICES));
     values = ParameterVector.allocate(Math.min(parameters, MAX_SLICE));
     encoded = ParameterVector.allocate(SliceQuantizer.words(values.length(), Float.SIZE) + 1);
     stepsAtLastMove = steps();

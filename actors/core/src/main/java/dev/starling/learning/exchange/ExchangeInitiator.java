@@ -157,7 +157,7 @@ final class ExchangeInitiator {
       isOpen = false;
       timeout.sample(nowNs - begunNs);
 
-      // A model of one slice has no train; its whole delay counts as latency.
+      // Until a train has been measured, the whole delay counts as latency.
       context.measured.addExchange(
           nowNs - begunNs, Double.isNaN(window.modelNs()) ? 0 : (long) window.modelNs());
     }

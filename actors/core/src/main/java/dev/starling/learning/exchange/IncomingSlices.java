@@ -32,11 +32,6 @@ final class IncomingSlices extends SlicedMessage {
     return hasBegun && peer == source;
   }
 
-  /** Returns whether the message has begun, and lacks values. */
-  boolean isPartial() {
-    return hasBegun && !isComplete();
-  }
-
   void begin(FrameView first, VersionVector known) {
     begin(first.source(), first.pushSequence(), 0);
     metadata.begin(first, known);
