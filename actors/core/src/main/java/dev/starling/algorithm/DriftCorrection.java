@@ -31,7 +31,7 @@ public final class DriftCorrection implements AutoCloseable {
   private static final double DECAY = 0.005;
 
   /** Lower bound on T. A move that undoes fewer steps is mostly gradient noise. */
-  private static final double MIN_SPAN_STEPS = 50;
+  private static final double MIN_SPAN_STEPS = 100;
 
   /** Lower bound on the γ of a move, as a share of the initial learning rate. */
   private static final double MIN_RATE_SHARE = 0.05;

@@ -17,6 +17,11 @@ record ExchangedLearner(Learner learner, LearnerParts parts, NanoClock clock)
   }
 
   @Override
+  public ParameterVector anchor() {
+    return parts.anchor().isPresent() ? parts.anchor().get().model() : null;
+  }
+
+  @Override
   public VersionVector versions() {
     return parts.versions();
   }

@@ -52,13 +52,18 @@ public final class Delegates {
     return Arrays.binarySearch(delegates, learner);
   }
 
+  /** Returns the number of live learners on the machine of {@code learner}, at least 1. */
+  int sizeAt(int learner) {
+    return Math.max(1, sizes.get(placement.machineOf(learner)));
+  }
+
   /**
    * Returns the factor on a move at the machine of {@code learner}, which is 1 between machines of
    * equal size. The smaller machine moves further, so that the sum over all learners is conserved.
    */
   float moveFactor(int learner, int peer) {
-    float own = Math.max(1, sizes.get(placement.machineOf(learner)));
-    float other = Math.max(1, sizes.get(placement.machineOf(peer)));
+    float own = sizeAt(learner);
+    float other = sizeAt(peer);
     return 2 * other / (own + other);
   }
 }

@@ -41,6 +41,7 @@ final class ExchangeContext implements AutoCloseable {
   int bits = Float.SIZE;
 
   private final SliceQuantizer quantizer = new SliceQuantizer();
+  private final MachineMean mean;
   private final ParameterVector encoded;
   private final ParameterView words = new ParameterView();
   private final ParameterView slice = new ParameterView();
@@ -60,6 +61,7 @@ final class ExchangeContext implements AutoCloseable {
     sliceValues = Math.min(MAX_SLICE, Math.max(least, (parameters + SLICES - 1) / SLICES));
     values = ParameterVector.allocate(Math.min(parameters, MAX_SLICE));
     encoded = ParameterVector.allocate(SliceQuantizer.words(values.length(), Float.SIZE) + 1);
+    mean = new MachineMean(model);
     stepsAtLastMove = steps();
   }
 
@@ -78,6 +80,13 @@ final class ExchangeContext implements AutoCloseable {
   /** Returns the most values of a slice whose frame has a payload of {@code maxBytes}. */
   int capacity(int maxBytes) {
     return Math.min(sliceValues, SliceQuantizer.capacity(maxBytes / Float.BYTES, bits));
+  }
+
+  /**
+   * Returns this machine's model, of which only the given range is valid; see {@link MachineMean}.
+   */
+  ParameterVector machineModel(int offset, int count) {
+    return mean.read(offset, count, delegates == null ? 1 : delegates.sizeAt(id));
   }
 
   /** Returns a view of some values, valid until the next call. */
@@ -153,5 +162,6 @@ final class ExchangeContext implements AutoCloseable {
   public void close() {
     values.close();
     encoded.close();
+    mean.close();
   }
 }

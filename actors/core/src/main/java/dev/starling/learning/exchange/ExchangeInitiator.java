@@ -222,9 +222,9 @@ final class ExchangeInitiator {
       return request.sendVersions(
           FrameKind.EXCHANGE_VERSIONS, own, maxBytes, context.frame, context.host);
     }
-    ParameterVector theta = context.model.parameters();
     int offset = request.nextOffset();
     int count = request.nextCount(context.capacity(maxBytes));
+    ParameterVector theta = context.machineModel(offset, count);
     if (!context.model.guard().isSane(context.view(theta, offset, count))) {
       context.count(LearnerCounter.PUSHES_ABANDONED);
       isOpen = false;

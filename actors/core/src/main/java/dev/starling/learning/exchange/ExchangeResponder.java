@@ -118,7 +118,8 @@ final class ExchangeResponder implements AutoCloseable {
     ParameterVector move = context.values;
     Kernels.clear(move, 0, count);
     Kernels.axpy(weight, context.view(slot.values, offset, count), move, 0);
-    Kernels.axpy(-weight, context.view(context.model.parameters(), offset, count), move, 0);
+    Kernels.axpy(
+        -weight, context.view(context.machineModel(offset, count), offset, count), move, 0);
     if (!context.model.guard().isSane(context.view(move, 0, count))) {
       context.count(LearnerCounter.PUSHES_PARTIAL);
       slot.isOpen = false;

@@ -13,6 +13,9 @@ import dev.starling.version.VersionVector;
 public interface ExchangedModel {
   ParameterVector parameters();
 
+  /** Returns the moving average of the models that the learner receives; null if it keeps none. */
+  ParameterVector anchor();
+
   VersionVector versions();
 
   DivergenceGuard guard();

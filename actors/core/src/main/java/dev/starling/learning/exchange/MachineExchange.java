@@ -23,10 +23,10 @@ import dev.starling.version.VersionVector;
  *  initiator i:   x_i ← x_i − m
  * </pre>
  *
- * <p>Q is the {@link SliceQuantizer}. w is ½, or ¼ while j's own request for that slice is
- * unanswered. Each side applies the move to all learners of its machine, so the sum of all models
- * is conserved, which {@link dev.starling.algorithm.DriftCorrection} needs. Versions are merged
- * when every parameter has moved.
+ * <p>x is the {@link MachineMean}, and Q the {@link SliceQuantizer}. w is ½, or ¼ while j's own
+ * request for that slice is unanswered. Each side applies the move to all learners of its machine,
+ * so the sum of all models is conserved, which {@link dev.starling.algorithm.DriftCorrection}
+ * needs. Versions are merged when every parameter has moved.
  *
  * <p>Unlike {@link ExchangeProtocol}, there is no handshake and no retransmission, because each
  * would cost a round trip. A lost reply acts like a push. A learner that has no model takes the
@@ -150,8 +150,10 @@ public final class MachineExchange implements AutoCloseable {
     if (!message.expects(frame, count)) {
       return LearnerCounter.FRAMES_STALE;
     }
-    ExchangedModel model = context.model;
-    ParameterVector similar = isRequest && model.canExchange() ? model.parameters() : null;
+    ParameterVector similar =
+        isRequest && context.model.canExchange()
+            ? context.machineModel(frame.offset(), count)
+            : null;
     if (!context.decode(frame.parameters(), similar, frame.offset())) {
       return LearnerCounter.FRAMES_INSANE;
     }

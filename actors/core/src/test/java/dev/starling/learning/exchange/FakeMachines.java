@@ -344,6 +344,11 @@ final class FakeMachines implements AutoCloseable {
     }
 
     @Override
+    public ParameterVector anchor() {
+      return null;
+    }
+
+    @Override
     public VersionVector versions() {
       return versions;
     }
