@@ -311,12 +311,20 @@ final class UpdateProcess implements AutoCloseable {
   private boolean leadsBy(long times) {
     long lead = times * allowedLead;
     if (plan.isLocal()) {
-      return updatesSinceMove > times * STALL_LENGTHS * plan.updateLength()
+      return (updatesSinceMove > times * STALL_LENGTHS * plan.updateLength() && hasPeerElsewhere())
           || versions.isAheadOfMany(lead, isLiveNeighbour);
     }
     return peers.areAll()
         ? versions.isAheadOfMany(lead)
         : versions.isAheadOfMany(lead, peers::contains);
+  }
+
+  private boolean hasPeerElsewhere() {
+    int here = 0;
+    for (int neighbour : plan.neighbours()) {
+      here += peers.contains(neighbour) ? 1 : 0;
+    }
+    return here < peers.count();
   }
 
   private long waitNs() {

@@ -17,6 +17,7 @@ import static dev.starling.keys.Keys.MIXING;
 import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.PROTOCOL;
+import static dev.starling.keys.Keys.RECOVERY;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STAGES;
 import static dev.starling.keys.Keys.TAU;
@@ -41,7 +42,7 @@ final class ControlRules {
   static final String OFF = "off";
   private static final String ON = "on";
   static final String PUSH = "push";
-  private static final String EXCHANGE = "exchange";
+  static final String EXCHANGE = "exchange";
 
   static final List<Rule<?>> RULES =
       List.of(
@@ -53,7 +54,17 @@ final class ControlRules {
               .reads(ALGORITHM, CONTROL)
               .alsoFor(Compressors.ADAPTIVE),
           Rule.of(BETWEEN_MACHINES, ControlRules::betweenMachines)
-              .reads(ALGORITHM, CONTROL, CLOCK, MIXING, WEIGHT, DP_EPSILON, TAU, ATOMIC, LEAD)
+              .reads(
+                  ALGORITHM,
+                  CONTROL,
+                  CLOCK,
+                  MIXING,
+                  WEIGHT,
+                  DP_EPSILON,
+                  TAU,
+                  ATOMIC,
+                  LEAD,
+                  RECOVERY)
               .alsoFor(EXCHANGE),
           Rule.of(TAU, ControlRules::tau),
           Rule.of(LEAD, ControlRules::lead).reads(ALGORITHM, CONTROL, LEARNERS, STAGES, CLOCK));
@@ -195,6 +206,10 @@ final class ControlRules {
     }
     if (!in.is(CONTROL, ON)) {
       return "gossip.control = on";
+    }
+    if (!in.isDefault(RECOVERY)) {
+      // A delegate that stays out would cut off its whole machine.
+      return "divergence.recovery = restart";
     }
     return in.isDefault(MIXING) && in.isDefault(WEIGHT)
         ? ""

@@ -2,6 +2,7 @@ package dev.starling.config;
 
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.BATCH;
+import static dev.starling.keys.Keys.BETWEEN_MACHINES;
 import static dev.starling.keys.Keys.CAPACITY;
 import static dev.starling.keys.Keys.CLOCK;
 import static dev.starling.keys.Keys.DP_DELTA;
@@ -53,7 +54,7 @@ final class RunRules {
               .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES)
               .alsoFor("0"),
           Rule.of(SPARE_SLOW_NODES, RunRules::spareSlowNodes)
-              .reads(UPDATES, DP_EPSILON, ALGORITHM, CLOCK, CAPACITY, STAGES),
+              .reads(UPDATES, DP_EPSILON, ALGORITHM, CLOCK, CAPACITY, STAGES, BETWEEN_MACHINES),
           Rule.of(BATCH, RunRules::batch).reads(DP_EPSILON),
           Rule.of(CLOCK, RunRules::clock),
           Rule.of(UPDATE_RATE, RunRules::updateRate).reads(CLOCK, DP_EPSILON),
@@ -150,7 +151,10 @@ final class RunRules {
   }
 
   private static Choice<Boolean> spareSlowNodes(Inputs in) {
-    return missingForUnequalSpeeds(in).isEmpty() && in.stated(UPDATES).orElse(0L) == 0
+    // Learners that push between machines wait for a slow one at the bound on their lead.
+    return missingForUnequalSpeeds(in).isEmpty()
+            && in.stated(UPDATES).orElse(0L) == 0
+            && in.is(BETWEEN_MACHINES, ControlRules.EXCHANGE)
         ? Choice.of(false, "a slow node makes fewer updates, and delays no other")
         : Choice.of(true, "the slowest learner sets the pace of this run");
   }

@@ -412,7 +412,7 @@ public final class Keys {
                   + " fast without that node.")
           .auto(
               "true",
-              "false under anchored-gossip with natural clocks, unless run.updates is a number above 0; else true");
+              "false under anchored-gossip with gossip.between-machines = exchange, unless run.updates is a number above 0; else true");
 
   // algorithm
 
@@ -491,7 +491,7 @@ public final class Keys {
       choice("gossip.between-machines", "auto", "auto", "exchange", "push")
           .help(
               "How machines communicate under gossip.control.",
-              "exchange: they average in pairs as fast as the link allows and correct their drift, and no learner waits for the link. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip with a natural clock, except among sites, with DP-SGD, and if steps.tau, steps.atomic or a clock.lead above 0 is set.");
+              "exchange: they average in pairs as fast as the link allows and correct their drift, and no learner waits for the link. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip with a natural clock, except among sites, with DP-SGD or divergence.recovery = stay-out, and if steps.tau, steps.atomic or a clock.lead above 0 is set.");
 
   public static final Key<Double> MAX_STALENESS =
       number("gossip.max-staleness", "0", "[1, inf)")

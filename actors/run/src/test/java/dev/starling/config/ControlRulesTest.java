@@ -97,6 +97,7 @@ class ControlRulesTest {
         "algorithm.name=gossip",
         "steps.tau=1",
         "steps.atomic=true",
+        "divergence.recovery=stay-out",
         "clock.lead=2",
         "clock.kind=paced",
         "clock.kind=paced gossip.control=on",

@@ -172,6 +172,8 @@ class ResolverTest {
     "run.seconds=5 run.updates=0, 0, false, false",
     "run.updates=2000, 2000, false, true",
     "clock.spare-slow-nodes=true, 2000, true, true",
+    "steps.tau=4, 2000, true, true",
+    "gossip.between-machines=push, 2000, true, true",
     "run.learners=1, 2000, false, true",
     "algorithm.name=gossip, 2000, false, true",
     "algorithm.name=local-sgd, 2000, false, true",

@@ -10,6 +10,7 @@ import dev.starling.learning.exchange.ExchangeHost;
 import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.RelayedFrame;
+import dev.starling.learning.push.LagSampler;
 import dev.starling.measure.LaneCounter;
 import dev.starling.random.RandomStream;
 import dev.starling.version.Version;
@@ -46,6 +47,8 @@ public final class LaneExchanges implements AutoCloseable {
   /** Null until the placement is known. */
   private Delegates delegates;
 
+  private boolean isDelegateOnNode;
+
   /**
    * @param learners returns a learner of this lane by its id, or null if it is not here
    * @param streams returns the stream to a learner, or null if there is none
@@ -75,8 +78,10 @@ public final class LaneExchanges implements AutoCloseable {
    *
    * @param hosted the learners of this lane
    * @param otherLanes one live learner of each other lane of this machine
+   * @param isDelegateOnNode whether this node hosts the machine's delegate
    */
-  public void place(Delegates delegates, int[] hosted, int[] otherLanes) {
+  public void place(Delegates delegates, int[] hosted, int[] otherLanes, boolean isDelegateOnNode) {
+    this.isDelegateOnNode = isDelegateOnNode;
     this.delegates = delegates;
     this.hosted = hosted.clone();
     List<MoveRelay> before = relays;
@@ -143,6 +148,10 @@ public final class LaneExchanges implements AutoCloseable {
     for (int id : hosted) {
       FrameRun.Taker taker = run.takerOf(id);
       if (taker != null) {
+        if (frame.carriesVersions() && !isDelegateOnNode) {
+          // This node's controller has no other measure of the staleness between machines.
+          LagSampler.sample(frame, taker.learner().versions(), true, run.link().measured());
+        }
         if (frame.carriesVersions() && frame.offset() == 0 && id != delegate) {
           log.add(LaneCounter.PUSHES_FANNED_OUT, 1);
           run.links().onSent(frame.source(), id);

@@ -13,6 +13,7 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.run.NodeControl;
 import java.util.BitSet;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Connects a lane to its node's controller: reports what the lane has measured, and hands each new
@@ -143,10 +144,13 @@ final class LaneControl {
     Route own = plane.route(HERE);
     IntPredicate isOnThisLane =
         learner -> nodeByLearner[learner] == HERE && own.laneOf(learner) == lane;
+    Delegates delegates = new Delegates(placement, nodeByLearner.length, isLive);
     exchanges.place(
-        new Delegates(placement, nodeByLearner.length, isLive),
+        delegates,
         slots.taken().stream().mapToInt(LearnerSlot::learnerId).toArray(),
-        placement.onePerThread(HERE, isLive.and(isOnThisLane.negate())));
+        placement.onePerThread(HERE, isLive.and(isOnThisLane.negate())),
+        IntStream.range(0, delegates.count())
+            .anyMatch(rank -> nodeByLearner[delegates.at(rank)] == HERE));
   }
 
   /** Nodes that share a media driver count as one machine, because no link lies between them. */
