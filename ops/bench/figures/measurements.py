@@ -257,7 +257,7 @@ class IdleNode:
 
 
 SHORT = "--seconds 0.5"
-LAN = "--rounds 1 --seconds 40"
+LAN = "--rounds 3 --seconds 40"
 FORTY_EIGHT = ("--learners 48 --update-rate 6 --updates 180", "--learners 6 --update-rate 2 --updates 10")
 BURSTS = "simulate --learners 4 --no-bounds --set 'virtual.bursts=[0.5,0.5]'"
 
@@ -274,13 +274,13 @@ MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
     "killed": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT), signal.SIGKILL), 120),
     "million": (MillionLearners(), 120),
     "udp-jumbo": (Bench("transfer-udp", "MTU 8960", SHORT), 150),
-    "lan-iid": (Bench("lan", "100 Mbit/s, IID", LAN), 240),
-    "lan-skew": (Bench("lan", "100 Mbit/s, label skew", LAN), 200),
+    "lan-iid": (Bench("lan", "100 Mbit/s, IID", LAN), 600),
+    "lan-skew": (Bench("lan", "100 Mbit/s, label skew", LAN), 500),
     "default-run": (Run("train", "", "--learners 2 --updates 20", seeds=(7, 8, 9)), 120),
     "three-nodes": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT)), 120),
     "start": (Bench("start"), 90),
     "simulated-48": (Run("simulate --no-bounds", *FORTY_EIGHT), 60),
-    "lan-straggler": (Bench("lan", "straggler", LAN), 200),
+    "lan-straggler": (Bench("lan", "straggler", LAN), 500),
     "softmax": (Bench("sgd", "softmax, batch 32", SHORT), 90),
     "rounds": (Bench("rounds", "dsgd, 2 JVMs", SHORT), 120),
     "thousand": (Run("train --model softmax --split iid --update-rate 1 --no-bounds --set versions.full-up-to=512"

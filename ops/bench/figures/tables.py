@@ -150,7 +150,7 @@ def lan(results: Results) -> Table:
     return [
         ["Time at 100 Mbit/s", "IID, to 85 % (`lan-iid`)", "Label skew, to 80 % (`lan-skew`)"],
         *([title, *(time(it, each) for it in cases)] for each, title in {OWN: "Starling", **LAN_METHODS}.items()),
-        ["Starling's time relative to DDP's", *(share(it, ["DDP"], 1 / 3) for it in cases)],
+        ["Starling's time relative to DDP's", share(cases[0], ["DDP"], 1 / 5), share(cases[1], ["DDP"], 1 / 3)],
         ["relative to the best other method's", *(share(it, list(LAN_METHODS), 1) for it in cases)],
     ]
 

@@ -27,10 +27,11 @@ import java.util.function.Consumer;
  * <p>The anchor trails the received models by 1/(a·R) updates. To keep this lag below a bound L
  * when few models arrive, a rises up to ½; if that does not suffice, the anchor also follows the
  * learner's own y. A learner that hears from nobody therefore runs SGD with an exponential moving
- * average. L starts low and grows with the updates, so that the anchor of a short run keeps up.
+ * average. L starts low and grows with the updates, so that the anchor of a short run keeps up. A
+ * slow link {@link #allowLag raises} it.
  *
- * <p>Between machines most models come from the learner's own machine. a is then multiplied by an
- * importance weight, so that every peer has the same share of z.
+ * <p>With pushes between machines, most models come from the learner's own machine. a is then
+ * multiplied by an importance weight, so that every peer has the same share of z.
  *
  * <p>The {@link DriftLimit} raises ν and releases p early while y is far from z.
  *
@@ -88,6 +89,9 @@ public final class Anchor implements AutoCloseable {
   private final ParameterVector point;
   private final int[] statistics;
   private final Consumer<ParameterVector> giveBack;
+
+  /** See {@link #allowLag}. */
+  private double linkLag;
 
   /** R. */
   private double receiptsPerUpdate;
@@ -165,6 +169,14 @@ public final class Anchor implements AutoCloseable {
    */
   public double absorbableScale() {
     return 1.5 * receiptsPerUpdate;
+  }
+
+  /**
+   * Raises L to the staleness that a slow link has set, in updates. With a shorter lag, the anchor
+   * would follow the learner's own y between two moves, and drift with it toward the local data.
+   */
+  public void allowLag(double updates) {
+    linkLag = updates;
   }
 
   /** Records the objective scale of the update that is starting. */
@@ -337,7 +349,7 @@ public final class Anchor implements AutoCloseable {
 
   /** Returns L, in updates. */
   private double lagBound() {
-    return Math.min(maxLag, 1 + LAG_PER_UPDATE * updates);
+    return Math.min(Math.max(maxLag, linkLag), 1 + LAG_PER_UPDATE * updates);
   }
 
   /** Returns q. */

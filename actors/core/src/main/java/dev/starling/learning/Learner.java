@@ -323,6 +323,9 @@ public final class Learner implements LearnerView, AutoCloseable {
   /** Follows the node's controller from now on; {@link GossipPlan#NONE} ends that. */
   public void onPlan(GossipPlan plan, long nowNs, LearnerEffects effects) {
     peers.follow(plan);
+    if (parts.anchor().isPresent()) {
+      parts.anchor().get().allowLag(plan.isLocal() ? plan.updateLength() : 0);
+    }
     updates.follow(plan);
     gossip.follow(plan, nowNs, effects);
   }

@@ -31,6 +31,18 @@ class AnchorTest {
   }
 
   @Test
+  void shouldTrailTheOwnModelByTheLagThatASlowLinkAllows() {
+    anchor.allowLag(100);
+    for (int update = 0; update < 2000; update++) {
+      step(1);
+    }
+
+    assertThat(anchor.lagUpdates()).isEqualTo(100);
+    // A moving average with the weight 1/L trails steps of 1 by L − 1.
+    assertThat(anchor.model().get(LAST) - y.get(LAST)).isCloseTo(99, within(0.5f));
+  }
+
+  @Test
   void shouldFollowTheRuleWhateverTheFramesOfAPush() {
     settleAtFourReceiptsPerUpdate();
     // R = 4 gives q = 0.2, so a step of 1 leaves y = -0.2 and p = 0.8.

@@ -157,9 +157,7 @@ final class ExchangeInitiator {
       isOpen = false;
       timeout.sample(nowNs - begunNs);
 
-      // Until a train has been measured, the whole delay counts as latency.
-      context.measured.addExchange(
-          nowNs - begunNs, Double.isNaN(window.modelNs()) ? 0 : (long) window.modelNs());
+      context.measured.addExchange(nowNs - begunNs, window.transferNs(nowNs - begunNs));
     }
   }
 

@@ -30,9 +30,13 @@ final class RequestWindow {
     return share;
   }
 
-  /** Returns the time in which the link carries one model; NaN if no train has had two slices. */
-  double modelNs() {
-    return modelNs;
+  /**
+   * Estimates the time in which the link carries one model, from an exchange that took {@code
+   * durationNs}. A link that sends in bursts shows no dispersion, so the time that the delay does
+   * not explain counts too. A link carries two models per exchange: a request and a reply.
+   */
+  long transferNs(long durationNs) {
+    return (long) Math.max(Double.isNaN(modelNs) ? 0 : modelNs, (durationNs - delayNs()) / 2);
   }
 
   /** Records the round trip of an exchange's first slice, in time and in the learner's steps. */
@@ -50,6 +54,10 @@ final class RequestWindow {
   void onTrain(long dispersionNs, double modelShare) {
     double latest = dispersionNs / modelShare;
     modelNs = Double.isNaN(modelNs) ? latest : modelNs + SMOOTHING * (latest - modelNs);
-    share = Math.max(MIN_SHARE, (minRoundTripNs + POLLING_STEPS * stepNs) / Math.max(1, modelNs));
+    share = Math.max(MIN_SHARE, delayNs() / Math.max(1, modelNs));
+  }
+
+  private double delayNs() {
+    return minRoundTripNs + POLLING_STEPS * stepNs;
   }
 }

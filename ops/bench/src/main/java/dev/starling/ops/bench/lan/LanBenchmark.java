@@ -25,6 +25,10 @@ public final class LanBenchmark implements Benchmark {
   private static final List<Integer> MEGABITS = List.of(UNLIMITED, 1000, TARGET_MEGABITS, 20);
   private static final LanWorkload IID = new LanWorkload("fashion-mnist", false, 0.85);
   private static final LanWorkload SKEWED = new LanWorkload("fashion-mnist", true, 0.80);
+
+  /** The best for every one of PyTorch's methods, with both partitionings. */
+  private static final double LEARNING_RATE = 0.2;
+
   private static final String DDP = "DDP";
 
   @Override
@@ -108,17 +112,11 @@ public final class LanBenchmark implements Benchmark {
 
   /** Returns PyTorch's methods with their tuned hyperparameters, plain DDP first. */
   private static List<Method> methods(LanWorkload workload) {
-    // The same learning rate was the best for every method and both partitionings.
-    double learningRate = 0.2;
     return List.of(
-        new Method(DDP, "ddp", 0, learningRate),
-        new Method("DDP fp16", "fp16", 0, learningRate),
-        new Method("DDP PowerSGD", "powersgd", 1, learningRate),
-        new Method("post-local SGD", "post-local", workload.isSkewed() ? 32 : 128, learningRate));
-  }
-
-  private static double starlingLearningRate(LanWorkload workload) {
-    return workload.isSkewed() ? 0.05 : 0.2;
+        new Method(DDP, "ddp", 0, LEARNING_RATE),
+        new Method("DDP fp16", "fp16", 0, LEARNING_RATE),
+        new Method("DDP PowerSGD", "powersgd", 1, LEARNING_RATE),
+        new Method("post-local SGD", "post-local", workload.isSkewed() ? 32 : 128, LEARNING_RATE));
   }
 
   private static List<Contender> contenders(
@@ -128,7 +126,7 @@ public final class LanBenchmark implements Benchmark {
     all.add(
         new LanContender(
             Contender.STARLING,
-            () -> new StarlingLanTrainer(workload, megabits, starlingLearningRate(workload)),
+            () -> new StarlingLanTrainer(workload, megabits, LEARNING_RATE),
             figure,
             pace.rounds(),
             data));
