@@ -243,13 +243,14 @@ def headline(results: Results) -> Table:
     def link(case: int) -> Measured:
         return Measured.of(results, "links", case)
 
+    torch = circumstance({name: result for name, result in results.items() if name == "mlp-32"}, "torch")
     return [
         ["Measurement", "Result"],
         ["model transfer between two network namespaces, MTU 1,500", link(0).mean(OWN).text(bandwidth)],
         ["the same over plain TCP, without Starling", link(0).mean(LINK_TCP).text(bandwidth)],
         ["model transfer relative to plain TCP at 1 Gbit/s and a round trip of 20 ms", link(3).ratio(LINK_TCP).text()],
         ["model transfer over shared memory", of("ipc").mean(OWN).text(bandwidth)],
-        [f"throughput relative to PyTorch ({circumstance(results, 'torch')}): a small MLP, batch size 32",
+        [f"throughput relative to PyTorch ({torch}): a small MLP, batch size 32",
          of("mlp-32").ratio(TORCH).text()],
         ["the same MLP, batch size 128", of("mlp-128").ratio(TORCH).text()],
         ["LeNet", of("lenet").ratio(TORCH).text()],

@@ -42,7 +42,7 @@ final class ControlRules {
   static final String OFF = "off";
   private static final String ON = "on";
   static final String PUSH = "push";
-  static final String EXCHANGE = "exchange";
+  private static final String EXCHANGE = "exchange";
 
   static final List<Rule<?>> RULES =
       List.of(

@@ -2,7 +2,6 @@ package dev.starling.config;
 
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.BATCH;
-import static dev.starling.keys.Keys.BETWEEN_MACHINES;
 import static dev.starling.keys.Keys.CAPACITY;
 import static dev.starling.keys.Keys.CLOCK;
 import static dev.starling.keys.Keys.DP_DELTA;
@@ -16,7 +15,6 @@ import static dev.starling.keys.Keys.PROTOCOL;
 import static dev.starling.keys.Keys.READING;
 import static dev.starling.keys.Keys.SCHEMA;
 import static dev.starling.keys.Keys.SOURCE;
-import static dev.starling.keys.Keys.SPARE_SLOW_NODES;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STAGES;
 import static dev.starling.keys.Keys.TAU;
@@ -53,8 +51,6 @@ final class RunRules {
           Rule.of(UPDATES, RunRules::updates)
               .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES)
               .alsoFor("0"),
-          Rule.of(SPARE_SLOW_NODES, RunRules::spareSlowNodes)
-              .reads(UPDATES, DP_EPSILON, ALGORITHM, CLOCK, CAPACITY, STAGES, BETWEEN_MACHINES),
           Rule.of(BATCH, RunRules::batch).reads(DP_EPSILON),
           Rule.of(CLOCK, RunRules::clock),
           Rule.of(UPDATE_RATE, RunRules::updateRate).reads(CLOCK, DP_EPSILON),
@@ -148,15 +144,6 @@ final class RunRules {
     }
     // At a fixed gossip rate, a learner may hear of the others' updates arbitrarily late.
     return in.is(CAPACITY, "law") ? "" : "gossip.capacity = law";
-  }
-
-  private static Choice<Boolean> spareSlowNodes(Inputs in) {
-    // Learners that push between machines wait for a slow one at the bound on their lead.
-    return missingForUnequalSpeeds(in).isEmpty()
-            && in.stated(UPDATES).orElse(0L) == 0
-            && in.is(BETWEEN_MACHINES, ControlRules.EXCHANGE)
-        ? Choice.of(false, "a slow node makes fewer updates, and delays no other")
-        : Choice.of(true, "the slowest learner sets the pace of this run");
   }
 
   private static Choice<Integer> batch(Inputs in) {

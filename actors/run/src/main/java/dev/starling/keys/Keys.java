@@ -404,15 +404,12 @@ public final class Keys {
               "2, or 32/n for gossip among n learners up to 4; between machines, gossip.control widens that with the steps per update");
 
   public static final Key<Boolean> SPARE_SLOW_NODES =
-      flag("clock.spare-slow-nodes", "auto")
+      flag("clock.spare-slow-nodes", true)
           .help(
               "Excludes stragglers: a node with less than a quarter of the fastest node's"
                   + " speed gets no learners.",
               "Applies if a run with natural clocks and shared data is more than twice as"
-                  + " fast without that node.")
-          .auto(
-              "true",
-              "false under anchored-gossip with gossip.between-machines = exchange, unless run.updates is a number above 0; else true");
+                  + " fast without that node.");
 
   // algorithm
 

@@ -167,29 +167,27 @@ class ResolverTest {
 
   @ParameterizedTest
   @CsvSource({
-    "run.updates=auto, 2000, true, false",
-    "run.seconds=5, 2000, true, false",
-    "run.seconds=5 run.updates=0, 0, false, false",
-    "run.updates=2000, 2000, false, true",
-    "clock.spare-slow-nodes=true, 2000, true, true",
-    "steps.tau=4, 2000, true, true",
-    "gossip.between-machines=push, 2000, true, true",
-    "run.learners=1, 2000, false, true",
-    "algorithm.name=gossip, 2000, false, true",
-    "algorithm.name=local-sgd, 2000, false, true",
-    "clock.kind=paced, 2000, false, true",
-    "gossip.capacity=fixed, 2000, false, true",
-    "run.stages=2, 2000, false, true",
-    "data.source=@/classes.csv data.schema=@/schema.json privacy.epsilon=1 privacy.delta=1e-4, 200, false, true"
+    "run.updates=auto, 2000, true",
+    "run.seconds=5, 2000, true",
+    "run.seconds=5 run.updates=0, 0, false",
+    "run.updates=2000, 2000, false",
+    "steps.tau=4, 2000, true",
+    "gossip.between-machines=push, 2000, true",
+    "run.learners=1, 2000, false",
+    "algorithm.name=gossip, 2000, false",
+    "algorithm.name=local-sgd, 2000, false",
+    "clock.kind=paced, 2000, false",
+    "gossip.capacity=fixed, 2000, false",
+    "run.stages=2, 2000, false",
+    "data.source=@/classes.csv data.schema=@/schema.json privacy.epsilon=1 privacy.delta=1e-4, 200, false"
   })
   void shouldShareTheUpdatesOnlyWhereLearnersMayRunAtTheirOwnSpeeds(
-      String given, long updates, boolean areShared, boolean sparesSlowNodes) throws IOException {
+      String given, long updates, boolean areShared) throws IOException {
     Path stored = Files.writeString(folder.resolve("limit.conf"), load(given).render());
 
     for (RunConfig config : List.of(load(given), RunConfig.load(Optional.of(stored), List.of()))) {
       assertThat(config.describe().limits().updates()).isEqualTo(updates);
       assertThat(config.describe().limits().areUpdatesShared()).isEqualTo(areShared);
-      assertThat(config.describe().clock().sparesSlowNodes()).isEqualTo(sparesSlowNodes);
     }
   }
 

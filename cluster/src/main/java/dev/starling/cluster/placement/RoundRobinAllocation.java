@@ -44,24 +44,33 @@ final class RoundRobinAllocation
   @Override
   public Future<ActorRef> allocateShard(
       ActorRef requester, String shardId, Map<ActorRef, IndexedSeq<String>> current) {
-    List<ActorRef> regions =
-        CollectionConverters.asJava(current).keySet().stream()
-            .sorted(Comparator.comparing(this::addressOf))
-            .toList();
-    boolean isRoundRobin =
-        regions.stream()
-            .allMatch(
-                region ->
-                    current.apply(region).forall(shard -> regionOf(shard, regions).equals(region)));
-    return isRoundRobin && !regions.isEmpty()
-        ? Futures.successful(regionOf(shardId, regions))
+    return isRoundRobin(current)
+        ? Futures.successful(regionOf(shardId, regionsOf(current)))
         : strategy.allocateShard(requester, shardId, current);
   }
 
+  /** A round-robin layout is uneven only while the rest of a run's shards are being allocated. */
   @Override
   public Future<Set<String>> rebalance(
       Map<ActorRef, IndexedSeq<String>> current, Set<String> inProgress) {
-    return strategy.rebalance(current, inProgress);
+    return isRoundRobin(current)
+        ? Futures.successful(CollectionConverters.asScala(List.<String>of()).<String>toSet())
+        : strategy.rebalance(current, inProgress);
+  }
+
+  private boolean isRoundRobin(Map<ActorRef, IndexedSeq<String>> current) {
+    List<ActorRef> regions = regionsOf(current);
+    return !regions.isEmpty()
+        && regions.stream()
+            .allMatch(
+                region ->
+                    current.apply(region).forall(shard -> regionOf(shard, regions).equals(region)));
+  }
+
+  private List<ActorRef> regionsOf(Map<ActorRef, IndexedSeq<String>> current) {
+    return CollectionConverters.asJava(current).keySet().stream()
+        .sorted(Comparator.comparing(this::addressOf))
+        .toList();
   }
 
   private static ActorRef regionOf(String shardId, List<ActorRef> regions) {

@@ -84,6 +84,31 @@ class LanLinkTest {
     }
   }
 
+  @Test
+  void shouldExchangeOnSlowLinksByDefaultAndOutliveANode() {
+    try (Lan lan = Lan.of(NODES + 1, "a default run over links of 20 Mbit/s that loses a node");
+        LanCluster cluster = new LanCluster(lan, NODES + 1, folder)) {
+      cluster.startUpTo(NODES);
+      cluster.awaitAllKnown();
+      for (int machine = 1; machine <= NODES; machine++) {
+        lan.limitEgress(machine, 2_500_000, 50);
+      }
+
+      LanRun run =
+          cluster.train(cluster.oldest(), "--seed", "1", "--learners", "6", "--seconds", "30");
+      run.awaitUpdates(100, 120);
+      cluster.kill(cluster.youngest());
+      RunSummary summary = run.awaitEnd(240);
+
+      String told = cluster + "\n" + SummaryJson.write(summary);
+      assertThat(summary.gossip().control().exchanged()).as(told).isTrue();
+      assertThat(summary.gossip().control().slowedShare()).as(told).isZero();
+      assertThat(run.models()).as(told).hasSize(6);
+      assertThat(summary.accuracy().min()).as(told).isGreaterThan(0.78);
+      cluster.stop();
+    }
+  }
+
   /** Returns a node's egress at the gossip rate that the law gives for a staleness of 1. */
   private static double bytesPerSecondByTheLaw() {
     double rate = StalenessLaw.requiredGossipRate(UPDATE_RATE, LEARNERS, 1);
