@@ -1,6 +1,7 @@
 package dev.starling.sim;
 
 import dev.starling.learning.DeadlineQueue;
+import dev.starling.learning.ExchangedLearner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.exchange.Delegates;
 import dev.starling.learning.exchange.ExchangeFrame;
@@ -179,7 +180,7 @@ final class MachineExchanges implements AutoCloseable {
       long stream = (long) slots[id].incarnation() << Integer.SIZE | id;
       exchange =
           new MachineExchange(
-              slots[id].learner().exchanged(() -> nowNs),
+              new ExchangedLearner(slots[id].learner(), () -> nowNs),
               this,
               machine.measured,
               RandomStream.named(seed, "exchange", stream));

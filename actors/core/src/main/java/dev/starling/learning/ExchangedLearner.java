@@ -8,37 +8,40 @@ import dev.starling.params.ParameterVector;
 import dev.starling.version.VersionVector;
 import org.agrona.concurrent.NanoClock;
 
-/** A learner as the delegate of its machine. Used by the learner's thread. */
-record ExchangedLearner(Learner learner, LearnerParts parts, NanoClock clock)
-    implements ExchangedModel {
+/**
+ * A learner as the delegate of its machine. Used by the learner's thread.
+ *
+ * @param clock the time that the learner's inputs carry
+ */
+public record ExchangedLearner(Learner learner, NanoClock clock) implements ExchangedModel {
   @Override
   public ParameterVector parameters() {
-    return parts.theta();
+    return learner.parts().theta();
   }
 
   @Override
   public ParameterVector anchor() {
-    return parts.anchor().isPresent() ? parts.anchor().get().model() : null;
+    return learner.parts().anchor().isPresent() ? learner.parts().anchor().get().model() : null;
   }
 
   @Override
   public VersionVector versions() {
-    return parts.versions();
+    return learner.parts().versions();
   }
 
   @Override
   public DivergenceGuard guard() {
-    return parts.guard();
+    return learner.parts().guard();
   }
 
   @Override
   public LearnerCounters counters() {
-    return parts.counters();
+    return learner.parts().counters();
   }
 
   @Override
   public boolean canExchange() {
-    return learner.state().isActive() && !parts.silence().isActive(clock.nanoTime());
+    return learner.state().isActive() && !learner.parts().silence().isActive(clock.nanoTime());
   }
 
   @Override
@@ -46,11 +49,11 @@ record ExchangedLearner(Learner learner, LearnerParts parts, NanoClock clock)
     LearnerState state = learner.state();
     return state == LearnerState.AWAITING_MODEL
         || state == LearnerState.QUARANTINED
-        || (state.isActive() && parts.silence().isActive(clock.nanoTime()));
+        || (state.isActive() && learner.parts().silence().isActive(clock.nanoTime()));
   }
 
   @Override
   public AdamOptimizer sharedAdam() {
-    return parts.sharedAdam();
+    return learner.parts().sharedAdam();
   }
 }

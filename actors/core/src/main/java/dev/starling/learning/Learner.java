@@ -2,7 +2,6 @@ package dev.starling.learning;
 
 import dev.starling.algorithm.Anchor;
 import dev.starling.gossiprate.GossipPlan;
-import dev.starling.learning.exchange.ExchangedModel;
 import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
@@ -26,7 +25,6 @@ import dev.starling.topology.Topology;
 import dev.starling.version.VersionVector;
 import java.util.BitSet;
 import java.util.Optional;
-import org.agrona.concurrent.NanoClock;
 
 /**
  * One learner as a pure state machine: it trains its model on its local data on one clock, pushes
@@ -465,15 +463,6 @@ public final class Learner implements LearnerView, AutoCloseable {
     return parts.draws();
   }
 
-  /**
-   * Returns the view of this learner that a {@link MachineExchange} needs.
-   *
-   * @param clock the time that this learner's inputs carry
-   */
-  public ExchangedModel exchanged(NanoClock clock) {
-    return new ExchangedLearner(this, parts, clock);
-  }
-
   /** Frees θ and all other native memory. Idempotent. */
   @Override
   public void close() {
@@ -482,6 +471,10 @@ public final class Learner implements LearnerView, AutoCloseable {
     }
     state = LearnerState.CLOSED;
     parts.close();
+  }
+
+  LearnerParts parts() {
+    return parts;
   }
 
   UpdateProcess updates() {

@@ -2,6 +2,7 @@ package dev.starling.cluster.frames;
 
 import dev.starling.cluster.aeron.SendStream;
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.learning.ExchangedLearner;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.exchange.Delegates;
@@ -199,7 +200,7 @@ public final class LaneExchanges implements AutoCloseable {
       long incarnation = Version.incarnation(learner.versions().own());
       exchange =
           new MachineExchange(
-              learner.exchanged(laneClock),
+              new ExchangedLearner(learner, laneClock),
               this,
               run.link().measured(),
               RandomStream.named(seed, "exchange", incarnation << Integer.SIZE | learner.id()));

@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
           + " trace hash everywhere, and the same parameter hash on the same kind of"
           + " processor.",
       "",
-      "The keys virtual.* and network.* apply only to simulations and set, for example,"
+      "The keys virtual.*, network.* and machines.* apply only to simulations and set, for example,"
           + " latency, bandwidth and packet loss. churn.mean-up makes learners leave and"
           + " return at random.",
       ""
