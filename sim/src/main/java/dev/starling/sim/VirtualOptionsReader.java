@@ -84,7 +84,11 @@ public final class VirtualOptionsReader {
   private static MachineOptions machines(VirtualConfig config, RunDescription run, Bursts bursts) {
     int count = config.get(Keys.MACHINES);
     double cores = config.get(Keys.MACHINE_CORES);
-    if (count == 0 && bursts.hasPauses() && run.gossip().control().exchanges()) {
+    boolean hasLinksOfLearners = config.get(Keys.NETWORK_BANDWIDTH) > 0;
+    if (count == 0
+        && !hasLinksOfLearners
+        && bursts.hasPauses()
+        && run.gossip().control().exchanges()) {
       // Each duty cycle is that of a machine, and machines exchange. As without simulated machines,
       // every learner has a core of its own.
       count = Math.min(bursts.shares().size(), run.learners());

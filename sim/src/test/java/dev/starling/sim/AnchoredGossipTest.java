@@ -92,7 +92,9 @@ class AnchoredGossipTest {
     String keys = "run.seed=1 measuring.evaluation=1h " + machines;
     double plain = worstAccuracy(keys + " algorithm.name=gossip");
     assertThat(worstAccuracy(keys)).isGreaterThan(plain - 0.05);
-    assertThat(worstAccuracy(keys + " algorithm.max-drift=0")).isLessThan(plain - 0.1);
+    String pushes = keys + " gossip.between-machines=push";
+    assertThat(worstAccuracy(pushes)).isGreaterThan(plain - 0.05);
+    assertThat(worstAccuracy(pushes + " algorithm.max-drift=0")).isLessThan(plain - 0.1);
   }
 
   /** With a low rate, all steps point the same way, and the drift is large but harmless. */
