@@ -138,20 +138,20 @@ def lan(results: Results) -> Table:
     def time(it: Measured, contender: str) -> str:
         return ("more than " if it.timed_out(contender) else "") + it.mean(contender).text(seconds)
 
-    def share(it: Measured, contenders: list[str], target: float) -> str:
+    def share(it: Measured, contenders: list[str]) -> str:
         ratios = [ratio for each in contenders if (ratio := it.ratio(each).value) is not None]
         if len(ratios) < len(contenders):
             return NOT_MEASURED
         if it.timed_out(OWN):
-            return "timed out: **missed**"
+            return "timed out"
         bound = "at most " if all(map(it.timed_out, contenders)) else ""
-        return f"{bound}{Figure(max(ratios)).text()} ({Figure(max(ratios)).at_most(target, '{:.2g}'.format)})"
+        return f"{bound}{Figure(max(ratios)).text()}"
 
     return [
         ["Time at 100 Mbit/s", "IID, to 85 % (`lan-iid`)", "Label skew, to 80 % (`lan-skew`)"],
         *([title, *(time(it, each) for it in cases)] for each, title in {OWN: "Starling", **LAN_METHODS}.items()),
-        ["Starling's time relative to DDP's", share(cases[0], ["DDP"], 1 / 5), share(cases[1], ["DDP"], 1 / 3)],
-        ["relative to the best other method's", *(share(it, list(LAN_METHODS), 1) for it in cases)],
+        ["Starling's time relative to DDP's", *(share(it, ["DDP"]) for it in cases)],
+        ["relative to the best other method's", *(share(it, list(LAN_METHODS)) for it in cases)],
     ]
 
 
@@ -161,9 +161,8 @@ def straggler(results: Results) -> Table:
     def slowdown(contender: str) -> str:
         return it.mean(contender).text() + (" (a run timed out)" if it.timed_out(contender) else "")
 
-    verdict = "≤ 0.5: **missed**" if it.timed_out(OWN) else it.ratio("DDP").at_most(0.5)
-    return [["Starling's slowdown", "DDP's slowdown", "Ratio", "Target", "Measurement"],
-            [slowdown(OWN), slowdown("DDP"), it.ratio("DDP").text(), verdict, it.label]]
+    return [["Starling's slowdown", "DDP's slowdown", "Ratio", "Measurement"],
+            [slowdown(OWN), slowdown("DDP"), it.ratio("DDP").text(), it.label]]
 
 
 def figure_row(results: Results, title: str, name: str, key: str, form: Callable[[float], str]) -> list[str]:

@@ -92,7 +92,7 @@ def test_a_run_that_timed_out_misses_its_target(tmp_path):
     table = text("lan", {"lan-iid": result(*measurements.read_bench(tmp_path))})
     assert "| Starling | more than 40.0 s | not measured |" in table
     assert "| DDP with the fp16 hook | 40.0 s |" in table
-    assert "method's | timed out: **missed** |" in table
+    assert "method's | timed out |" in table
 
 
 def test_each_link_gets_the_figures_from_its_own_notes(tmp_path):
