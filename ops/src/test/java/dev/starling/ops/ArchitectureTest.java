@@ -57,6 +57,9 @@ class ArchitectureTest {
       mayOnlySee("learning", "params", "random", "topology", "version", "algorithm", "gossiprate");
 
   @ArchTest
+  static final ArchRule groupsShouldSeeNoHost = mayOnlySee("group", "learning", "params", "random");
+
+  @ArchTest
   static final ArchRule measurementShouldStandAboveLearners =
       mayOnlySee("measure", "learning", "params", "version");
 

@@ -362,6 +362,11 @@ public final class RunAssembly {
     return learner(id, 0, settings, plainTask(id, 0, workspace), workspace);
   }
 
+  /** Creates the objective on partition {@code id}, for a training loop outside a learner. */
+  public LocalTask newTask(int id, Workspace workspace) {
+    return task(partitions.rows(id), workspace);
+  }
+
   /** Returns the learners' plans of DP-SGD; empty if the run has no privacy. */
   public Optional<PrivacyPlans> privacyPlans() {
     return privacyPlans;

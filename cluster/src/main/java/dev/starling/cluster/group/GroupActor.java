@@ -6,7 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.starling.cluster.messages.GroupMessage;
-import java.time.Duration;
+import dev.starling.group.Roster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -14,7 +14,6 @@ import java.util.function.Consumer;
 /** The mailbox and the timer of a {@link GroupProtocol}, at the same path on every member. */
 final class GroupActor {
   static final String NAME = "group";
-  static final Duration TICK = Duration.ofMillis(250);
 
   private GroupActor() {}
 
@@ -37,7 +36,7 @@ final class GroupActor {
   static Behavior<GroupMessage> create(GroupProtocol protocol, Consumer<Throwable> faults) {
     return Behaviors.withTimers(
         timers -> {
-          timers.startTimerWithFixedDelay(Signal.TICK, TICK);
+          timers.startTimerWithFixedDelay(Signal.TICK, Roster.TICK);
           return Behaviors.receive(
               (context, message) -> {
                 try {

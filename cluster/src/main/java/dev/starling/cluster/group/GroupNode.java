@@ -182,7 +182,7 @@ public final class GroupNode implements AutoCloseable {
             .formatted(
                 settings.group(),
                 settings.joinTimeout().toSeconds(),
-                settings.minMembers(),
+                settings.member().minMembers(),
                 settings.portsText());
     return () -> joined.completeExceptionally(new NodeException(problem, null));
   }

@@ -2,6 +2,7 @@ package dev.starling.cluster.group;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.churn.SilentLinkDetector;
 import dev.starling.cluster.messages.ClusterStatus;
@@ -13,12 +14,19 @@ import dev.starling.cluster.messages.GroupMessage.Layout;
 import dev.starling.cluster.messages.GroupMessage.Leave;
 import dev.starling.cluster.messages.GroupMessage.Secret;
 import dev.starling.cluster.messages.GroupMessage.Statistics;
+import dev.starling.group.GroupView;
+import dev.starling.group.HeartbeatPort;
+import dev.starling.group.Peer;
+import dev.starling.group.PeerTable;
+import dev.starling.group.Roster;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,11 +38,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The control plane of one member: exchanges heartbeats, refuses members that do not fit, opens a
- * route to each peer, and passes the result to the lane. Used by the {@link GroupActor}, except for
- * {@link #status()}.
+ * The control plane of one member: carries the heartbeats of its {@link Roster}, refuses members
+ * that do not fit, agrees on the secret, opens a route to each peer, and passes the result to the
+ * lane. Used by the {@link GroupActor}, except for {@link #status()}.
  */
-final class GroupProtocol {
+final class GroupProtocol implements HeartbeatPort {
   private static final Logger LOG = LoggerFactory.getLogger(GroupProtocol.class);
   private static final double NS_PER_SECOND = 1e9;
 
@@ -59,6 +67,11 @@ final class GroupProtocol {
   /** The ids of the members about which a warning was logged. */
   private final Set<Long> warned = new HashSet<>();
 
+  private Secret secret;
+
+  /** Sends a message to an address, or loses it. Valid while a message is handled. */
+  private BiConsumer<String, GroupMessage> out;
+
   private volatile ClusterStatus status;
 
   GroupProtocol(
@@ -71,6 +84,7 @@ final class GroupProtocol {
       PeerFinder finder,
       NanoClock clock) {
     this.self = self;
+    this.secret = secret;
     this.layout = layout;
     this.shared = shared;
     this.plane = plane;
@@ -78,7 +92,7 @@ final class GroupProtocol {
     this.finder = finder;
     this.clock = clock;
     links = new SilentLinkDetector(self.address(), clock.nanoTime(), LOG::warn);
-    roster = new Roster(self, secret);
+    roster = new Roster(self, this);
     statuses = new GroupStatus(self.group());
     status = statuses.update(heartbeat(Secret.NONE), List.of());
   }
@@ -95,8 +109,9 @@ final class GroupProtocol {
    * @throws IllegalArgumentException if this member does not fit the group
    */
   void on(GroupMessage message, BiConsumer<String, GroupMessage> out) {
+    this.out = out;
     if (message instanceof Heartbeat heartbeat) {
-      onHeartbeat(heartbeat, out);
+      onHeartbeat(heartbeat);
     } else if (message instanceof Leave leave) {
       roster.onLeft(leave.address());
     } else if (message instanceof GetLayout asked) {
@@ -104,22 +119,21 @@ final class GroupProtocol {
     } else if (message instanceof Layout other) {
       onLayout(other);
     } else if (message instanceof GroupActor.Stop) {
-      roster.targets().forEach(address -> out.accept(address, new Leave(self.address())));
+      roster.leave();
       return;
+    } else if (message instanceof GroupActor.Found found) {
+      roster.onFound(found.addresses());
+    } else if (message == GroupActor.Signal.TICK) {
+      onTick();
     } else {
-      if (message instanceof GroupActor.Found found) {
-        roster.onFound(found.addresses());
-      } else if (message == GroupActor.Signal.TICK) {
-        onTick();
-      }
-      broadcast(out);
+      roster.broadcast();
     }
     updateLane();
   }
 
   private void onTick() {
-    roster.onTick();
     links.update(plane.links(), clock.nanoTime());
+    roster.onTick();
     roster.unanswered().forEach(finder::diagnose);
     Set<String> connected = new HashSet<>(roster.peerAddresses());
     connected.add(self.address());
@@ -127,14 +141,18 @@ final class GroupProtocol {
     status = statuses.update(heartbeat(Secret.NONE), roster.view().peers());
   }
 
-  private void broadcast(BiConsumer<String, GroupMessage> out) {
-    List<String> peers = roster.peerAddresses();
-    Heartbeat forPeers = heartbeat(roster.secret());
-    Heartbeat forOthers = heartbeat(Secret.NONE);
-    roster.targets().forEach(to -> out.accept(to, peers.contains(to) ? forPeers : forOthers));
+  @Override
+  public void sendHeartbeat(Collection<String> addresses, boolean arePeers) {
+    Heartbeat heartbeat = heartbeat(arePeers ? secret : Secret.NONE);
+    addresses.forEach(address -> out.accept(address, heartbeat));
   }
 
-  private void onHeartbeat(Heartbeat heartbeat, BiConsumer<String, GroupMessage> out) {
+  @Override
+  public void sendLeave(String address) {
+    out.accept(address, new Leave(self.address()));
+  }
+
+  private void onHeartbeat(Heartbeat heartbeat) {
     Identity sender = heartbeat.identity();
     // During an outage of the own media driver, no link is to blame.
     if (!plane.isDown()) {
@@ -143,16 +161,20 @@ final class GroupProtocol {
     int slot = heartbeat.state().slot();
     if (!sender.group().equals(self.group()) || slot < -1 || slot >= ExternalLearner.SLOTS) {
       roster.onLeft(sender.address());
-      out.accept(sender.address(), new Leave(self.address()));
+      sendLeave(sender.address());
     } else if (!sender.build().equals(self.build()) || sender.layoutHash() != self.layoutHash()) {
-      onMisfit(heartbeat, out);
-    } else if (roster.onHeartbeat(heartbeat)) {
-      LOG.info("Member {} is in group {}", sender.address(), self.group());
-      out.accept(sender.address(), heartbeat(roster.secret()));
+      onMisfit(heartbeat);
+    } else if (roster.accepts(sender)) {
+      if (heartbeat.secret().isOlderThan(secret)) {
+        secret = heartbeat.secret();
+      }
+      if (roster.onHeartbeat(heartbeat)) {
+        LOG.info("Member {} is in group {}", sender.address(), self.group());
+      }
     }
   }
 
-  private void onMisfit(Heartbeat heartbeat, BiConsumer<String, GroupMessage> out) {
+  private void onMisfit(Heartbeat heartbeat) {
     Identity sender = heartbeat.identity();
     if (warned.contains(sender.id())) {
       roster.onLeft(sender.address());
@@ -193,7 +215,7 @@ final class GroupProtocol {
 
   private void updateLane() {
     GroupView view = roster.view();
-    List<Route> wanted = view.peers().stream().map(peer -> peer.identity().route()).toList();
+    List<Route> wanted = view.peers().stream().map(GroupProtocol::routeOf).toList();
     for (Route route : List.copyOf(routes.keySet())) {
       if (!wanted.contains(route)) {
         LOG.info("Member {} has left group {}", route.node(), self.group());
@@ -202,12 +224,28 @@ final class GroupProtocol {
       }
     }
     view.peers().forEach(this::openRoute);
-    lane.follow(new PeerTable(view, routes, node -> plane.machineOf(node) != HERE));
+    PeerTable peers = new PeerTable(view, this::isRemote);
+    int[] nodeBySlot = new int[ExternalLearner.SLOTS];
+    Arrays.setAll(nodeBySlot, slot -> nodeOf(peers.at(slot)));
+    lane.follow(new MemberLane.Routing(peers, nodeBySlot, secret.value()));
+  }
+
+  private static Route routeOf(Peer peer) {
+    return Heartbeat.of(peer).identity().route();
+  }
+
+  /** Returns the data plane's index of the route to a peer, which may be null. */
+  private int nodeOf(Peer peer) {
+    return peer == null ? Directory.UNKNOWN : routes.getOrDefault(routeOf(peer), Directory.UNKNOWN);
+  }
+
+  private boolean isRemote(Peer peer) {
+    return nodeOf(peer) != Directory.UNKNOWN && plane.machineOf(nodeOf(peer)) != HERE;
   }
 
   private void openRoute(Peer peer) {
     try {
-      routes.computeIfAbsent(peer.identity().route(), plane::addRoute);
+      routes.computeIfAbsent(routeOf(peer), plane::addRoute);
     } catch (DataPlaneException refused) {
       if (warned.add(peer.id())) {
         LOG.warn("Models cannot reach {}: {}", peer.identity().address(), refused.getMessage());
@@ -220,6 +258,7 @@ final class GroupProtocol {
     Statistics statistics =
         new Statistics(
             shared.get(HeaderWord.STEPS),
+            shared.modelAge(),
             shared.isPaused(),
             (double) totals.get(LaneCounter.LEARNER_NS) / NS_PER_SECOND,
             shared.getDouble(HeaderWord.LOSS),

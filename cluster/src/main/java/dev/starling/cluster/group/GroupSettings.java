@@ -5,7 +5,7 @@ import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.tls.TlsSettings;
-import dev.starling.learning.external.ExternalLearner;
+import dev.starling.group.MemberSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,10 +18,6 @@ import java.util.Optional;
  * @param bind address of this machine, and the first of the {@value #PORTS} ports to try
  * @param nodes machines on which to look for members, each with the first of its {@value #PORTS}
  *     ports; the member's own machine is always searched
- * @param minMembers number of members, including this one, that the join waits for
- * @param pushesPerStep the highest push rate
- * @param bits bits per parameter of a push to another machine: 8, 16, 32 or {@link #AUTO_BITS}
- * @param maxLead steps by which this member may lead the slowest; 0 for no bound
  * @param transport the protocols that may carry frames to and from other machines
  * @param mtuBytes largest payload of a packet to another machine; empty for what fits the interface
  * @param tls credentials for the control plane, with which frames are also encrypted
@@ -30,11 +26,8 @@ public record GroupSettings(
     String group,
     HostPort bind,
     List<HostPort> nodes,
-    int minMembers,
     Duration joinTimeout,
-    double pushesPerStep,
-    int bits,
-    long maxLead,
+    MemberSettings member,
     TransportChoice transport,
     Optional<Integer> mtuBytes,
     Optional<TlsSettings> tls,
@@ -44,12 +37,9 @@ public record GroupSettings(
   /** Number of consecutive ports of a machine, and so the most members on it. */
   public static final int PORTS = 16;
 
-  public static final int AUTO_BITS = 0;
-  public static final int DEFAULT_PUSHES_PER_STEP = 2;
   public static final int DEFAULT_JOIN_SECONDS = 300;
 
   private static final int MAX_FIRST_PORT = 65_536 - PORTS;
-  private static final long MAX_LEAD = 1_000_000_000;
 
   public GroupSettings {
     nodes = List.copyOf(nodes);
@@ -60,25 +50,9 @@ public record GroupSettings(
     requireFirstPort("bind", bind);
     nodes.forEach(node -> requireFirstPort("nodes", node));
     require(
-        minMembers >= 1 && minMembers <= ExternalLearner.SLOTS,
-        "min-members must lie in [1, " + ExternalLearner.SLOTS + "]",
-        minMembers);
-    require(
         joinTimeout.compareTo(Duration.ZERO) > 0,
         "join-timeout must be above 0 seconds",
         joinTimeout.toSeconds());
-    require(
-        pushesPerStep > 0 && pushesPerStep <= ExternalLearner.SLOTS,
-        "pushes-per-step must lie in (0, " + ExternalLearner.SLOTS + "]",
-        pushesPerStep);
-    require(
-        List.of(AUTO_BITS, Byte.SIZE, Short.SIZE, Float.SIZE).contains(bits),
-        "bits must be auto, 8, 16 or 32",
-        bits);
-    require(
-        maxLead >= 0 && maxLead <= MAX_LEAD,
-        "max-lead must lie in [1, " + MAX_LEAD + "], or be 0 for no bound",
-        maxLead);
     mtuBytes.ifPresent(bytes -> UdpMtu.require("mtu", bytes));
   }
 

@@ -3,8 +3,10 @@ package dev.starling.cluster.group;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.GroupMessage.Heartbeat;
-import dev.starling.cluster.messages.GroupMessage.Phase;
 import dev.starling.cluster.messages.GroupMessage.Statistics;
+import dev.starling.group.Peer;
+import dev.starling.group.Phase;
+import dev.starling.group.Roster;
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
@@ -81,8 +83,8 @@ final class GroupStatus {
 
   private void count(List<Peer> all) {
     for (Peer peer : all) {
-      int node = peer.identity().route().streamBase();
-      CounterTotals now = peer.heartbeat().statistics().totals();
+      int node = Heartbeat.of(peer).identity().route().streamBase();
+      CounterTotals now = Heartbeat.of(peer).statistics().totals();
       CounterTotals before = counted.remove(node);
       totals.addAll(before == null ? now : now.since(before));
       counted.put(node, now);
@@ -99,7 +101,7 @@ final class GroupStatus {
     CounterSnapshot before = history.size() > RATE_TICKS ? history.remove() : history.element();
     LearnerGauges gauges =
         members.stream().map(GroupStatus::gauges).reduce(LearnerGauges.NONE, LearnerGauges::plus);
-    List<Statistics> statistics = members.stream().map(m -> m.heartbeat().statistics()).toList();
+    List<Statistics> statistics = members.stream().map(m -> Heartbeat.of(m).statistics()).toList();
     Spread loss =
         Spread.of(
             statistics.stream().mapToDouble(Statistics::loss).filter(Double::isFinite).toArray());
@@ -119,20 +121,19 @@ final class GroupStatus {
 
   private NodeStatus node(Peer peer) {
     String address = peer.identity().address();
-    Statistics statistics = peer.heartbeat().statistics();
+    Statistics statistics = Heartbeat.of(peer).statistics();
     CounterSnapshot counts =
         CounterSnapshot.ofLanes(statistics.seconds(), statistics.totals(), false);
     NodeReport report =
         NodeReport.builder(group, address, counts, gauges(peer))
-            .links(peer.heartbeat().links())
+            .links(Heartbeat.of(peer).links())
             .laneBusy(new double[] {Double.NaN})
             .build();
     String state =
         peer.state().isDiverged()
             ? "DIVERGED"
             : statistics.isPaused() ? "PAUSED" : peer.state().phase().name();
-    double silentSeconds =
-        peer.isOverdue() ? peer.silentTicks() * GroupActor.TICK.toMillis() / 1e3 : 0;
+    double silentSeconds = peer.isOverdue() ? peer.silentTicks() * Roster.TICK.toMillis() / 1e3 : 0;
     return new NodeStatus(address, address, true, state, silentSeconds, List.of(report));
   }
 

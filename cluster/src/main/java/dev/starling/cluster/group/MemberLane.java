@@ -7,11 +7,12 @@ import dev.starling.cluster.frames.FrameReceiver;
 import dev.starling.cluster.frames.FrameSender;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.messages.GroupMessage.Identity;
-import dev.starling.cluster.messages.GroupMessage.State;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.group.Member;
+import dev.starling.group.MemberState;
+import dev.starling.group.PeerTable;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
-import dev.starling.learning.external.PushSchedule;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
@@ -22,39 +23,43 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The one worker thread of a member's node. Each duty cycle receives frames, catches up with the
- * trainer, advances the {@link MemberLifecycle} and sends. The control plane hands it a {@link
- * PeerTable} and reads its state and totals; everything else is confined to the lane's thread.
+ * The one worker thread of a member's node, which runs a {@link Member} over Aeron. The control
+ * plane hands it a {@link Routing} and reads its state and totals; everything else is confined to
+ * the lane's thread.
  */
 final class MemberLane implements Agent {
   private static final int LANE = 0;
   private static final long REPORT_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final Identity self;
-  private final GroupSettings settings;
   private final SharedModel shared;
   private final DataPlane plane;
   private final NanoClock clock;
   private final ExternalLearner learner;
-  private final MemberLifecycle lifecycle;
-  private final MemberSender sender;
-  private final MemberGauges gauges;
+  private final MemberStreams streams;
+  private final Member member;
   private final FrameReceiver receiver;
   private final LaneLog log = new LaneLog();
   private final Directory directory = new Directory();
   private final CompletableFuture<Boolean> joined;
 
   /** Null until the control plane has started. */
-  private volatile PeerTable offered;
+  private volatile Routing offered;
 
-  private volatile State state;
+  private volatile MemberState state;
   private volatile CounterTotals totals = CounterTotals.none();
   private volatile Runnable onStateChanged = () -> {};
-  private PeerTable peers;
-  private RunSecret secret;
+  private Routing routing;
   private MemberLinks links;
-  private long cycleNs;
   private long reportedNs;
+
+  /**
+   * The peers, and how frames reach them.
+   *
+   * @param nodeBySlot the table for a {@link Directory}
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  record Routing(PeerTable peers, int[] nodeBySlot, RunSecret secret) {}
 
   /**
    * @param joined completed when the trainer may start, with whether it has a peer's model
@@ -69,35 +74,20 @@ final class MemberLane implements Agent {
       RandomStream random,
       CompletableFuture<Boolean> joined) {
     this.self = self;
-    this.settings = settings;
     this.shared = shared;
     this.plane = plane;
     this.clock = clock;
     this.joined = joined;
     learner = new ExternalLearner(shared);
-    lifecycle = new MemberLifecycle(self, shared, learner, random);
-    gauges = new MemberGauges(shared, learner, settings.maxLead());
     receiver = new FrameReceiver(plane, LANE, clock, log);
-    sender =
-        new MemberSender(
-            self.id(),
-            shared,
-            learner,
-            new PushSchedule(
-                settings.pushesPerStep(), RandomStream.named(random.nextLong(), "peers", 0)),
-            settings.bits(),
-            this::newSender,
-            this::isConnected,
-            lifecycle);
-    state = lifecycle.state();
-    // The limit of a node that was killed would hold the trainer during this node's search.
-    shared.set(HeaderWord.STEP_LIMIT, Long.MAX_VALUE);
-    cycleNs = clock.nanoTime();
-    reportedNs = cycleNs;
+    streams = new MemberStreams(this::newSender, this::isConnected);
+    reportedNs = clock.nanoTime();
+    member = new Member(self, settings.member(), shared, learner, streams, random, reportedNs);
+    state = member.state();
   }
 
   /** Sets the peers from the next cycle on. */
-  void follow(PeerTable next) {
+  void follow(Routing next) {
     offered = next;
   }
 
@@ -106,7 +96,7 @@ final class MemberLane implements Agent {
     onStateChanged = action;
   }
 
-  State state() {
+  MemberState state() {
     return state;
   }
 
@@ -133,61 +123,49 @@ final class MemberLane implements Agent {
     }
   }
 
-  @SuppressWarnings("ReferenceEquality") // Each table is a new object.
+  @SuppressWarnings("ReferenceEquality") // Each routing is a new object.
   private int cycle(long nowNs) {
-    if (offered != peers) {
-      onPeers(offered);
+    if (offered != routing) {
+      onRouting(offered);
     }
     int frames = receiver.poll();
-    long steps = learner.poll();
-    lifecycle.poll(peers.view(), nowNs);
-    if (lifecycle.phase().hasModel()) {
-      frames += sender.poll(peers, steps, nowNs - cycleNs);
-      gauges.writePosition(peers);
-    }
-    cycleNs = nowNs;
+    frames += member.poll(nowNs);
     if (nowNs - reportedNs >= REPORT_NS) {
       report(nowNs);
     }
-    State next = lifecycle.state();
+    MemberState next = member.state();
     if (!next.equals(state)) {
       state = next;
       onStateChanged.run();
     }
-    if (!joined.isDone() && mayStart()) {
-      shared.set(HeaderWord.JOINED, 1);
-      joined.complete(lifecycle.hasAdopted());
+    if (!joined.isDone() && member.hasJoined()) {
+      joined.complete(member.hasAdopted());
     }
     return frames;
   }
 
-  private void onPeers(PeerTable next) {
-    peers = next;
-    directory.publish(peers.nodeByLearner());
-    learner.onPeersChanged(peers.incarnations());
-    gauges.sampleStaleness(peers);
-    if (!peers.view().secret().equals(secret)) {
-      secret = peers.view().secret();
-      links = new MemberLinks(learner, self.layoutHash() + self.group().hashCode(), secret);
+  private void onRouting(Routing next) {
+    boolean isNewSecret = routing == null || !next.secret().equals(routing.secret());
+    routing = next;
+    directory.publish(routing.nodeBySlot());
+    member.onPeers(routing.peers());
+    if (isNewSecret) {
+      long key = self.layoutHash() + self.group().hashCode();
+      links = new MemberLinks(learner, key, routing.secret());
       receiver.listenTo(links);
-      sender.reset();
+      streams.reset();
+      member.onPortReset();
     }
-  }
-
-  /** Counts slots and not members, so that the ranks are distinct when the trainers start. */
-  private boolean mayStart() {
-    int members = Long.bitCount(peers.joined() | 1L << learner.id());
-    return lifecycle.phase().hasModel()
-        && (members >= settings.minMembers() || shared.get(HeaderWord.JOINED) != 0);
   }
 
   private void report(long nowNs) {
     log.add(LaneCounter.LEARNER_NS, nowNs - reportedNs);
     reportedNs = nowNs;
+    long bytesBefore = totals.get(LaneCounter.BYTES_SENT);
     totals = log.copyTotals().addAll(learner.counters());
-    gauges.writeCounts(totals);
+    member.writeStatistics();
+    shared.add(HeaderWord.BYTES_SENT, totals.get(LaneCounter.BYTES_SENT) - bytesBefore);
     shared.add(HeaderWord.BYTES_RECEIVED, links.takeBytesReceived());
-    shared.set(HeaderWord.BITS, peers.remote() == 0 ? Float.SIZE : sender.bits());
   }
 
   private boolean isConnected(int slot) {

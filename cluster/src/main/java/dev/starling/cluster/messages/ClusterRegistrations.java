@@ -23,6 +23,9 @@ import dev.starling.federation.SiteRequest;
 import dev.starling.federation.TestScore;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
+import dev.starling.group.Mean;
+import dev.starling.group.MemberState;
+import dev.starling.group.ModelRequest;
 import dev.starling.kryo.KryoRegistrations;
 import dev.starling.kryo.Registry;
 import dev.starling.learning.settings.DivergenceSettings;
@@ -135,9 +138,9 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registry
         .record(600, GroupMessage.Heartbeat.class)
         .record(601, GroupMessage.Identity.class)
-        .record(602, GroupMessage.State.class)
-        .record(603, GroupMessage.Request.class)
-        .record(604, GroupMessage.Mean.class)
+        .record(602, MemberState.class)
+        .record(603, ModelRequest.class)
+        .record(604, Mean.class)
         .record(605, GroupMessage.Statistics.class)
         .record(606, GroupMessage.Secret.class)
         .record(607, GroupMessage.Leave.class)

@@ -3,6 +3,10 @@ package dev.starling.cluster.messages;
 import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.group.MemberIdentity;
+import dev.starling.group.MemberReport;
+import dev.starling.group.MemberState;
+import dev.starling.group.Peer;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.NodeLink;
 import java.util.List;
@@ -19,15 +23,35 @@ public interface GroupMessage extends ControlMessage {
    */
   record Heartbeat(
       Identity identity,
-      State state,
+      MemberState state,
       Statistics statistics,
       List<String> peers,
       List<NodeLink> links,
       Secret secret)
-      implements GroupMessage {
+      implements GroupMessage, MemberReport {
     public Heartbeat {
       peers = List.copyOf(peers);
       links = List.copyOf(links);
+    }
+
+    /** Returns the last heartbeat of a real node's peer. */
+    public static Heartbeat of(Peer peer) {
+      return (Heartbeat) peer.heartbeat();
+    }
+
+    @Override
+    public long steps() {
+      return statistics.steps();
+    }
+
+    @Override
+    public long modelAge() {
+      return statistics.modelAge();
+    }
+
+    @Override
+    public boolean isPaused() {
+      return statistics.isPaused();
     }
   }
 
@@ -44,13 +68,7 @@ public interface GroupMessage extends ControlMessage {
     }
   }
 
-  /**
-   * The facts about a member that are fixed while its node runs.
-   *
-   * @param id random; kept when the node restarts
-   * @param startedMs epoch time of the member's first start, which orders members by seniority
-   * @param nodeStarts number of nodes that have served the member
-   */
+  /** A {@link MemberIdentity}, with what must match among members and the route for frames. */
   record Identity(
       long id,
       long startedMs,
@@ -59,85 +77,21 @@ public interface GroupMessage extends ControlMessage {
       String address,
       String build,
       long layoutHash,
-      Route route) {
-    /** A total order on which all members agree, however wrong their clocks are. */
-    public boolean isSeniorTo(Identity other) {
-      return startedMs == other.startedMs ? id < other.id : startedMs < other.startedMs;
-    }
-  }
-
-  /** The lifecycle of a member. */
-  enum Phase {
-    /** The member looks for its peers, and has no slot. */
-    SEARCHING,
-    /** The member has a slot, and waits for a peer's model. */
-    JOINING,
-    /** The member pushes and mixes. */
-    TRAINING,
-    /** The trainer waits for the final consensus. */
-    FINISHING,
-    /** The trainer has given up waiting, and has not stepped since. No member waits for it. */
-    WITHDRAWN;
-
-    public boolean hasModel() {
-      return this != SEARCHING && this != JOINING;
-    }
-  }
-
-  /**
-   * The state on which other members act.
-   *
-   * @param slot −1 while searching
-   * @param incarnation the random tag of this claim of the slot
-   * @param stepsBefore the group's mean progress when the member joined
-   * @param mean the consensus that this member holds, and offers to the others
-   * @param meanTaken the id of the last consensus that this member has taken
-   */
-  record State(
-      Phase phase,
-      int slot,
-      int incarnation,
-      boolean isDiverged,
-      long stepsBefore,
-      Request request,
-      Mean mean,
-      long meanTaken) {}
-
-  /**
-   * Asks the member with the id {@code donor} for its model in full precision.
-   *
-   * @param number the sequence number for the answer
-   * @param mean the id of the {@link Mean} that the model must be; 0 for any model
-   */
-  record Request(long donor, long number, long mean) {
-    public static final Request NONE = new Request(0, 0, 0);
-  }
-
-  /**
-   * Announces that the sender's model is the mean of {@code size} models.
-   *
-   * @param id random and positive
-   * @param size 0 if every model has diverged
-   */
-  record Mean(long id, int size) {
-    public static final Mean NONE = new Mean(0, 0);
-
-    /** A total order, which settles the rare case that two members have led. */
-    public boolean prevailsOver(Mean other) {
-      return size == other.size ? id > other.id : size > other.size;
-    }
-  }
+      Route route)
+      implements MemberIdentity {}
 
   /**
    * The measurements of a member.
    *
    * @param steps the trainer's steps when the heartbeat was sent
+   * @param modelAge as {@link MemberReport#modelAge()}
    * @param seconds time since the node started, which {@code totals} cover
    * @param loss the trainer's latest loss; NaN if unknown
    * @param staleness mean over the peers of their steps that the model lacks
    */
   record Statistics(
       long steps,
+      long modelAge,
       boolean isPaused,
       double seconds,
       double loss,

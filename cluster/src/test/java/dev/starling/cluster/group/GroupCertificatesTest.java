@@ -13,6 +13,7 @@ import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.SiteCertificates;
 import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.group.MemberSettings;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.InboxReader;
 import dev.starling.learning.external.SharedModel;
@@ -92,11 +93,8 @@ class GroupCertificatesTest {
         "test",
         new HostPort(host, GroupSettings.DEFAULT_PORT),
         List.of(),
-        1,
         Duration.ofMinutes(2),
-        1,
-        GroupSettings.AUTO_BITS,
-        0,
+        new MemberSettings(1, 1, MemberSettings.AUTO_BITS, 0),
         TransportChoice.AUTO,
         Optional.empty(),
         Optional.of(tls),

@@ -10,9 +10,14 @@ import dev.starling.cluster.frames.FrameReceiver;
 import dev.starling.cluster.frames.FrameSender;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.learning.external.ExternalLearner;
+import dev.starling.learning.external.InboxReader;
+import dev.starling.learning.external.SharedModel;
+import dev.starling.learning.external.TensorLayout;
 import dev.starling.learning.message.LearnerCounter;
-import dev.starling.random.RandomStream;
+import java.nio.FloatBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -29,8 +34,8 @@ class OverwrittenFrameTest {
   private static final NanoClock CLOCK = SystemNanoClock.INSTANCE;
 
   private final AtomicReference<Throwable> fault = new AtomicReference<>();
-  private final SimulatedMember from = new SimulatedMember(1, 1, RandomStream.named(1, "a", 0));
-  private final SimulatedMember to = new SimulatedMember(2, 1, RandomStream.named(1, "b", 0));
+  private final Side from = new Side();
+  private final Side to = new Side();
 
   @ParameterizedTest(name = "{0} bits")
   @ValueSource(ints = {8, 32})
@@ -71,6 +76,23 @@ class OverwrittenFrameTest {
     to.reader.apply();
     for (float value : to.parameters) {
       assertThat(value).isBetween(1.98f, 2.02f);
+    }
+  }
+
+  /** A trainer's parameters, all 1 at first, and its node's learner. */
+  private static final class Side {
+    final float[] parameters = new float[5_000];
+    final SharedModel shared = SharedModel.allocate(TensorLayout.ofVector(parameters.length));
+    final InboxReader reader = new InboxReader(shared, FloatBuffer.wrap(parameters));
+    final ExternalLearner learner = new ExternalLearner(shared);
+
+    Side() {
+      set(1);
+    }
+
+    void set(float value) {
+      Arrays.fill(parameters, value);
+      reader.publish();
     }
   }
 

@@ -4,6 +4,7 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.group.GroupSettings;
 import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.group.MemberSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +22,8 @@ public final class GroupOptions {
   private List<String> nodes = List.of();
   private int minMembers = 1;
   private Duration joinTimeout = Duration.ofSeconds(GroupSettings.DEFAULT_JOIN_SECONDS);
-  private double pushesPerStep = GroupSettings.DEFAULT_PUSHES_PER_STEP;
-  private int bits = GroupSettings.AUTO_BITS;
+  private double pushesPerStep = MemberSettings.DEFAULT_PUSHES_PER_STEP;
+  private int bits = MemberSettings.AUTO_BITS;
   private long maxLead;
   private Transport transport = Transport.AUTO;
   private Optional<Integer> mtuBytes = Optional.empty();
@@ -123,11 +124,8 @@ public final class GroupOptions {
         group,
         own,
         nodes.stream().map(node -> HostPort.parse(node, own.port())).toList(),
-        minMembers,
         joinTimeout,
-        pushesPerStep,
-        bits,
-        maxLead,
+        new MemberSettings(minMembers, pushesPerStep, bits, maxLead),
         transport.choice(),
         mtuBytes,
         tls,

@@ -39,6 +39,7 @@ public final class ExperimentCatalogue {
           "teleportation",
           "noloco",
           "stages",
+          "groups",
           "shortlist",
           "algorithms",
           "algorithms-64");
@@ -118,6 +119,7 @@ public final class ExperimentCatalogue {
     Map<String, SweepEngine> engines = new LinkedHashMap<>();
     engines.put("staleness", new StalenessSweep());
     engines.put("learners", new LearnerSweep(host));
+    engines.put("groups", new GroupSweep());
     return engines;
   }
 }

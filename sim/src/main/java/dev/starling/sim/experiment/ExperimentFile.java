@@ -25,7 +25,8 @@ import java.util.Set;
  *
  * <ul>
  *   <li>{@code claim}, {@code refuted-by} and {@code remark} (a note for readers of the results)
- *   <li>{@code engine}: {@code staleness} (versions only) or {@code learners} (real training)
+ *   <li>{@code engine}: {@code staleness} (versions only), {@code learners} (real training) or
+ *       {@code groups} (members of a group)
  *   <li>{@code measure}: the metrics
  *   <li>{@code across}: the key on the x axis
  *   <li>{@code ranking}: a sweep key; the arms are ranked for each of its values and each value of

@@ -34,7 +34,7 @@ class ExperimentFileTest {
         "arms = [{ lable = x }] | :4: unknown key arms.lable; did you mean arms.label?",
         "verticl = linear | :4: unknown key verticl; did you mean vertical?",
         "seeds = 0 | :4: seeds = 0: must be at least 1",
-        "engine = turbo | :4: engine = turbo: must be one of staleness, learners",
+        "engine = turbo | :4: engine = turbo: must be one of staleness, learners, groups",
         "measure = worst-accuracy | :4: measure = worst-accuracy: needs engine = learners",
         "sweep { learners = [2, 0] } | :4: learners = 0: must be at least 1",
         "sweep { learners = [] } | :4: learners = []: an empty list",

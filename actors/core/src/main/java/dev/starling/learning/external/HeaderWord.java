@@ -69,7 +69,11 @@ public enum HeaderWord {
   PUSHES_PER_STEP(40),
   SLOT(41),
   /** Number of nodes that have served this member. */
-  NODE_STARTS(42);
+  NODE_STARTS(42),
+  /** The part of the model's age that peers have contributed; see {@link SharedModel#modelAge}. */
+  INHERITED_AGE(43),
+  /** The id of the last consensus that θ has taken. */
+  MEAN_TAKEN(44);
 
   private final int index;
 

@@ -29,6 +29,11 @@ public final class PushSchedule {
     }
   }
 
+  /** Drops the pushes that are due; the next step earns new ones. */
+  public void expire() {
+    tokens %= 1;
+  }
+
   /**
    * Draws the target of the next push uniformly.
    *

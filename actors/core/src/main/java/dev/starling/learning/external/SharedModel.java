@@ -75,6 +75,11 @@ public record SharedModel(
     return (get(HeaderWord.PAUSES) & 1) != 0;
   }
 
+  /** Returns the length of the longest chain of steps, of any members, that has led to θ. */
+  public long modelAge() {
+    return get(HeaderWord.INHERITED_AGE) + get(HeaderWord.STEPS);
+  }
+
   boolean isFilled(int box) {
     return get(HeaderWord.filled(box)) != 0;
   }

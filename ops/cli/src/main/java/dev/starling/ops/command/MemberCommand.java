@@ -6,6 +6,7 @@ import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.group.GroupNode;
 import dev.starling.cluster.group.GroupSettings;
 import dev.starling.cluster.group.SharedFile;
+import dev.starling.group.MemberSettings;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.ops.doctor.AvailableMemory;
@@ -114,7 +115,7 @@ public final class MemberCommand implements Callable<Integer> {
   @Option(
       names = "--pushes-per-step",
       paramLabel = "RATE",
-      defaultValue = "" + GroupSettings.DEFAULT_PUSHES_PER_STEP,
+      defaultValue = "" + MemberSettings.DEFAULT_PUSHES_PER_STEP,
       description =
           "Highest gossip rate; a slow link lowers it. A peer gets at most one push per step."
               + " Default: ${DEFAULT-VALUE}.")
@@ -208,11 +209,12 @@ public final class MemberCommand implements Callable<Integer> {
         group,
         own,
         nodes.stream().map(node -> HostPort.parse(node.strip(), own.port())).toList(),
-        minMembers,
         Duration.ofMillis((long) (joinSeconds * 1000)),
-        pushesPerStep,
-        bits.equals(AUTO) ? GroupSettings.AUTO_BITS : Integer.parseInt(bits),
-        maxLead,
+        new MemberSettings(
+            minMembers,
+            pushesPerStep,
+            bits.equals(AUTO) ? MemberSettings.AUTO_BITS : Integer.parseInt(bits),
+            maxLead),
         transport.choice(),
         transport.mtuBytes(),
         tls.settings(),

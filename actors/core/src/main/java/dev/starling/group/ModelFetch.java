@@ -1,19 +1,18 @@
-package dev.starling.cluster.group;
+package dev.starling.group;
 
-import dev.starling.cluster.messages.GroupMessage.Request;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.random.RandomStream;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToDoubleFunction;
 
-/** One member's request for the whole model of a peer. Used by the lane's thread. */
+/** One member's request for the whole model of a peer. Used by one thread. */
 final class ModelFetch {
   /** Time without a frame from the donor after which the request has failed. */
   static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
   private final ExternalLearner learner;
   private final RandomStream random;
-  private Request request = Request.NONE;
+  private ModelRequest request = ModelRequest.NONE;
   private int donorIncarnation;
   private long frames;
   private long heardNs;
@@ -33,14 +32,14 @@ final class ModelFetch {
   }
 
   /** Returns the request for the heartbeat. */
-  Request request() {
+  ModelRequest request() {
     return request;
   }
 
   /**
    * Begins to replace θ with the donor's model.
    *
-   * @param mean as {@link Request#mean()}
+   * @param mean as {@link ModelRequest#mean()}
    */
   void copy(Peer donor, long mean, long nowNs) {
     begin(donor, mean, nowNs);
@@ -55,14 +54,14 @@ final class ModelFetch {
 
   private void begin(Peer donor, long mean, long nowNs) {
     request =
-        new Request(donor.id(), ExternalLearner.FIRST_REQUEST | random.nextLong() >>> 2, mean);
+        new ModelRequest(donor.id(), ExternalLearner.FIRST_REQUEST | random.nextLong() >>> 2, mean);
     donorIncarnation = donor.state().incarnation();
     frames = learner.framesFrom(donor.slot());
     heardNs = nowNs;
   }
 
   Status poll(GroupView view, long nowNs) {
-    if (request.equals(Request.NONE)) {
+    if (request.equals(ModelRequest.NONE)) {
       return Status.IDLE;
     }
     if (learner.hasAwaitedModel()) {
@@ -81,8 +80,8 @@ final class ModelFetch {
 
   /** Drops the request, if there is one. The learner then ignores all pushes. */
   void cancel() {
-    if (!request.equals(Request.NONE)) {
-      request = Request.NONE;
+    if (!request.equals(ModelRequest.NONE)) {
+      request = ModelRequest.NONE;
       learner.ignorePushes();
     }
   }

@@ -1,17 +1,13 @@
-package dev.starling.cluster.group;
+package dev.starling.group;
 
-import dev.starling.cluster.messages.GroupMessage.Phase;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
-import dev.starling.learning.message.Counter;
 import dev.starling.learning.message.LearnerCounter;
-import dev.starling.measure.CounterTotals;
-import dev.starling.measure.LaneCounter;
 
 /**
  * Writes what the trainer reads about its group into the shared header: rank, size, progress, the
- * step limit and the statistics. Used by the lane's thread.
+ * step limit and the statistics. Used by one thread.
  */
 final class MemberGauges {
   /** Weight of a new sample in the moving averages. */
@@ -21,11 +17,11 @@ final class MemberGauges {
   private final ExternalLearner learner;
   private final long maxLead;
 
-  /** By slot: the heartbeat's statistics from which staleness was last sampled. */
-  private final Object[] sampled = new Object[ExternalLearner.SLOTS];
+  /** By slot: the heartbeat from which staleness was last sampled. */
+  private final MemberReport[] sampled = new MemberReport[ExternalLearner.SLOTS];
 
   private final double[] staleness = new double[ExternalLearner.SLOTS];
-  private CounterTotals written = CounterTotals.none();
+  private final long[] written = new long[LearnerCounter.COUNT];
   private double recentPushes;
   private double recentSteps;
 
@@ -46,9 +42,9 @@ final class MemberGauges {
     for (int slot = 0; slot < sampled.length; slot++) {
       if ((others & 1L << slot) == 0) {
         staleness[slot] = 0;
-      } else if (peers.at(slot).heartbeat().statistics() != sampled[slot]) {
-        sampled[slot] = peers.at(slot).heartbeat().statistics();
-        long lacking = peers.at(slot).heartbeat().statistics().steps() - learner.stepsOf(slot);
+      } else if (peers.at(slot).heartbeat() != sampled[slot]) {
+        sampled[slot] = peers.at(slot).heartbeat();
+        long lacking = peers.at(slot).heartbeat().steps() - learner.stepsOf(slot);
         staleness[slot] += SMOOTHING * ((double) Math.max(0, lacking) - staleness[slot]);
       }
       sum += staleness[slot];
@@ -79,19 +75,17 @@ final class MemberGauges {
   }
 
   /** Adds the counts since the last call, so that the header's totals outlive a restart. */
-  void writeCounts(CounterTotals totals) {
-    CounterTotals added = totals.since(written);
-    written = totals;
-    add(HeaderWord.PUSHES_SENT, added, LearnerCounter.PUSHES_SENT);
-    add(HeaderWord.PUSHES_RECEIVED, added, LearnerCounter.MESSAGES_RECEIVED);
-    add(HeaderWord.PUSHES_APPLIED, added, LearnerCounter.PUSHES_MIXED);
-    add(HeaderWord.PUSHES_REJECTED, added, LearnerCounter.PUSHES_PARTIAL);
-    add(HeaderWord.BYTES_SENT, added, LaneCounter.BYTES_SENT);
-    long steps = added.get(LearnerCounter.STEPS);
+  void writeCounts() {
+    long pushes = added(LearnerCounter.PUSHES_SENT);
+    shared.add(HeaderWord.PUSHES_SENT, pushes);
+    shared.add(HeaderWord.PUSHES_RECEIVED, added(LearnerCounter.MESSAGES_RECEIVED));
+    shared.add(HeaderWord.PUSHES_APPLIED, added(LearnerCounter.PUSHES_MIXED));
+    shared.add(HeaderWord.PUSHES_REJECTED, added(LearnerCounter.PUSHES_PARTIAL));
+    long steps = added(LearnerCounter.STEPS);
     // Averages over about the last 32 steps.
     double kept = StrictMath.pow(1 - 1.0 / 32, (double) steps);
     recentSteps = kept * recentSteps + (double) steps;
-    recentPushes = kept * recentPushes + (double) added.get(LearnerCounter.PUSHES_SENT);
+    recentPushes = kept * recentPushes + (double) pushes;
     shared.setDouble(HeaderWord.PUSHES_PER_STEP, recentSteps > 0 ? recentPushes / recentSteps : 0);
   }
 
@@ -104,7 +98,9 @@ final class MemberGauges {
     return peer.state().phase() == Phase.TRAINING && !peer.isOverdue();
   }
 
-  private void add(HeaderWord word, CounterTotals added, Counter counter) {
-    shared.add(word, added.get(counter));
+  private long added(LearnerCounter counter) {
+    long before = written[counter.index()];
+    written[counter.index()] = learner.counters().get(counter);
+    return written[counter.index()] - before;
   }
 }

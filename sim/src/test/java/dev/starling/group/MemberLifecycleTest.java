@@ -1,10 +1,8 @@
-package dev.starling.cluster.group;
+package dev.starling.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.cluster.messages.GroupMessage.Phase;
-import dev.starling.cluster.messages.GroupMessage.Request;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.message.LearnerCounter;
@@ -137,7 +135,7 @@ class MemberLifecycleTest {
     SimulatedMember leader = group.get(0);
     leader.breaks.addAll(List.of(0, 0));
     run(group, leader.breaks::isEmpty);
-    Request request = new Request(1, 1, leader.lifecycle.state().mean().id());
+    ModelRequest request = new ModelRequest(1, 1, leader.lifecycle.state().mean().id());
     assertThat(leader.lifecycle.holds(request)).isTrue();
 
     leader.giveUp();
@@ -416,7 +414,7 @@ class MemberLifecycleTest {
 
   private void run(List<SimulatedMember> group, int count) {
     for (int round = 0; round < count; round++) {
-      long nowNs = ++rounds * GroupActor.TICK.toNanos() / ROUNDS_PER_TICK;
+      long nowNs = ++rounds * Roster.TICK.toNanos() / ROUNDS_PER_TICK;
       for (SimulatedMember member : group) {
         if (rounds % ROUNDS_PER_TICK == 0) {
           member.roster.onTick();

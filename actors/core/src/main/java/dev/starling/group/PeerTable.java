@@ -1,42 +1,34 @@
-package dev.starling.cluster.group;
+package dev.starling.group;
 
-import dev.starling.cluster.aeron.Directory;
-import dev.starling.cluster.aeron.Route;
 import dev.starling.learning.external.ExternalLearner;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /** The peers of a {@link GroupView} by slot. Sets of slots are bit masks. Immutable. */
-final class PeerTable {
+public final class PeerTable {
   private final GroupView view;
   private final Peer[] bySlot = new Peer[ExternalLearner.SLOTS];
   private final int[] incarnations = new int[ExternalLearner.SLOTS];
-  private final int[] homes = new int[ExternalLearner.SLOTS];
   private long occupied;
   private long joined;
   private long remote;
 
   /**
-   * @param routes the data plane's index of each open route
-   * @param isRemote tells by that index whether a route leads to another machine
+   * @param isRemote tells whether frames for a peer go to another machine
    */
-  PeerTable(GroupView view, Map<Route, Integer> routes, IntPredicate isRemote) {
+  public PeerTable(GroupView view, Predicate<Peer> isRemote) {
     this.view = view;
     for (Peer peer : view.peers()) {
       if (peer.slot() >= 0 && prevails(peer, bySlot[peer.slot()])) {
         bySlot[peer.slot()] = peer;
       }
     }
-    Arrays.fill(homes, Directory.UNKNOWN);
     for (int slot = 0; slot < bySlot.length; slot++) {
       Peer peer = bySlot[slot];
       if (peer != null) {
         incarnations[slot] = peer.state().incarnation();
-        homes[slot] = routes.getOrDefault(peer.identity().route(), Directory.UNKNOWN);
         occupied |= 1L << slot;
         joined |= peer.hasModel() ? 1L << slot : 0;
-        remote |= homes[slot] != Directory.UNKNOWN && isRemote.test(homes[slot]) ? 1L << slot : 0;
+        remote |= isRemote.test(peer) ? 1L << slot : 0;
       }
     }
   }
@@ -54,18 +46,13 @@ final class PeerTable {
   }
 
   /** Returns the holder of a slot; null if the slot is vacant. */
-  Peer at(int slot) {
+  public Peer at(int slot) {
     return bySlot[slot];
   }
 
   /** Returns each holder's incarnation, or 0. Callers must not modify the array. */
   int[] incarnations() {
     return incarnations;
-  }
-
-  /** Returns the table for a {@link Directory}. Callers must not modify the array. */
-  int[] nodeByLearner() {
-    return homes;
   }
 
   long occupied() {

@@ -1,7 +1,5 @@
-package dev.starling.cluster.group;
+package dev.starling.group;
 
-import dev.starling.cluster.messages.GroupMessage.Mean;
-import dev.starling.cluster.messages.GroupMessage.Phase;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.random.RandomStream;
 import java.util.Comparator;
@@ -22,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * leader may therefore die at any time: the others either get its mean from each other, or start
  * again, and none has returned with a model that the rest cannot get. The count k is per block, so
  * that a transfer that breaks off, or is repeated, leaves each block a mean with equal weights.
- * Used by the lane's thread.
+ * Used by one thread.
  */
 final class Consensus {
   /** How long a peer that has given up is still awaited, because its trainer may ask again. */

@@ -1,38 +1,42 @@
-package dev.starling.cluster.group;
+package dev.starling.group;
 
-import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.messages.GroupMessage.Heartbeat;
-import dev.starling.cluster.messages.GroupMessage.Identity;
-import dev.starling.cluster.messages.GroupMessage.Request;
-import dev.starling.cluster.messages.GroupMessage.Secret;
-import dev.starling.cluster.messages.GroupMessage.Statistics;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.InboxReader;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
-import dev.starling.measure.CounterTotals;
 import dev.starling.random.RandomStream;
+import dev.starling.sim.group.VirtualHeartbeat;
+import dev.starling.sim.group.VirtualIdentity;
 import dev.starling.wire.FrameFlyweight;
 import dev.starling.wire.FrameWriter;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A trainer and the deciding parts of its node, without threads, clocks or a network. */
+/** The parts of a {@link Member}, for tests that deliver each heartbeat and frame themselves. */
 final class SimulatedMember {
   /** Two blocks, the second one padded. */
   static final int LENGTH = 5_000;
 
   /** Does not divide a block. */
   private static final int FRAME_LENGTH = 3_000;
+
+  private static final HeartbeatPort SILENT =
+      new HeartbeatPort() {
+        @Override
+        public void sendHeartbeat(Collection<String> addresses, boolean arePeers) {}
+
+        @Override
+        public void sendLeave(String address) {}
+      };
 
   final float[] parameters = new float[LENGTH];
   final SharedModel shared = SharedModel.allocate(TensorLayout.ofVector(LENGTH));
@@ -48,7 +52,7 @@ final class SimulatedMember {
   private final RandomStream random;
   private final Set<Long> answered = new HashSet<>();
   private final UnsafeBuffer wire = new UnsafeBuffer(ByteBuffer.allocateDirect(16_384));
-  private Identity self;
+  private MemberIdentity self;
   private MemberGauges gauges;
 
   /**
@@ -66,11 +70,11 @@ final class SimulatedMember {
   void startNode(long maxLead) {
     shared.add(HeaderWord.NODE_STARTS, 1);
     long starts = shared.get(HeaderWord.NODE_STARTS);
-    self = new Identity(id, id, starts, "g", address(), "", 0, Route.local("n", "h", 1, 1));
+    self = new VirtualIdentity(id, id, starts, address());
     learner = new ExternalLearner(shared);
     lifecycle = new MemberLifecycle(self, shared, learner, random);
     gauges = new MemberGauges(shared, learner, maxLead);
-    roster = new Roster(self, Secret.NONE);
+    roster = new Roster(self, SILENT);
   }
 
   String address() {
@@ -99,15 +103,13 @@ final class SimulatedMember {
     return shared.get(HeaderWord.FINISHED) == shared.get(HeaderWord.FINISH);
   }
 
-  Heartbeat heartbeat() {
-    Statistics statistics =
-        new Statistics(shared.get(HeaderWord.STEPS), false, 1, 0, 0, CounterTotals.none());
-    return new Heartbeat(self, lifecycle.state(), statistics, List.of(), List.of(), Secret.NONE);
+  MemberReport heartbeat() {
+    return VirtualHeartbeat.of(self, lifecycle.state(), shared, List.of());
   }
 
   /** Runs the node's duty cycle without the sending. */
   void cycle(long nowNs) {
-    PeerTable peers = new PeerTable(roster.view(), Map.of(), route -> false);
+    PeerTable peers = new PeerTable(roster.view(), peer -> false);
     learner.onPeersChanged(peers.incarnations());
     learner.poll();
     lifecycle.poll(peers.view(), nowNs);
@@ -120,7 +122,7 @@ final class SimulatedMember {
   /** Sends the model if the last heartbeat heard from {@code other} requests it. */
   void answer(SimulatedMember other) {
     Peer peer = roster.view().peer(other.id).orElse(null);
-    Request request = peer == null ? Request.NONE : peer.state().request();
+    ModelRequest request = peer == null ? ModelRequest.NONE : peer.state().request();
     if (request.donor() == id
         && lifecycle.holds(request)
         && lifecycle.checkModel()

@@ -1,18 +1,14 @@
-package dev.starling.cluster.group;
+package dev.starling.group;
 
-import dev.starling.cluster.messages.GroupMessage.Identity;
-import dev.starling.cluster.messages.GroupMessage.Mean;
-import dev.starling.cluster.messages.GroupMessage.Phase;
-import dev.starling.cluster.messages.GroupMessage.Request;
-import dev.starling.cluster.messages.GroupMessage.State;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.random.RandomStream;
 import java.util.BitSet;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,16 +16,18 @@ import org.slf4j.LoggerFactory;
  * Takes one member through its {@link Phase}s, from its own view of the group alone.
  *
  * <p>A member claims a slot that it sees vacant. If two claim the same, as when parts of a group
- * meet again, the junior moves. A new member copies the model of a member that has joined; if there
- * is none, the senior of those that start together keeps its own. Reads no clock and sends nothing;
- * used by the lane's thread.
+ * meet again, the junior moves. A new member copies the most advanced model; if there is none, the
+ * senior of those that start together keeps its own. Used by one thread.
  */
 final class MemberLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
   private static final int NO_SLOT = -1;
   private static final int MAX_INCARNATION = (1 << 23) - 1;
 
-  private final Identity self;
+  /** How long a newcomer waits to hear the members that it knows only from its peers. */
+  private static final long INTRODUCTION_NS = Roster.SEARCH_TICKS * Roster.TICK.toNanos();
+
+  private final MemberIdentity self;
   private final SharedModel shared;
   private final ExternalLearner learner;
   private final RandomStream random;
@@ -43,7 +41,14 @@ final class MemberLifecycle {
   /** Null unless finishing. */
   private Consensus consensus;
 
-  private long meanTaken;
+  private DonorChoice donors;
+  private long joiningSinceNs;
+
+  /** The peer whose model is being copied, as it was when it was chosen. */
+  private Peer donor;
+
+  /** The ids of the peers that this member has heard before they had a trained model. */
+  private final Set<Long> seenUntrained = new HashSet<>();
 
   /** The last value of {@link HeaderWord#FINISH} that was acted on. */
   private long finishSeen;
@@ -56,7 +61,8 @@ final class MemberLifecycle {
   /**
    * @param random must differ between members and between starts of a node
    */
-  MemberLifecycle(Identity self, SharedModel shared, ExternalLearner learner, RandomStream random) {
+  MemberLifecycle(
+      MemberIdentity self, SharedModel shared, ExternalLearner learner, RandomStream random) {
     this.self = self;
     this.shared = shared;
     this.learner = learner;
@@ -64,10 +70,14 @@ final class MemberLifecycle {
     fetch = new ModelFetch(learner, random);
     finishSeen = shared.get(HeaderWord.FINISHED);
     finishAtStart = shared.get(HeaderWord.FINISH);
+    if (shared.get(HeaderWord.JOINED) == 0) {
+      // This node copies a model again, and no other newcomer may wait for it as a donor.
+      shared.set(HeaderWord.INHERITED_AGE, 0);
+    }
   }
 
-  State state() {
-    return new State(
+  MemberState state() {
+    return new MemberState(
         phase,
         slot,
         incarnation,
@@ -75,7 +85,7 @@ final class MemberLifecycle {
         shared.get(HeaderWord.STEPS_BEFORE),
         fetch.request(),
         consensus == null ? Mean.NONE : consensus.offered(),
-        meanTaken);
+        shared.get(HeaderWord.MEAN_TAKEN));
   }
 
   Phase phase() {
@@ -103,7 +113,7 @@ final class MemberLifecycle {
   }
 
   /** Whether θ is, at this moment, the model that the request asks for. */
-  boolean holds(Request request) {
+  boolean holds(ModelRequest request) {
     return request.mean() == 0
         || (consensus != null && consensus.offered().id() == request.mean() && isTrainerWaiting());
   }
@@ -118,22 +128,33 @@ final class MemberLifecycle {
       fetch.cancel();
       claimSlot(view);
     }
+    if (hasFoundTrainedGroup(view) && phase == Phase.TRAINING) {
+      beginJoining(nowNs);
+    }
     switch (phase) {
-      case SEARCHING -> search(view);
+      case SEARCHING -> search(view, nowNs);
       case JOINING -> join(view, nowNs);
       case TRAINING, WITHDRAWN -> train();
       case FINISHING -> finish(view, nowNs);
     }
   }
 
-  private void search(GroupView view) {
+  private void search(GroupView view, long nowNs) {
     if (view.isSearchOver() && shared.get(HeaderWord.LOADED) != 0) {
       claimSlot(view);
-      phase = Phase.JOINING;
       if (shared.get(HeaderWord.JOINED) != 0) {
         beginTraining();
+      } else {
+        beginJoining(nowNs);
       }
     }
+  }
+
+  private void beginJoining(long nowNs) {
+    learner.ignorePushes();
+    donors = new DonorChoice(random);
+    joiningSinceNs = nowNs;
+    phase = Phase.JOINING;
   }
 
   private void join(GroupView view, long nowNs) {
@@ -142,27 +163,45 @@ final class MemberLifecycle {
       hasAdopted = true;
       double progress = view.members().stream().mapToLong(Peer::progress).average().orElse(0);
       shared.set(HeaderWord.STEPS_BEFORE, Math.round(progress));
+      shared.set(HeaderWord.INHERITED_AGE, donor.heartbeat().modelAge());
+      shared.set(HeaderWord.MEAN_TAKEN, donor.state().meanTaken());
       beginTraining();
-    } else if (status == ModelFetch.Status.IDLE) {
-      Optional<Peer> donor = chooseDonor(view.members());
-      if (donor.isPresent()) {
-        fetch.copy(donor.get(), 0, nowNs);
-      } else if (view.peers().stream()
-          .allMatch(peer -> peer.hasModel() || self.isSeniorTo(peer.identity()))) {
-        beginTraining();
-      }
+    } else if (status == ModelFetch.Status.IDLE
+        && (view.isComplete(self.address()) || nowNs - joiningSinceNs >= INTRODUCTION_NS)) {
+      chooseModel(view, nowNs);
     }
   }
 
-  /** Prefers a member that can answer now, and draws among equals, so that a retry may differ. */
-  private Optional<Peer> chooseDonor(List<Peer> members) {
-    List<Peer> sane = members.stream().filter(peer -> !peer.state().isDiverged()).toList();
-    int first = sane.isEmpty() ? 0 : random.nextInt(sane.size());
-    return sane.stream()
-        .min(
-            Comparator.comparing(Peer::isOverdue)
-                .thenComparing(peer -> peer.heartbeat().statistics().isPaused())
-                .thenComparing(peer -> Math.floorMod(sane.indexOf(peer) - first, sane.size())));
+  private void chooseModel(GroupView view, long nowNs) {
+    List<Peer> candidates = view.peers().stream().filter(DonorChoice::isDonor).toList();
+    if (!candidates.isEmpty()) {
+      donor = donors.next(candidates).orElse(null);
+      if (donor != null) {
+        fetch.copy(donor, 0, nowNs);
+      }
+    } else if (view.peers().stream()
+        .allMatch(peer -> peer.hasModel() || self.isSeniorTo(peer.identity()))) {
+      beginTraining();
+    }
+  }
+
+  /**
+   * Whether a member that has found no trained model, and still waits for enough members, now hears
+   * of one. A peer that began together with this member does not count for its first steps.
+   */
+  private boolean hasFoundTrainedGroup(GroupView view) {
+    if (shared.get(HeaderWord.JOINED) != 0 || shared.modelAge() > 0) {
+      return false;
+    }
+    boolean hasFound = false;
+    for (Peer peer : view.peers()) {
+      if (peer.heartbeat().modelAge() == 0) {
+        seenUntrained.add(peer.id());
+      } else if (DonorChoice.isDonor(peer)) {
+        hasFound |= !seenUntrained.contains(peer.id()) || peer.state().stepsBefore() > 0;
+      }
+    }
+    return hasFound;
   }
 
   private void train() {
@@ -171,7 +210,7 @@ final class MemberLifecycle {
       stepsAtFinish = shared.get(HeaderWord.STEPS);
       learner.forgetCheck();
       checkModel();
-      consensus = new Consensus(learner, fetch, random, meanTaken);
+      consensus = new Consensus(learner, fetch, random, shared.get(HeaderWord.MEAN_TAKEN));
       phase = Phase.FINISHING;
     } else if (hasStepped()) {
       phase = Phase.TRAINING;
@@ -202,7 +241,7 @@ final class MemberLifecycle {
     }
     Optional<Mean> mean = consensus.poll(view, isDiverged, nowNs);
     if (mean.isPresent()) {
-      meanTaken = mean.get().id();
+      shared.set(HeaderWord.MEAN_TAKEN, mean.get().id());
       // The mean may have replaced a diverged model.
       isDiverged = isDiverged && !learner.isSane();
       // A trainer that timed out and asked again is served by the same consensus.
@@ -221,7 +260,8 @@ final class MemberLifecycle {
         && consensus.offered().equals(Mean.NONE)
         && view.members().stream()
             .map(Peer::state)
-            .anyMatch(state -> state.phase() == Phase.TRAINING && state.meanTaken() != 0);
+            .filter(state -> state.phase() == Phase.TRAINING && state.meanTaken() != 0)
+            .anyMatch(state -> state.meanTaken() != shared.get(HeaderWord.MEAN_TAKEN));
   }
 
   private void beginTraining() {

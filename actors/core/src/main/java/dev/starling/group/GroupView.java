@@ -1,0 +1,36 @@
+package dev.starling.group;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A snapshot of the group as one member sees it. Immutable.
+ *
+ * @param peers the other live members
+ * @param isSearchOver whether every node that was found at the start has answered or timed out
+ */
+public record GroupView(List<Peer> peers, boolean isSearchOver) {
+  static final GroupView EMPTY = new GroupView(List.of(), false);
+
+  public GroupView {
+    peers = List.copyOf(peers);
+  }
+
+  Optional<Peer> peer(long id) {
+    return peers.stream().filter(peer -> peer.id() == id).findFirst();
+  }
+
+  /** Whether the member at the address {@code own} hears everyone whom its peers hear. */
+  boolean isComplete(String own) {
+    Set<String> heard = new HashSet<>(Set.of(own));
+    peers.forEach(peer -> heard.add(peer.identity().address()));
+    return peers.stream().allMatch(peer -> heard.containsAll(peer.heartbeat().peers()));
+  }
+
+  /** Returns the peers that have joined. */
+  List<Peer> members() {
+    return peers.stream().filter(Peer::hasModel).toList();
+  }
+}

@@ -1,0 +1,20 @@
+package dev.starling.group;
+
+/**
+ * The state on which other members act.
+ *
+ * @param slot −1 while searching
+ * @param incarnation the random tag of this claim of the slot
+ * @param stepsBefore the group's mean progress when the member joined
+ * @param mean the consensus that this member holds, and offers to the others
+ * @param meanTaken the id of the last consensus that this member has taken
+ */
+public record MemberState(
+    Phase phase,
+    int slot,
+    int incarnation,
+    boolean isDiverged,
+    long stepsBefore,
+    ModelRequest request,
+    Mean mean,
+    long meanTaken) {}

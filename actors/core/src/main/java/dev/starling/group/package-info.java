@@ -1,0 +1,19 @@
+/**
+ * The decisions of one member of a group of external learners, for both hosts. No class here reads
+ * a clock, starts a thread or opens a socket.
+ *
+ * <p>A group has no coordinator and needs no majority. Each member sends its whole state to every
+ * other in a heartbeat, and derives its slot, its rank and its part in the final consensus from
+ * what it hears. A host drives two objects, each of which may have its own thread:
+ *
+ * <pre>
+ *   Roster    who is alive; sends through a HeartbeatPort, and yields a GroupView
+ *   Member    the duty cycle, given that view and the time; sends through a ModelPort
+ *     MemberLifecycle   slot, joining (DonorChoice) and the final Consensus, both by ModelFetch
+ *     ModelAnswers      the whole model, for peers that fetch it
+ *     PushGossip        when, where and with how many bits to gossip
+ *     ModelAge          how advanced the model is
+ *     MemberGauges      what the trainer reads about its group
+ * </pre>
+ */
+package dev.starling.group;

@@ -1,0 +1,84 @@
+package dev.starling.sim.experiment;
+
+import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValue;
+import dev.starling.config.RunConfigException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Sweep engine that trains a built-in model in a simulated group. Stateless. */
+final class GroupSweep implements SweepEngine {
+  @Override
+  public List<String> known() {
+    return Stream.of(GroupKey.values()).map(GroupKey::key).toList();
+  }
+
+  @Override
+  public List<SweepKey> keys(Set<String> mentioned) {
+    return List.of(GroupKey.values());
+  }
+
+  @Override
+  public String learnersKey() {
+    return GroupKey.MEMBERS.key();
+  }
+
+  @Override
+  public Map<String, String> fallbacks() {
+    return Stream.of(GroupKey.values())
+        .collect(Collectors.toMap(GroupKey::key, GroupKey::fallback));
+  }
+
+  @Override
+  public boolean isOneValue(String key, ConfigValue value) {
+    return key.equals(GroupKey.SPEEDS.key())
+        && value instanceof ConfigList list
+        && list.stream().noneMatch(ConfigList.class::isInstance);
+  }
+
+  @Override
+  public List<SweptFigure> figures() {
+    return List.of(GroupFigure.values());
+  }
+
+  @Override
+  public List<SweepCheck> checks() {
+    return List.of();
+  }
+
+  @Override
+  public Trial trial(
+      Map<String, ConfigValue> settings,
+      long seed,
+      Set<SweptFigure> wanted,
+      Function<ConfigOrigin, String> place) {
+    Map<GroupKey, String> texts = new EnumMap<>(GroupKey.class);
+    for (GroupKey key : GroupKey.values()) {
+      texts.put(key, text(key, settings.get(key.key())));
+    }
+    GroupTrial trial = new GroupTrial(texts);
+    try {
+      trial.plan(seed);
+      return trial;
+    } catch (IllegalArgumentException e) {
+      ConfigValue value = settings.get(e.getMessage().split("[ :]", 2)[0]);
+      throw new RunConfigException(
+          place.apply(value == null ? null : value.origin()) + e.getMessage(), e);
+    }
+  }
+
+  private static String text(GroupKey key, ConfigValue value) {
+    if (value instanceof ConfigList) {
+      return value.render(ConfigRenderOptions.concise());
+    }
+    String text = ExperimentText.text(value);
+    return key == GroupKey.SPEEDS ? "[" + text + "]" : text;
+  }
+}

@@ -1,0 +1,78 @@
+package dev.starling.sim.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Random schedules of crashes, restarts, splits, delays and lost messages over the production code
+ * of a group; {@link ScheduleRun} has the properties. A seed that fails is printed; {@code
+ * -Dstarling.fuzz.seed=SEED} runs it alone, and {@code -Dstarling.fuzz.schedules=NUMBER} runs more.
+ */
+class GroupScheduleTest {
+  private static final int SCHEDULES = Integer.getInteger("starling.fuzz.schedules", 1_000);
+  private static final Long ONLY = Long.getLong("starling.fuzz.seed");
+  private static final Logger LOG = (Logger) LoggerFactory.getLogger("dev.starling.group");
+
+  /** One in so many schedules is run twice. */
+  private static final int REPEATED = 50;
+
+  @BeforeAll
+  static void hideWarningsOfInjectedFaults() {
+    LOG.setLevel(Level.ERROR);
+  }
+
+  @AfterAll
+  static void showWarnings() {
+    LOG.setLevel(null);
+  }
+
+  @Test
+  void shouldKeepItsPromisesUnderAnySchedule() {
+    checkSchedules(SCHEDULES / 10);
+  }
+
+  @Test
+  @Tag("system")
+  void shouldKeepItsPromisesInALongRun() {
+    checkSchedules(SCHEDULES);
+  }
+
+  private static void checkSchedules(int schedules) {
+    if (ONLY != null) {
+      check(ONLY);
+      return;
+    }
+    int pairs = 0;
+    int newcomers = 0;
+    for (long seed = 1; seed <= schedules; seed++) {
+      ScheduleRun.Outcome outcome = check(seed);
+      pairs += outcome.pairs();
+      newcomers += outcome.newcomers();
+      if (seed % REPEATED == 0) {
+        assertThat(check(seed)).as("the repetition of schedule %d", seed).isEqualTo(outcome);
+      }
+    }
+    // The conditions of the properties must not exclude most of the cases.
+    assertThat(pairs).isGreaterThan(schedules);
+    assertThat(newcomers).isGreaterThan(schedules / 5);
+  }
+
+  private static ScheduleRun.Outcome check(long seed) {
+    GroupSchedule schedule = GroupSchedule.of(seed);
+    try {
+      return ScheduleRun.check(schedule);
+    } catch (RuntimeException | AssertionError fault) {
+      throw new AssertionError(
+          "schedule %d failed: %s%nto run it alone: -Dtest=GroupScheduleTest -Dstarling.fuzz.seed=%d%n%s"
+              .formatted(seed, fault, seed, schedule),
+          fault);
+    }
+  }
+}

@@ -1,0 +1,246 @@
+package dev.starling.sim.group;
+
+import static dev.starling.sim.group.GroupSchedule.SECOND;
+import static dev.starling.sim.group.GroupSchedule.between;
+
+import dev.starling.group.Peer;
+import dev.starling.random.RandomStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The training script of one member under a {@link GroupSchedule}, which records what its user
+ * would see. A step adds 1 to the first parameter, so that this <i>level</i> tells how far a model
+ * has come, and noise to the last, so that no two models are equal by chance.
+ */
+final class ScriptedTrainer {
+  /** Two blocks, the second one padded. */
+  static final int LENGTH = 5_000;
+
+  /** Stands in θ during a pause, and must never reach a peer. */
+  private static final float SWAPPED = -10_000;
+
+  private static final long JOIN_TIMEOUT_NS = 40 * SECOND;
+
+  final VirtualMember member;
+  final int machine;
+  final long startedNs;
+  final List<Finish> finishes = new ArrayList<>();
+  final List<Level> levels = new ArrayList<>();
+
+  /** The times in which the member was not a sound and patient part of its group. */
+  private final List<long[]> troubles = new ArrayList<>();
+
+  long joinedNs = Long.MAX_VALUE;
+  long goneNs = Long.MAX_VALUE;
+  long divergedNs = Long.MAX_VALUE;
+
+  /**
+   * The ids of the sound members that it heard at its join, if it began without a trained model.
+   */
+  List<Long> heardWhenUntrained = List.of();
+
+  private final VirtualGroup group;
+  private final GroupSchedule schedule;
+  private final RandomStream random;
+  private final long stepNs;
+  private final float[] parameters = new float[LENGTH];
+  private int round;
+  private long idleUntilNs;
+  private boolean pausesWhenIdle;
+  private long timeoutNs = VirtualMember.NO_TIMEOUT;
+  private boolean isDiverged;
+  private boolean divergesNext;
+
+  /**
+   * One call of finish that has returned.
+   *
+   * @param mean the id of the consensus; 0 if there was none
+   * @param model a hash of the parameters' bits
+   */
+  record Finish(long startNs, long endNs, int size, long mean, int model, boolean isDiverged) {}
+
+  /** The level after the join, a step or a consensus. */
+  record Level(long timeNs, float value, boolean isOfStep) {}
+
+  ScriptedTrainer(
+      VirtualGroup group,
+      GroupSchedule schedule,
+      VirtualMember.Options options,
+      RandomStream random) {
+    this.group = group;
+    this.schedule = schedule;
+    this.random = random;
+    machine = options.machine();
+    startedNs = group.nowNs();
+    stepNs = between(0.2, 0.8, random);
+    parameters[LENGTH - 1] = (float) random.nextGaussian();
+    member = group.start(options, parameters);
+    member.join(JOIN_TIMEOUT_NS, this::onJoined);
+  }
+
+  private void onJoined() {
+    if (!member.hasJoined()) {
+      leave();
+      return;
+    }
+    joinedNs = group.nowNs();
+    if (member.shared().modelAge() == 0) {
+      heardWhenUntrained =
+          member.peers().stream().filter(peer -> !peer.state().isDiverged()).map(Peer::id).toList();
+    }
+    observe(false);
+    skipPastRounds();
+    train();
+  }
+
+  private void train() {
+    member.compute(stepNs, () -> member.step(this::update, this::next));
+  }
+
+  private void update() {
+    parameters[0]++;
+    parameters[LENGTH - 1] += (float) random.nextGaussian();
+    observe(true);
+  }
+
+  private void next() {
+    if (divergesNext) {
+      // The node may already have checked θ for this step, and be in the middle of sending it.
+      member.compute(between(0, 0.05, random), this::diverge);
+    } else if (group.nowNs() < idleUntilNs) {
+      evaluate();
+    } else if (group.nowNs() >= schedule.finishesNs().get(round)) {
+      finish();
+    } else {
+      train();
+    }
+  }
+
+  private void diverge() {
+    divergesNext = false;
+    isDiverged = true;
+    divergedNs = Math.min(divergedNs, group.nowNs());
+    parameters[1 + random.nextInt(LENGTH - 1)] =
+        random.nextInt(2) == 0 ? Float.NaN : Float.POSITIVE_INFINITY;
+    member.publish();
+    next();
+  }
+
+  private void evaluate() {
+    boolean pauses = pausesWhenIdle;
+    if (pauses) {
+      member.togglePause();
+      member.shared().parameters().fill(SWAPPED);
+    }
+    member.compute(
+        idleUntilNs - group.nowNs(),
+        () -> {
+          if (pauses) {
+            member.publish();
+            member.togglePause();
+          }
+          next();
+        });
+  }
+
+  private void finish() {
+    long startNs = group.nowNs();
+    long limitNs = timeoutNs;
+    timeoutNs = VirtualMember.NO_TIMEOUT;
+    member.finish(limitNs, size -> onFinished(startNs, size));
+  }
+
+  private void onFinished(long startNs, int size) {
+    isDiverged &= size <= 0;
+    observe(false);
+    long mean = size > 0 ? member.state().meanTaken() : 0;
+    finishes.add(
+        new Finish(startNs, group.nowNs(), size, mean, Arrays.hashCode(parameters), isDiverged));
+    long delayNs = random.nextInt(2) == 0 ? 0 : between(0, 3, random);
+    if (size == VirtualMember.TIMED_OUT) {
+      troubles.add(new long[] {startNs, group.nowNs() + delayNs + stepNs});
+    }
+    if (size == VirtualMember.TIMED_OUT && random.nextInt(2) == 0) {
+      member.compute(delayNs, this::finish);
+    } else if (round == schedule.finishesNs().size() - 1) {
+      member.compute(delayNs, this::leave);
+    } else {
+      round++;
+      skipPastRounds();
+      member.compute(delayNs, this::train);
+    }
+  }
+
+  private void skipPastRounds() {
+    List<Long> times = schedule.finishesNs();
+    while (round < times.size() - 1 && times.get(round) < group.nowNs()) {
+      round++;
+    }
+  }
+
+  /** Records the level, and checks that nothing unsound has come from a peer. */
+  private void observe(boolean isOfStep) {
+    if (isDiverged) {
+      return;
+    }
+    for (float value : parameters) {
+      if (!(Math.abs(value) < -SWAPPED / 16)) {
+        throw new AssertionError("%s has received the value %s".formatted(this, value));
+      }
+    }
+    levels.add(new Level(group.nowNs(), parameters[0], isOfStep));
+  }
+
+  private void leave() {
+    member.leave();
+    goneNs = group.nowNs();
+  }
+
+  void crash() {
+    member.crash();
+    goneNs = group.nowNs();
+    troubles.add(new long[] {goneNs, Long.MAX_VALUE});
+  }
+
+  void restartNode(long downNs) {
+    if (member.hasNode()) {
+      member.killNode();
+      troubles.add(new long[] {group.nowNs(), group.nowNs() + downNs});
+      member.compute(downNs, member::startNode);
+    }
+  }
+
+  void idleUntil(long endNs, boolean pauses) {
+    idleUntilNs = endNs;
+    pausesWhenIdle = pauses;
+  }
+
+  void divergeSoon() {
+    divergesNext = true;
+  }
+
+  void giveUpAfter(long nextTimeoutNs) {
+    timeoutNs = nextTimeoutNs;
+  }
+
+  /**
+   * Whether the member had joined by the first time, and did not fail or give up until the second.
+   */
+  boolean isUntroubled(long fromNs, long toNs) {
+    return joinedNs <= fromNs
+        && troubles.stream().noneMatch(time -> time[0] <= toNs && time[1] >= fromNs);
+  }
+
+  boolean hasTaken(long mean) {
+    return finishes.stream().anyMatch(finish -> finish.mean() == mean);
+  }
+
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT, "the member started on machine %d at %.3f s", machine, startedNs / 1e9);
+  }
+}
