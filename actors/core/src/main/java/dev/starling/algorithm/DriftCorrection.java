@@ -62,6 +62,12 @@ public final class DriftCorrection implements AutoCloseable {
    * @param learningRate γ
    */
   public void onMove(int offset, ParameterView move, double moveRate, double learningRate) {
+    onMove(offset, move, 1, moveRate, learningRate);
+  }
+
+  /** Learns from {@code scale} times the move, like the method above. */
+  public void onMove(
+      int offset, ParameterView move, double scale, double moveRate, double learningRate) {
     if (correction == null) {
       correction = ParameterVector.allocate(parameters);
       correction.fill(0);
@@ -69,7 +75,7 @@ public final class DriftCorrection implements AutoCloseable {
     isZero = false;
     double rate = Math.min(moveRate, 1 / MIN_SPAN_STEPS);
     Kernels.scale((float) (1 - DECAY * rate / moveRate), correction, offset, move.length());
-    float gain = (float) (GAIN * rate / Math.max(minLearningRate, learningRate));
+    float gain = (float) (GAIN * scale * rate / Math.max(minLearningRate, learningRate));
     Kernels.axpy(gain, move, correction, offset);
     for (int index : statistics) {
       correction.set(index, 0);
@@ -80,6 +86,21 @@ public final class DriftCorrection implements AutoCloseable {
   public boolean apply(ParameterVector point, double learningRate) {
     if (!isZero) {
       Kernels.axpy((float) learningRate, correction, point);
+    }
+    return !isZero;
+  }
+
+  /**
+   * Writes a slice of γ·h to the start of {@code target}, and returns whether there is any
+   * correction.
+   *
+   * @param learningRate γ, or its sum over several steps
+   */
+  public boolean copyTo(int offset, int count, double learningRate, ParameterVector target) {
+    if (!isZero) {
+      Kernels.clear(target, 0, count);
+      Kernels.add(correction, offset, target, 0, count);
+      Kernels.scale((float) learningRate, target, 0, count);
     }
     return !isZero;
   }

@@ -58,6 +58,11 @@ final class Consensus {
     this.meanTaken = meanTaken;
   }
 
+  /** Whether θ may hold anything but the member's own model. */
+  boolean hasBegun() {
+    return isGathering || !copying.equals(Mean.NONE) || !offered.equals(Mean.NONE);
+  }
+
   /** Returns the mean that θ holds. */
   Mean offered() {
     return offered;
@@ -131,10 +136,7 @@ final class Consensus {
   }
 
   private void gather(List<Peer> members, boolean isDiverged, long nowNs) {
-    if (!isGathering) {
-      isGathering = true;
-      learner.ignorePushes();
-    }
+    isGathering = true;
     Optional<Peer> next =
         members.stream()
             .filter(peer -> isFinishing(peer) && !peer.state().isDiverged())
@@ -143,7 +145,7 @@ final class Consensus {
     if (next.isPresent() && !isDiverged) {
       donor = next.get().id();
       fetch.mix(next.get(), blocksFrom.getOrDefault(donor, 0), this::weightOf, nowNs);
-    } else if (learner.isInboxEmpty()) {
+    } else if (learner.mirror().store()) {
       offered = new Mean(random.nextLong() >>> 1 | 1, isDiverged ? 0 : gathered.size() + 1);
     }
   }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses the member whose model a newcomer copies. A newcomer pushes that model back, so an old
- * one would undo the group's progress: the donor must have the highest {@link ModelAge} that the
- * newcomer saw when it began to choose. Members that train reach that age within moments, so the
- * newcomer waits for a paused or silent member only while no other has caught up. Used by one
- * thread.
+ * Chooses the member whose model a newcomer copies. A newcomer averages that model with its peers,
+ * so an old one would undo the group's progress: the donor must have the highest {@link ModelAge}
+ * that the newcomer saw when it began to choose. Members that train reach that age within moments,
+ * so the newcomer waits for a paused or silent member only while no other has caught up. Used by
+ * one thread.
  */
 final class DonorChoice {
   private final RandomStream random;
@@ -32,6 +32,7 @@ final class DonorChoice {
     List<Peer> fit =
         donors.stream()
             .filter(peer -> peer.hasModel() && !peer.isOverdue() && !peer.heartbeat().isPaused())
+            .filter(peer -> peer.state().phase() != Phase.CATCHING_UP)
             .filter(peer -> peer.heartbeat().modelAge() >= requiredAge)
             .toList();
     if (fit.isEmpty()) {

@@ -1,16 +1,19 @@
 package dev.starling.group;
 
+import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
+import dev.starling.learning.message.FrameView;
 import dev.starling.random.RandomStream;
+import java.util.Optional;
 
 /**
  * The duty cycle of a member's node. In each cycle the host passes on a changed view with {@link
- * #onPeers}, gives the received frames to the learner, and calls {@link #poll}. If {@link #state}
- * has then changed, the host tells its {@link Roster}. Used by one thread.
+ * #onPeers}, passes the received frames to {@link #onFrame}, and calls {@link #poll}. If {@link
+ * #state} has then changed, the host tells its {@link Roster}. Used by one thread.
  */
-public final class Member {
+public final class Member implements AutoCloseable {
   private final MemberSettings settings;
   private final SharedModel shared;
   private final ExternalLearner learner;
@@ -18,9 +21,12 @@ public final class Member {
   private final MemberGauges gauges;
   private final ModelAge age;
   private final ModelAnswers answers;
-  private final PushGossip gossip;
+  private final MemberExchange exchange;
+  private final ProcessorBudget budget = new ProcessorBudget();
   private PeerTable peers = new PeerTable(GroupView.EMPTY, peer -> false);
+  private boolean havePeersChanged;
   private long polledNs;
+  private long servingNs;
   private boolean hasJoined;
 
   /**
@@ -38,12 +44,14 @@ public final class Member {
     this.settings = settings;
     this.shared = shared;
     this.learner = learner;
-    lifecycle = new MemberLifecycle(self, shared, learner, random);
+    PeerSpeeds speeds = new PeerSpeeds();
+    lifecycle = new MemberLifecycle(self, shared, learner, speeds, random);
     gauges = new MemberGauges(shared, learner, settings.maxLead());
     age = new ModelAge(shared, learner);
-    answers = new ModelAnswers(self.id(), shared, learner, port, lifecycle);
-    RandomStream targets = RandomStream.named(random.nextLong(), "peers", 0);
-    gossip = new PushGossip(settings, shared, learner, port, lifecycle::checkModel, targets);
+    answers = new ModelAnswers(self.id(), learner, port, lifecycle);
+    RandomStream gaps = RandomStream.named(random.nextLong(), "exchanges", 0);
+    exchange = new MemberExchange(settings, shared, learner, port, speeds, budget, gaps);
+    servingNs = shared.get(HeaderWord.SERVING_NS);
     polledNs = nowNs;
     // The limit of a node that was killed would hold the trainer during this node's search.
     shared.set(HeaderWord.STEP_LIMIT, Long.MAX_VALUE);
@@ -53,13 +61,30 @@ public final class Member {
   public void onPeers(PeerTable next) {
     peers = next;
     learner.onPeersChanged(peers.incarnations());
-    gauges.sampleStaleness(peers);
+    gauges.sampleStaleness(peers, exchange);
+    havePeersChanged = true;
+  }
+
+  /** Takes a frame for this member's slot, which is borrowed for the duration of this call. */
+  public void onFrame(FrameView frame, long nowNs) {
+    if (MachineExchange.handles(frame.kind())) {
+      exchange.onFrame(frame, nowNs);
+    } else {
+      learner.onFrame(frame);
+    }
+  }
+
+  /** Records time that the node has spent on frames and fragments, which limits the gossip. */
+  public void onBusy(long busyNs) {
+    // A model for a newcomer or for a consensus is no reason to gossip less afterwards.
+    if (lifecycle.phase() == Phase.TRAINING && !answers.isBusy()) {
+      budget.charge(busyNs);
+    }
   }
 
   /** Signals that the {@link ModelPort} has dropped all transfers in progress. */
   public void onPortReset() {
     answers.reset();
-    gossip.reset();
   }
 
   /**
@@ -70,20 +95,32 @@ public final class Member {
    */
   public int poll(long nowNs) {
     long steps = learner.poll();
+    long servedNs = shared.get(HeaderWord.SERVING_NS) - servingNs;
+    servingNs += servedNs;
+    onBusy(servedNs);
+    budget.onElapsed(nowNs - polledNs);
     if (steps > 0) {
       age.update(peers);
+      if (budget.hasCredit()) {
+        lifecycle.recheckModel();
+      }
     }
+    MemberState before = lifecycle.state();
     lifecycle.poll(peers.view(), nowNs);
-    int frames = 0;
+    if (havePeersChanged || !before.equals(lifecycle.state())) {
+      havePeersChanged = false;
+      exchange.follow(peers, lifecycle.isExchanging(), nowNs);
+    }
+    int frames = exchange.poll(steps, nowNs);
     if (lifecycle.phase().hasModel()) {
-      frames += answers.poll(peers, gossip.busy());
-      frames += gossip.poll(peers, answers.busy(), steps, nowNs - polledNs);
+      frames += answers.poll(peers);
       gauges.writePosition(peers);
       if (!hasJoined && mayStart()) {
         shared.set(HeaderWord.JOINED, 1);
         hasJoined = true;
       }
     }
+    learner.mirror().flush();
     polledNs = nowNs;
     return frames;
   }
@@ -97,7 +134,7 @@ public final class Member {
   /** Writes the learner's counts into the header; the host adds the bytes. */
   public void writeStatistics() {
     gauges.writeCounts();
-    shared.set(HeaderWord.BITS, peers.remote() == 0 ? Float.SIZE : gossip.bits());
+    shared.set(HeaderWord.BITS, exchange.bits());
   }
 
   public MemberState state() {
@@ -109,8 +146,15 @@ public final class Member {
     return hasJoined;
   }
 
-  /** Whether the member began from a peer's model. */
-  public boolean hasAdopted() {
-    return lifecycle.hasAdopted();
+  /** Returns the address of the peer whose model the member began from. */
+  public Optional<String> donor() {
+    return lifecycle.donor();
+  }
+
+  /** Frees the node's memory, including the learner's. */
+  @Override
+  public void close() {
+    exchange.close();
+    learner.close();
   }
 }

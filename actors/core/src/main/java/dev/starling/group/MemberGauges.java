@@ -36,7 +36,7 @@ final class MemberGauges {
    * are independent of steps and pushes, so the samples see the time average.
    */
   @SuppressWarnings("ReferenceEquality") // Each heartbeat is a new object.
-  void sampleStaleness(PeerTable peers) {
+  void sampleStaleness(PeerTable peers, MemberExchange exchange) {
     double sum = 0;
     long others = others(peers);
     for (int slot = 0; slot < sampled.length; slot++) {
@@ -45,6 +45,7 @@ final class MemberGauges {
       } else if (peers.at(slot).heartbeat() != sampled[slot]) {
         sampled[slot] = peers.at(slot).heartbeat();
         long lacking = peers.at(slot).heartbeat().steps() - learner.stepsOf(slot);
+        exchange.onStaleness(slot, Math.max(0, lacking));
         staleness[slot] += SMOOTHING * ((double) Math.max(0, lacking) - staleness[slot]);
       }
       sum += staleness[slot];
@@ -95,7 +96,7 @@ final class MemberGauges {
 
   /** A peer that has finished or died would never catch up. */
   private static boolean holdsBack(Peer peer) {
-    return peer.state().phase() == Phase.TRAINING && !peer.isOverdue();
+    return peer.state().phase().isTraining() && !peer.isOverdue();
   }
 
   private long added(LearnerCounter counter) {

@@ -17,7 +17,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A member claims a slot that it sees vacant. If two claim the same, as when parts of a group
  * meet again, the junior moves. A new member copies the most advanced model; if there is none, the
- * senior of those that start together keeps its own. Used by one thread.
+ * senior of those that start together keeps its own. A member that has been absent, such as for an
+ * evaluation, copies a model too: averaging would undo half of what its partner has learned
+ * meanwhile. Used by one thread.
  */
 final class MemberLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
@@ -32,11 +34,24 @@ final class MemberLifecycle {
   private final ExternalLearner learner;
   private final RandomStream random;
   private final ModelFetch fetch;
+  private final PeerSpeeds speeds;
   private Phase phase = Phase.SEARCHING;
   private int slot = NO_SLOT;
   private int incarnation;
   private boolean isDiverged;
-  private boolean hasAdopted;
+  private boolean isExchanging;
+
+  /** The address of the peer whose model the member began from; null if it kept its own. */
+  private String donorAddress;
+
+  /** The trainer's steps when it took a consensus or was found absent; −1 once it has stepped. */
+  private long idleAtSteps = -1;
+
+  /** The ticket of the snapshot that precedes a consensus; 0 if there is none. */
+  private long finishSnapshot;
+
+  /** The ticket of the snapshot that decides whether the model has diverged; 0 if there is none. */
+  private long checkSnapshot;
 
   /** Null unless finishing. */
   private Consensus consensus;
@@ -62,7 +77,12 @@ final class MemberLifecycle {
    * @param random must differ between members and between starts of a node
    */
   MemberLifecycle(
-      MemberIdentity self, SharedModel shared, ExternalLearner learner, RandomStream random) {
+      MemberIdentity self,
+      SharedModel shared,
+      ExternalLearner learner,
+      PeerSpeeds speeds,
+      RandomStream random) {
+    this.speeds = speeds;
     this.self = self;
     this.shared = shared;
     this.learner = learner;
@@ -82,6 +102,7 @@ final class MemberLifecycle {
         slot,
         incarnation,
         isDiverged,
+        isExchanging,
         shared.get(HeaderWord.STEPS_BEFORE),
         fetch.request(),
         consensus == null ? Mean.NONE : consensus.offered(),
@@ -92,12 +113,25 @@ final class MemberLifecycle {
     return phase;
   }
 
-  /** Whether the member began from a peer's model. */
-  boolean hasAdopted() {
-    return hasAdopted;
+  /** Returns the address of the peer whose model the member began from. */
+  Optional<String> donor() {
+    return Optional.ofNullable(donorAddress);
   }
 
-  /** Checks θ before it is sent, and lets the peers know if it has diverged. */
+  /** Whether the member takes part in exchanges. */
+  boolean isExchanging() {
+    return isExchanging;
+  }
+
+  /** Takes and checks a snapshot if the model may have diverged, or may have been repaired. */
+  void recheckModel() {
+    boolean isInDoubt = isDiverged || learner.mirror().isSuspect();
+    if (phase == Phase.TRAINING && isInDoubt && checkSnapshot == 0) {
+      checkSnapshot = learner.mirror().joinSnapshot();
+    }
+  }
+
+  /** Checks a whole θ before it is sent, and lets the peers know if it has diverged. */
   boolean checkModel() {
     boolean wasDiverged = isDiverged;
     isDiverged = !learner.isSane();
@@ -114,7 +148,7 @@ final class MemberLifecycle {
 
   /** Whether θ is, at this moment, the model that the request asks for. */
   boolean holds(ModelRequest request) {
-    return request.mean() == 0
+    return (request.mean() == 0 && phase != Phase.CATCHING_UP)
         || (consensus != null && consensus.offered().id() == request.mean() && isTrainerWaiting());
   }
 
@@ -134,9 +168,24 @@ final class MemberLifecycle {
     switch (phase) {
       case SEARCHING -> search(view, nowNs);
       case JOINING -> join(view, nowNs);
-      case TRAINING, WITHDRAWN -> train();
+      case TRAINING, WITHDRAWN -> train(view);
+      case CATCHING_UP -> catchUp(view, nowNs);
       case FINISHING -> finish(view, nowNs);
     }
+    isExchanging = !isDiverged && mayExchange(view);
+  }
+
+  /** A member that waits for a consensus follows those that still train. */
+  private boolean mayExchange(GroupView view) {
+    if (phase == Phase.FINISHING) {
+      return !consensus.hasBegun()
+          && view.peers().stream().anyMatch(peer -> peer.state().phase().isTraining());
+    }
+    return phase == Phase.TRAINING && !isIdle();
+  }
+
+  private boolean isIdle() {
+    return shared.get(HeaderWord.STEPS) == idleAtSteps;
   }
 
   private void search(GroupView view, long nowNs) {
@@ -151,7 +200,6 @@ final class MemberLifecycle {
   }
 
   private void beginJoining(long nowNs) {
-    learner.ignorePushes();
     donors = new DonorChoice(random);
     joiningSinceNs = nowNs;
     phase = Phase.JOINING;
@@ -160,7 +208,7 @@ final class MemberLifecycle {
   private void join(GroupView view, long nowNs) {
     ModelFetch.Status status = fetch.poll(view, nowNs);
     if (status == ModelFetch.Status.APPLIED) {
-      hasAdopted = true;
+      donorAddress = donor.identity().address();
       double progress = view.members().stream().mapToLong(Peer::progress).average().orElse(0);
       shared.set(HeaderWord.STEPS_BEFORE, Math.round(progress));
       shared.set(HeaderWord.INHERITED_AGE, donor.heartbeat().modelAge());
@@ -204,16 +252,48 @@ final class MemberLifecycle {
     return hasFound;
   }
 
-  private void train() {
-    if (shared.get(HeaderWord.FINISH) != finishSeen) {
+  private void train(GroupView view) {
+    if (checkSnapshot != 0 && learner.mirror().hasSnapshot(checkSnapshot)) {
+      checkSnapshot = 0;
+      checkModel();
+    }
+    if (finishSnapshot == 0 && !isDiverged && !modelsFarAhead(view).isEmpty()) {
+      idleAtSteps = shared.get(HeaderWord.STEPS);
+      phase = Phase.CATCHING_UP;
+    } else if (shared.get(HeaderWord.FINISH) != finishSeen) {
       finishSeen = shared.get(HeaderWord.FINISH);
       stepsAtFinish = shared.get(HeaderWord.STEPS);
-      learner.forgetCheck();
+      finishSnapshot = learner.mirror().beginSnapshot();
+    } else if (finishSnapshot != 0 && learner.mirror().hasSnapshot(finishSnapshot)) {
+      finishSnapshot = 0;
       checkModel();
       consensus = new Consensus(learner, fetch, random, shared.get(HeaderWord.MEAN_TAKEN));
       phase = Phase.FINISHING;
     } else if (hasStepped()) {
       phase = Phase.TRAINING;
+    }
+  }
+
+  /** Returns the peers that have trained far without this member, and can send their model. */
+  private List<Peer> modelsFarAhead(GroupView view) {
+    return view.peers().stream()
+        .filter(peer -> speeds.isFarBehind(peer) && peer.hasModel() && DonorChoice.isDonor(peer))
+        .filter(peer -> peer.state().phase() != Phase.CATCHING_UP)
+        .toList();
+  }
+
+  /** Copies a model once the trainer is back; before that, the copy would only grow old. */
+  private void catchUp(GroupView view, long nowNs) {
+    ModelFetch.Status status = fetch.poll(view, nowNs);
+    if (status == ModelFetch.Status.RUNNING) {
+      return;
+    }
+    List<Peer> ahead = modelsFarAhead(view);
+    if (status == ModelFetch.Status.APPLIED || ahead.isEmpty()) {
+      idleAtSteps = -1;
+      beginTraining();
+    } else if (!isIdle() || shared.get(HeaderWord.FINISH) != finishSeen) {
+      fetch.copy(ahead.get(random.nextInt(ahead.size())), 0, nowNs);
     }
   }
 
@@ -247,8 +327,8 @@ final class MemberLifecycle {
       // A trainer that timed out and asked again is served by the same consensus.
       finishSeen = shared.get(HeaderWord.FINISH);
       beginTraining();
-      // A push that is still on its way must not disturb the result.
-      learner.ignorePushesUntilStep();
+      // A move that is still on its way must not disturb the result.
+      idleAtSteps = stepsAtFinish;
       shared.set(HeaderWord.CONSENSUS_SIZE, mean.get().size());
       shared.set(HeaderWord.FINISHED, finishSeen);
     }
@@ -267,7 +347,9 @@ final class MemberLifecycle {
   private void beginTraining() {
     fetch.cancel();
     consensus = null;
-    learner.mixPushes();
+    learner.mirror().forget();
+    speeds.onCaughtUp();
+    checkSnapshot = 0;
     phase = Phase.TRAINING;
   }
 

@@ -5,6 +5,7 @@ package dev.starling.group;
  *
  * @param slot −1 while searching
  * @param incarnation the random tag of this claim of the slot
+ * @param isExchanging whether the member answers requests for an exchange
  * @param stepsBefore the group's mean progress when the member joined
  * @param mean the consensus that this member holds, and offers to the others
  * @param meanTaken the id of the last consensus that this member has taken
@@ -14,6 +15,7 @@ public record MemberState(
     int slot,
     int incarnation,
     boolean isDiverged,
+    boolean isExchanging,
     long stepsBefore,
     ModelRequest request,
     Mean mean,

@@ -1,19 +1,16 @@
 package dev.starling.group;
 
+import dev.starling.learning.exchange.ExchangeHost;
 import dev.starling.learning.external.ExternalLearner;
-import dev.starling.learning.external.HeaderWord;
-import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.message.Offer;
-import java.util.function.BooleanSupplier;
 
 /**
  * The donor's side of a {@link ModelFetch}: sends θ in full precision to each peer whose heartbeat
- * requests it. Nothing is sent while the trainer has paused. Sets of slots are bit masks. Used by
- * one thread.
+ * requests it. A trainer that is not waiting in a consensus is first asked for a snapshot. Sets of
+ * slots are bit masks. Used by one thread.
  */
 final class ModelAnswers {
   private final long self;
-  private final SharedModel shared;
   private final ExternalLearner learner;
   private final ModelPort port;
   private final MemberLifecycle lifecycle;
@@ -21,45 +18,41 @@ final class ModelAnswers {
   /** By slot: the request that is being answered, or was answered last. */
   private final ModelRequest[] answered = new ModelRequest[ExternalLearner.SLOTS];
 
+  /** By slot: the ticket of the snapshot for which the answer waits. */
+  private final long[] snapshots = new long[ExternalLearner.SLOTS];
+
+  private long waiting;
   private long answering;
 
   /**
    * @param self this member's id
    */
-  ModelAnswers(
-      long self,
-      SharedModel shared,
-      ExternalLearner learner,
-      ModelPort port,
-      MemberLifecycle lifecycle) {
+  ModelAnswers(long self, ExternalLearner learner, ModelPort port, MemberLifecycle lifecycle) {
     this.self = self;
-    this.shared = shared;
     this.learner = learner;
     this.port = port;
     this.lifecycle = lifecycle;
   }
 
-  /** Returns the slots whose streams carry an answer. */
-  long busy() {
-    return answering;
+  /** Whether any answer is in progress. */
+  boolean isBusy() {
+    return (waiting | answering) != 0;
   }
 
   /** Forgets the answers in progress, which the port has dropped. */
   void reset() {
+    waiting = 0;
     answering = 0;
   }
 
   /**
    * Begins the answers that are due, and continues those in progress.
    *
-   * @param taken the slots whose streams carry something else
    * @return the number of frames sent
    */
-  int poll(PeerTable peers, long taken) {
-    if (shared.isPaused()) {
-      return 0;
-    }
-    for (long rest = peers.occupied() & ~(taken | answering); rest != 0; rest &= rest - 1) {
+  int poll(PeerTable peers) {
+    waiting &= peers.occupied();
+    for (long rest = peers.occupied() & ~answering; rest != 0; rest &= rest - 1) {
       int slot = Long.numberOfTrailingZeros(rest);
       answer(slot, peers.at(slot).state().request());
     }
@@ -71,29 +64,36 @@ final class ModelAnswers {
   }
 
   private void answer(int slot, ModelRequest request) {
-    if (request.donor() == self
-        && !request.equals(answered[slot])
-        && lifecycle.holds(request)
-        && lifecycle.checkModel()) {
+    long bit = 1L << slot;
+    if (request.donor() != self || !lifecycle.holds(request)) {
+      waiting &= ~bit;
+      return;
+    }
+    if (!request.equals(answered[slot])) {
       answered[slot] = request;
-      learner.beginAnswer(request.number());
-      port.begin(slot, Float.SIZE);
-      answering |= 1L << slot;
+      waiting |= bit;
+      // A newcomer that asks again must not restart the snapshot of a large model forever.
+      snapshots[slot] = lifecycle.phase() == Phase.FINISHING ? 0 : learner.mirror().joinSnapshot();
+    }
+    if ((waiting & bit) != 0
+        && learner.mirror().hasSnapshot(snapshots[slot])
+        && port.maxPayloadBytes(slot) != ExchangeHost.NOT_CONNECTED) {
+      waiting &= ~bit;
+      if (lifecycle.checkModel()) {
+        learner.beginAnswer(request.number());
+        port.begin(slot);
+        answering |= bit;
+      }
     }
   }
 
   private int advance(int slot) {
-    ModelRequest request = answered[slot];
-    if (!lifecycle.holds(request)) {
+    if (!lifecycle.holds(answered[slot])) {
       port.abandon(slot);
       end(slot, Offer.ABANDONED);
       return 0;
     }
-    // The trainer may overwrite θ as soon as it has paused, or has stopped waiting for the mean.
-    long pauses = shared.get(HeaderWord.PAUSES);
-    BooleanSupplier isIntact =
-        () -> shared.get(HeaderWord.PAUSES) == pauses && lifecycle.holds(request);
-    int frames = shared.isPaused() ? 0 : port.advance(slot, isIntact);
+    int frames = port.advance(slot);
     Offer outcome = port.takeOutcome(slot);
     if (outcome != null) {
       end(slot, outcome);
@@ -105,7 +105,7 @@ final class ModelAnswers {
     if (outcome == Offer.SENT || outcome == Offer.ABANDONED) {
       learner.counters().count(outcome);
     } else {
-      // The stream to a new peer takes a moment to connect.
+      // The stream was full or not connected, so the answer begins again.
       answered[slot] = null;
     }
     answering &= ~(1L << slot);

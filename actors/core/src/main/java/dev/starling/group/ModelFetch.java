@@ -13,6 +13,7 @@ final class ModelFetch {
   private final ExternalLearner learner;
   private final RandomStream random;
   private ModelRequest request = ModelRequest.NONE;
+  private boolean isCopy;
   private int donorIncarnation;
   private long frames;
   private long heardNs;
@@ -22,7 +23,7 @@ final class ModelFetch {
     /** There is no request, or the last one has just failed. */
     IDLE,
     RUNNING,
-    /** The trainer has applied the model. Reported once. */
+    /** The trainer holds a copied model, or the mirror a mixed one. Reported once. */
     APPLIED
   }
 
@@ -42,12 +43,14 @@ final class ModelFetch {
    * @param mean as {@link ModelRequest#mean()}
    */
   void copy(Peer donor, long mean, long nowNs) {
+    isCopy = true;
     begin(donor, mean, nowNs);
     learner.awaitModel(request.number(), 0, block -> 1);
   }
 
   /** Begins to mix the donor's model in; see {@link ExternalLearner#awaitModel}. */
   void mix(Peer donor, int firstBlock, IntToDoubleFunction weights, long nowNs) {
+    isCopy = false;
     begin(donor, 0, nowNs);
     learner.awaitModel(request.number(), firstBlock, weights);
   }
@@ -65,7 +68,7 @@ final class ModelFetch {
       return Status.IDLE;
     }
     if (learner.hasAwaitedModel()) {
-      return learner.isInboxEmpty() ? end(Status.APPLIED) : Status.RUNNING;
+      return !isCopy || learner.mirror().store() ? end(Status.APPLIED) : Status.RUNNING;
     }
     Peer donor = view.peer(request.donor()).orElse(null);
     if (donor == null || donor.state().incarnation() != donorIncarnation) {
@@ -78,11 +81,11 @@ final class ModelFetch {
     return nowNs - heardNs > TIMEOUT_NS ? end(Status.IDLE) : Status.RUNNING;
   }
 
-  /** Drops the request, if there is one. The learner then ignores all pushes. */
+  /** Drops the request, if there is one. */
   void cancel() {
     if (!request.equals(ModelRequest.NONE)) {
       request = ModelRequest.NONE;
-      learner.ignorePushes();
+      learner.cancelRequest();
     }
   }
 

@@ -29,6 +29,11 @@ public record Peer(MemberReport heartbeat, int silentTicks) {
     return state().phase().hasModel();
   }
 
+  /** Whether the peer would answer a request for an exchange. */
+  boolean isExchanging() {
+    return state().isExchanging() && !heartbeat.isPaused() && !isOverdue();
+  }
+
   public boolean isOverdue() {
     return silentTicks >= OVERDUE_TICKS;
   }

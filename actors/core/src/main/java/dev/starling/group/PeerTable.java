@@ -10,6 +10,7 @@ public final class PeerTable {
   private final int[] incarnations = new int[ExternalLearner.SLOTS];
   private long occupied;
   private long joined;
+  private long exchanging;
   private long remote;
 
   /**
@@ -28,6 +29,7 @@ public final class PeerTable {
         incarnations[slot] = peer.state().incarnation();
         occupied |= 1L << slot;
         joined |= peer.hasModel() ? 1L << slot : 0;
+        exchanging |= peer.isExchanging() ? 1L << slot : 0;
         remote |= isRemote.test(peer) ? 1L << slot : 0;
       }
     }
@@ -62,6 +64,11 @@ public final class PeerTable {
   /** Returns the slots whose holders have a model. */
   long joined() {
     return joined;
+  }
+
+  /** Returns the slots whose holders would answer a request for an exchange. */
+  long exchanging() {
+    return exchanging;
   }
 
   /** Returns the slots whose holders are on other machines. */

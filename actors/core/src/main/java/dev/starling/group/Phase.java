@@ -6,12 +6,19 @@ public enum Phase {
   SEARCHING,
   /** The member has a slot, and waits for a peer's model. */
   JOINING,
-  /** The member pushes and mixes. */
+  /** The member exchanges with its peers. */
   TRAINING,
+  /** The peers have trained far without this member, which copies a model when it steps again. */
+  CATCHING_UP,
   /** The trainer waits for the final consensus. */
   FINISHING,
   /** The trainer has given up waiting, and has not stepped since. No member waits for it. */
   WITHDRAWN;
+
+  /** Whether the trainer is expected to make further steps. */
+  boolean isTraining() {
+    return this == TRAINING || this == CATCHING_UP;
+  }
 
   public boolean hasModel() {
     return this != SEARCHING && this != JOINING;

@@ -11,7 +11,8 @@
  *   Member    the duty cycle, given that view and the time; sends through a ModelPort
  *     MemberLifecycle   slot, joining (DonorChoice) and the final Consensus, both by ModelFetch
  *     ModelAnswers      the whole model, for peers that fetch it
- *     PushGossip        when, where and with how many bits to gossip
+ *     MemberExchange    the paired exchange, at the ExchangeRate and within the ProcessorBudget
+ *     PeerSpeeds        who is how much faster, for equal weights and for catching up
  *     ModelAge          how advanced the model is
  *     MemberGauges      what the trainer reads about its group
  * </pre>

@@ -13,7 +13,7 @@ import org.agrona.concurrent.NanoClock;
  * Writes the requests and replies of a {@link MachineExchange} into the streams to other machines.
  * Used by the lane's thread.
  */
-final class ExchangeSender {
+public final class ExchangeSender {
   private final IntFunction<SendStream> streams;
   private final FrameRun run;
   private final LaneLog log;
@@ -25,7 +25,8 @@ final class ExchangeSender {
   /**
    * @param streams returns the stream to a learner, or null if there is none
    */
-  ExchangeSender(IntFunction<SendStream> streams, FrameRun run, LaneLog log, NanoClock clock) {
+  public ExchangeSender(
+      IntFunction<SendStream> streams, FrameRun run, LaneLog log, NanoClock clock) {
     this.streams = streams;
     this.run = run;
     this.log = log;
@@ -34,7 +35,7 @@ final class ExchangeSender {
   }
 
   /** See {@link ExchangeHost#maxPayloadBytes}. */
-  int maxPayloadBytes(int peer) {
+  public int maxPayloadBytes(int peer) {
     stream = streams.apply(peer);
     if (stream == null || !stream.isConnected()) {
       log.add(LaneCounter.PUSHES_STUCK, stream != null && stream.isStuck() ? 1 : 0);
@@ -53,7 +54,7 @@ final class ExchangeSender {
   }
 
   /** See {@link ExchangeHost#send}. */
-  boolean send(FrameView frame) {
+  public boolean send(FrameView frame) {
     long before = stream.position();
     boolean isClaimed = room.tryClaim(FrameWriter.partBytes(frame, frame.length())) > 0;
     // A refused claim may still have padded the end of a term.

@@ -2,7 +2,6 @@ package dev.starling.cluster.frames;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.gossiprate.Placement;
 import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.push.LagSampler;
@@ -126,7 +125,7 @@ public final class FrameReceiver implements FragmentHandler {
       log.add(LaneCounter.DROPPED_MALFORMED, 1);
     } else if (MachineExchange.isMove(frame.kind())) {
       // Faults were injected on the way to the delegate.
-      run.exchanges().fanOut(frame, Placement.NOWHERE);
+      run.exchanges().onRelayed(frame);
     } else if (run.faults().isLost(frame)) {
       log.add(LaneCounter.DROPPED_FAULT, 1);
     } else if (run.faults().hold()) {

@@ -38,15 +38,22 @@ public interface FrameRun {
   LaneLink link();
 
   /** Returns the lane's part in the exchange between machines; null if the run has none. */
-  default LaneExchanges exchanges() {
-    return null;
-  }
+  Exchanges exchanges();
 
   /** Returns the traffic counters of each pair of learners. */
   LinkLog links();
 
   /** Returns the frame consumer of a learner, or null if the learner has no slot on this lane. */
   Taker takerOf(int learner);
+
+  /** Consumes the frames of the exchange between machines, which are valid only during a call. */
+  interface Exchanges {
+    /** Takes a request or a reply from another machine. */
+    void onFrame(FrameView frame);
+
+    /** Takes a move, or its versions, that another lane of this machine has relayed. */
+    void onRelayed(FrameView frame);
+  }
 
   /** Consumes the frames addressed to one learner. */
   interface Taker {

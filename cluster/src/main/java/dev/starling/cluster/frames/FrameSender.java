@@ -16,8 +16,6 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.wire.FrameWriter;
 import io.aeron.Publication;
-import java.lang.invoke.VarHandle;
-import java.util.function.BooleanSupplier;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -42,8 +40,6 @@ public final class FrameSender {
 
   /** A send result that cannot collide with Aeron's small negative error codes. */
   private static final long DIVERGED = Long.MIN_VALUE;
-
-  private static final long OVERWRITTEN = DIVERGED + 1;
 
   private final LearnerView learner;
   private final DataPlane plane;
@@ -78,7 +74,6 @@ public final class FrameSender {
   /** Bits per parameter of such a push. */
   private int bits;
 
-  private long encodingNs;
   private boolean begun;
   private long aimedNs;
   private boolean active;
@@ -109,28 +104,8 @@ public final class FrameSender {
     isRemote = run.link().isRemote(target);
     NodeChoice choice = run.link().choice();
     bits = choice.bits();
-    beginPush(target);
-    if (isRemote) {
-      headKind = FrameKind.NODE_DEMAND;
-      headValue = choice.demand().encode();
-    }
-  }
-
-  /**
-   * Begins a push of the whole model for a host that chooses the precision itself.
-   *
-   * @param bitsPerParameter 8, 16 or 32
-   */
-  public void push(int target, int bitsPerParameter) {
-    isRemote = bitsPerParameter < Float.SIZE;
-    bits = bitsPerParameter;
-    beginPush(target);
-  }
-
-  private void beginPush(int target) {
     isPush = true;
     isChecked = false;
-    encodingNs = 0;
     if (aim(target)) {
       learner.versions().copyTo(captured);
       writer.push(
@@ -140,7 +115,8 @@ public final class FrameSender {
           learner.pushSequence(),
           learner.versions().own(),
           learner.capacityIntegral());
-      headKind = null;
+      headKind = isRemote ? FrameKind.NODE_DEMAND : null;
+      headValue = isRemote ? choice.demand().encode() : 0;
       load(isRemote ? FrameKind.NODE_VERSIONS : FrameKind.PUSH_VERSIONS, captured);
       load(
           isRemote ? FrameKind.NODE_PARAMETERS : FrameKind.PUSH_PARAMETERS,
@@ -204,11 +180,6 @@ public final class FrameSender {
     return stream.transitNs();
   }
 
-  /** Returns the time that quantizing the latest push of the whole model has taken. */
-  public long encodingNs() {
-    return encodingNs;
-  }
-
   public Offer takeOutcome() {
     Offer taken = outcome;
     outcome = null;
@@ -221,17 +192,15 @@ public final class FrameSender {
    * @return the number of frames sent
    */
   public int advance() {
-    return advance(Long.MAX_VALUE, () -> true);
+    return advance(Long.MAX_VALUE);
   }
 
   /**
-   * Sends like {@link #advance()}, from parameters that another thread may overwrite.
+   * Sends like {@link #advance()}, but not without limit.
    *
    * @param maxBytes no further frame begins once this call has sent so many bytes
-   * @param isIntact called after each slice is copied, as by the reader of a seqlock; if it returns
-   *     false, that frame is discarded, and the next call copies the slice again
    */
-  public int advance(long maxBytes, BooleanSupplier isIntact) {
+  public int advance(long maxBytes) {
     int frames = 0;
     long bytesBefore = log.get(LaneCounter.BYTES_SENT);
     while (active) {
@@ -243,7 +212,7 @@ public final class FrameSender {
       if (log.get(LaneCounter.BYTES_SENT) - bytesBefore >= maxBytes) {
         break;
       }
-      long result = sendNext(isIntact);
+      long result = sendNext();
       if (result < 0) {
         onRefused(result);
         break;
@@ -290,7 +259,7 @@ public final class FrameSender {
     return headKind == null && versionsSent == versions.length && parametersSent == parametersEnd;
   }
 
-  private long sendNext(BooleanSupplier isIntact) {
+  private long sendNext() {
     if (egress.isLimited() && !egress.isFree(clock.nanoTime())) {
       log.add(LaneCounter.HELD_BY_EGRESS, 1);
       return Publication.BACK_PRESSURED;
@@ -298,7 +267,7 @@ public final class FrameSender {
     if (headKind != null) {
       return sendHead();
     }
-    return versionsSent < versions.length ? sendVersions() : sendParameters(isIntact);
+    return versionsSent < versions.length ? sendVersions() : sendParameters();
   }
 
   private long sendHead() {
@@ -324,7 +293,7 @@ public final class FrameSender {
     return result;
   }
 
-  private long sendParameters(BooleanSupplier isIntact) {
+  private long sendParameters() {
     int most = FrameWriter.maxParametersPerFrame(room.maxFrameBytes());
     int count =
         Math.min(
@@ -337,11 +306,9 @@ public final class FrameSender {
     boolean isSane =
         isVouchedFor()
             || Kernels.isSane(slice.wrap(parameters, parametersSent, count), bound(count));
-    VarHandle.acquireFence();
-    boolean isOverwritten = !isIntact.getAsBoolean();
-    if (isOverwritten || !isSane) {
+    if (!isSane) {
       room.abort();
-      return isOverwritten ? OVERWRITTEN : DIVERGED;
+      return DIVERGED;
     }
     room.commit();
     parametersSent += count;
@@ -370,9 +337,7 @@ public final class FrameSender {
       long startNs = clock.nanoTime();
       run.link().quantizer().encode(parameters, parametersSent, count, bits, slice);
       if (bits < Float.SIZE) {
-        long ns = clock.nanoTime() - startNs;
-        encodingNs += ns;
-        run.link().measured().addEncoded(count, ns);
+        run.link().measured().addEncoded(count, clock.nanoTime() - startNs);
       }
     }
     return result;
@@ -420,7 +385,7 @@ public final class FrameSender {
           && clock.nanoTime() - aimedNs > TIMEOUT_NS) {
         end(Offer.PEER_FULL);
       }
-    } else if (result != OVERWRITTEN) {
+    } else {
       countStuck();
       end(begun ? Offer.ABANDONED : Offer.NOT_CONNECTED);
     }

@@ -2,6 +2,7 @@ package dev.starling.cluster.frames;
 
 import dev.starling.cluster.aeron.SendStream;
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.gossiprate.Placement;
 import dev.starling.learning.ExchangedLearner;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
@@ -29,7 +30,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>Exchanges run on the machine's time, like the links and the node's controller. Used by the
  * lane's thread.
  */
-public final class LaneExchanges implements AutoCloseable {
+public final class LaneExchanges implements FrameRun.Exchanges, AutoCloseable {
   private final FrameRun run;
   private final IntFunction<Learner> learners;
   private final IntFunction<SendStream> streams;
@@ -129,8 +130,13 @@ public final class LaneExchanges implements AutoCloseable {
     return work;
   }
 
-  /** Takes a request or a reply from another machine. */
-  void onFrame(FrameView frame) {
+  @Override
+  public void onRelayed(FrameView frame) {
+    fanOut(frame, Placement.NOWHERE);
+  }
+
+  @Override
+  public void onFrame(FrameView frame) {
     Endpoint endpoint = endpointOf(frame.target());
     if (endpoint != null) {
       endpoint.exchange.onFrame(frame, clock.nanoTime());
@@ -145,7 +151,7 @@ public final class LaneExchanges implements AutoCloseable {
    *
    * @param delegate the learner that exchanged, whose message has been counted by its sender
    */
-  void fanOut(FrameView frame, int delegate) {
+  private void fanOut(FrameView frame, int delegate) {
     for (int id : hosted) {
       FrameRun.Taker taker = run.takerOf(id);
       if (taker != null) {

@@ -36,6 +36,7 @@ import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.random.RandomStream;
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -69,7 +70,7 @@ public final class GroupNode implements AutoCloseable {
   private final GroupSettings settings;
   private final SharedModel shared;
   private final SecureRandom random = new SecureRandom();
-  private final CompletableFuture<Boolean> joined = new CompletableFuture<>();
+  private final CompletableFuture<Optional<String>> joined = new CompletableFuture<>();
   private final CompletableFuture<Throwable> failed = new CompletableFuture<>();
   private HostPort address;
   private ActorSystem<Void> system;
@@ -86,17 +87,19 @@ public final class GroupNode implements AutoCloseable {
 
   /**
    * Starts a node, which joins its group in the background once the trainer has set {@link
-   * HeaderWord#LOADED}. The trainer must apply the inbox until {@link #joined()} completes.
+   * HeaderWord#LOADED}. The trainer must serve its queues until {@link #joined()} completes.
    *
+   * @param standIn runs in each cycle of the node, to serve the queues for an idle trainer
    * @throws IllegalArgumentException if the address to bind or the certificate is unsuitable
    * @throws NodeException or {@link DataPlaneException} if the machine lacks a port or memory
    */
-  public static GroupNode start(GroupSettings settings, TensorLayout layout, SharedModel shared) {
+  public static GroupNode start(
+      GroupSettings settings, TensorLayout layout, SharedModel shared, Runnable standIn) {
     JvmFlags.require();
     settings.tls().ifPresent(GroupNode::requireNoSubmitter);
     GroupNode node = new GroupNode(settings, shared);
     try {
-      node.open(layout);
+      node.open(layout, standIn);
       return node;
     } catch (RuntimeException | Error fault) {
       CloseHelper.quietClose(node);
@@ -114,7 +117,7 @@ public final class GroupNode implements AutoCloseable {
     }
   }
 
-  private synchronized void open(TensorLayout layout) {
+  private synchronized void open(TensorLayout layout, Runnable standIn) {
     int mtuBytes;
     SharedDriver driver;
     try (MemberPort port = MemberPort.reserve(settings)) {
@@ -150,6 +153,7 @@ public final class GroupNode implements AutoCloseable {
             self,
             settings,
             shared,
+            standIn,
             plane,
             SystemNanoClock.INSTANCE,
             RandomStream.named(random.nextLong(), "member", 0),
@@ -175,7 +179,7 @@ public final class GroupNode implements AutoCloseable {
   }
 
   /** Static, so that the pending timer does not keep the model's memory reachable. */
-  private static Runnable timeoutOf(CompletableFuture<Boolean> joined, GroupSettings settings) {
+  private static Runnable timeoutOf(CompletableFuture<?> joined, GroupSettings settings) {
     String problem =
         ("could not join group %s within %d s: it needs %d member(s) that have a model; check"
                 + " nodes and bind, open %s, lower mtu if a tunnel drops large packets, or raise join-timeout")
@@ -220,6 +224,7 @@ public final class GroupNode implements AutoCloseable {
         address.toString(),
         Build.current().text(),
         layout.hash(),
+        settings.member().isEqualWeight(),
         route);
   }
 
@@ -243,11 +248,11 @@ public final class GroupNode implements AutoCloseable {
   }
 
   /**
-   * Completes when the trainer may start, with whether it has taken a peer's model. Fails with an
-   * {@link IllegalArgumentException} if the member does not fit the group, and with a {@link
-   * NodeException} after the join timeout.
+   * Completes when the trainer may start, with the address of the peer whose model it has taken.
+   * Fails with an {@link IllegalArgumentException} if the member does not fit the group, and with a
+   * {@link NodeException} after the join timeout.
    */
-  public CompletableFuture<Boolean> joined() {
+  public CompletableFuture<Optional<String>> joined() {
     return joined;
   }
 

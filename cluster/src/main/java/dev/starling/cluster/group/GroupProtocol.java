@@ -162,7 +162,9 @@ final class GroupProtocol implements HeartbeatPort {
     if (!sender.group().equals(self.group()) || slot < -1 || slot >= ExternalLearner.SLOTS) {
       roster.onLeft(sender.address());
       sendLeave(sender.address());
-    } else if (!sender.build().equals(self.build()) || sender.layoutHash() != self.layoutHash()) {
+    } else if (!sender.build().equals(self.build())
+        || sender.layoutHash() != self.layoutHash()
+        || sender.isEqualWeight() != self.isEqualWeight()) {
       onMisfit(heartbeat);
     } else if (roster.accepts(sender)) {
       if (heartbeat.secret().isOlderThan(secret)) {
@@ -198,7 +200,10 @@ final class GroupProtocol implements HeartbeatPort {
         layout
             .firstDifference(other.tensors())
             .map(tensor -> "has another model: " + tensor)
-            .orElse("runs another build of Starling: install the same one on all machines");
+            .orElse(
+                sender.build().equals(self.build())
+                    ? "differs in --equal-weight, on which all members must agree"
+                    : "runs another build of Starling: install the same one on all machines");
     String problem =
         "the member of group %s at %s %s".formatted(self.group(), sender.address(), difference);
     if (!hasModel() && (heartbeat.state().phase().hasModel() || sender.isSeniorTo(self))) {

@@ -3,6 +3,7 @@ package dev.starling.cluster.group;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.SendStream;
+import dev.starling.cluster.frames.ExchangeSender;
 import dev.starling.cluster.frames.FrameReceiver;
 import dev.starling.cluster.frames.FrameSender;
 import dev.starling.cluster.measure.LaneLog;
@@ -17,6 +18,7 @@ import dev.starling.learning.external.SharedModel;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.random.RandomStream;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
@@ -33,15 +35,16 @@ final class MemberLane implements Agent {
 
   private final Identity self;
   private final SharedModel shared;
+  private final Runnable standIn;
   private final DataPlane plane;
   private final NanoClock clock;
   private final ExternalLearner learner;
-  private final MemberStreams streams;
+  private final MemberStreams streams = new MemberStreams();
   private final Member member;
   private final FrameReceiver receiver;
   private final LaneLog log = new LaneLog();
   private final Directory directory = new Directory();
-  private final CompletableFuture<Boolean> joined;
+  private final CompletableFuture<Optional<String>> joined;
 
   /** Null until the control plane has started. */
   private volatile Routing offered;
@@ -62,25 +65,27 @@ final class MemberLane implements Agent {
   record Routing(PeerTable peers, int[] nodeBySlot, RunSecret secret) {}
 
   /**
-   * @param joined completed when the trainer may start, with whether it has a peer's model
+   * @param standIn serves the queues for a trainer that does not
+   * @param joined completed when the trainer may start, with the address of its model's donor
    * @param random must differ between members and between starts of a node
    */
   MemberLane(
       Identity self,
       GroupSettings settings,
       SharedModel shared,
+      Runnable standIn,
       DataPlane plane,
       NanoClock clock,
       RandomStream random,
-      CompletableFuture<Boolean> joined) {
+      CompletableFuture<Optional<String>> joined) {
     this.self = self;
     this.shared = shared;
+    this.standIn = standIn;
     this.plane = plane;
     this.clock = clock;
     this.joined = joined;
     learner = new ExternalLearner(shared);
     receiver = new FrameReceiver(plane, LANE, clock, log);
-    streams = new MemberStreams(this::newSender, this::isConnected);
     reportedNs = clock.nanoTime();
     member = new Member(self, settings.member(), shared, learner, streams, random, reportedNs);
     state = member.state();
@@ -128,8 +133,12 @@ final class MemberLane implements Agent {
     if (offered != routing) {
       onRouting(offered);
     }
+    standIn.run();
     int frames = receiver.poll();
     frames += member.poll(nowNs);
+    if (frames > 0) {
+      member.onBusy(clock.nanoTime() - nowNs);
+    }
     if (nowNs - reportedNs >= REPORT_NS) {
       report(nowNs);
     }
@@ -139,7 +148,7 @@ final class MemberLane implements Agent {
       onStateChanged.run();
     }
     if (!joined.isDone() && member.hasJoined()) {
-      joined.complete(member.hasAdopted());
+      joined.complete(member.donor());
     }
     return frames;
   }
@@ -151,9 +160,9 @@ final class MemberLane implements Agent {
     member.onPeers(routing.peers());
     if (isNewSecret) {
       long key = self.layoutHash() + self.group().hashCode();
-      links = new MemberLinks(learner, key, routing.secret());
+      links = new MemberLinks(member, learner, clock, key, routing.secret());
       receiver.listenTo(links);
-      streams.reset();
+      streams.reset(this::newSender, new ExchangeSender(this::streamTo, links, log, clock));
       member.onPortReset();
     }
   }
@@ -168,9 +177,8 @@ final class MemberLane implements Agent {
     shared.add(HeaderWord.BYTES_RECEIVED, links.takeBytesReceived());
   }
 
-  private boolean isConnected(int slot) {
-    SendStream stream = plane.streamTo(directory.nodeOf(slot), slot, LANE);
-    return stream != null && stream.isConnected();
+  private SendStream streamTo(int slot) {
+    return plane.streamTo(directory.nodeOf(slot), slot, LANE);
   }
 
   private FrameSender newSender() {
@@ -186,6 +194,6 @@ final class MemberLane implements Agent {
   public void onClose() {
     shared.set(HeaderWord.STEP_LIMIT, Long.MAX_VALUE);
     receiver.listenTo(null);
-    learner.close();
+    member.close();
   }
 }

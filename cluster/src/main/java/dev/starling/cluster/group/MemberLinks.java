@@ -8,22 +8,27 @@ import dev.starling.cluster.frames.LaneLink;
 import dev.starling.cluster.frames.VersionLimits;
 import dev.starling.cluster.seal.RunSeal;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.group.Member;
 import dev.starling.learning.LearnerView;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.measure.LinkLog;
 import dev.starling.version.Origins;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Presents a member to the senders and the receiver of frames, as a run of one learner per node. A
  * new secret needs a new instance. Used by the lane's thread.
  */
-final class MemberLinks implements FrameRun, FrameRun.Taker, FrameWatch {
-  /** Bounds the time for which one poll keeps the inbox locked. */
+final class MemberLinks implements FrameRun, FrameRun.Taker, FrameRun.Exchanges, FrameWatch {
+  /** Bounds the time for which one poll delays the replies. */
   static final int MAX_BYTES_PER_POLL = 1_000_000;
 
   private final ExternalLearner learner;
+  private final Member member;
+  private final NanoClock clock;
   private final long key;
   private final RunSeal seal;
   private final InjectedFaults faults = new InjectedFaults();
@@ -34,7 +39,9 @@ final class MemberLinks implements FrameRun, FrameRun.Taker, FrameWatch {
   /**
    * @param key distinguishes the group's frames from those of other groups and layouts
    */
-  MemberLinks(ExternalLearner learner, long key, RunSecret secret) {
+  MemberLinks(Member member, ExternalLearner learner, NanoClock clock, long key, RunSecret secret) {
+    this.member = member;
+    this.clock = clock;
     this.learner = learner;
     this.key = key;
     seal = new RunSeal(secret, key);
@@ -109,7 +116,23 @@ final class MemberLinks implements FrameRun, FrameRun.Taker, FrameWatch {
 
   @Override
   public void onFrame(FrameView frame, long nowNs) {
-    learner.onFrame(frame);
+    member.onFrame(frame, nowNs);
+  }
+
+  @Override
+  public Exchanges exchanges() {
+    return this;
+  }
+
+  @Override
+  public void onFrame(FrameView frame) {
+    member.onFrame(frame, clock.nanoTime());
+  }
+
+  /** A member's node has one lane, so no honest peer sends such a frame. */
+  @Override
+  public void onRelayed(FrameView frame) {
+    learner.counters().increment(LearnerCounter.FRAMES_MALFORMED);
   }
 
   @Override

@@ -8,8 +8,8 @@ import org.agrona.concurrent.IdleStrategy;
  * The idle strategy of a member's lane, which shares its cores with the trainer and so never spins.
  * While frames flow, the lane parks as long as it can without starving its streams: the time halves
  * if much of a window accumulates between two parks, and doubles otherwise. Without frames the time
- * grows with the silence, so that a push leaves late by at most an eighth of a long step. Used by
- * one thread.
+ * grows with the silence, so that a request leaves late by at most an eighth of a long step. Used
+ * by one thread.
  */
 final class MemberWait implements IdleStrategy {
   private static final long MIN_PARK_NS = 125_000;

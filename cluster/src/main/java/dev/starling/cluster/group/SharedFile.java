@@ -1,17 +1,16 @@
 package dev.starling.cluster.group;
 
 import dev.starling.cluster.NodeException;
+import dev.starling.learning.external.FragmentQueue;
 import dev.starling.learning.external.HeaderWord;
-import dev.starling.learning.external.InboxLocks;
+import dev.starling.learning.external.ModelShape;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.params.ParameterVector;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,18 +18,18 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A {@link SharedModel} in a file that a trainer in another process maps too: the header, the
- * weights of both inboxes, θ, and both inboxes, each on a page boundary. The lock of inbox i is the
- * POSIX lock of byte i, which the kernel releases when its holder dies.
+ * A {@link SharedModel} in a file that a trainer in another process maps too: the header, and then
+ * several regions, each on a page boundary. docs/formats.md specifies both versions of the file.
  */
-public final class SharedFile implements InboxLocks, AutoCloseable {
-  public static final int VERSION = 1;
+public final class SharedFile implements AutoCloseable {
+  public static final int VERSION = 2;
 
-  /** The bytes "STRGRP", 0 and the version. */
-  private static final long MAGIC = 0x5052_4752_5453L | (long) VERSION << 56;
+  /** The bytes "STRGRP" and 0, which the version follows. */
+  private static final long MAGIC = 0x5052_4752_5453L;
 
   private static final int PAGE_BYTES = 4096;
   private static final int MIB = 1 << 20;
@@ -39,30 +38,65 @@ public final class SharedFile implements InboxLocks, AutoCloseable {
   private static final int NODE_BYTE = 2;
 
   private final FileChannel channel;
-  private final int blocks;
-  private final FileLock[] locks = new FileLock[2];
-  private SharedModel model;
+  private final int version;
+  private final ModelShape shape;
 
-  private SharedFile(FileChannel channel, int blocks) {
+  /** The byte offset of each region, followed by the size of the file. */
+  private final long[] offsets;
+
+  private SharedModel model;
+  private Runnable standIn = () -> {};
+
+  private SharedFile(FileChannel channel, int version, ModelShape shape) {
     this.channel = channel;
-    this.blocks = blocks;
+    this.version = version;
+    this.shape = shape;
+    long[] sizes = version == 1 ? sizesOfVersion1(shape) : sizesOfQueues(shape);
+    offsets = new long[sizes.length + 1];
+    offsets[0] = SharedModel.HEADER_BYTES;
+    for (int i = 0; i < sizes.length; i++) {
+      offsets[i + 1] = BitUtil.align(offsets[i] + sizes[i], PAGE_BYTES);
+    }
+  }
+
+  /** Returns the bytes of the inbox's records and values, and of the outbox's. */
+  private static long[] sizesOfQueues(ModelShape shape) {
+    return new long[] {
+      recordBytes(shape.inboxCapacity()),
+      (long) shape.inboxCapacity() * Float.BYTES,
+      recordBytes(shape.outboxCapacity()),
+      (long) shape.outboxCapacity() * Float.BYTES
+    };
+  }
+
+  private static long recordBytes(int capacity) {
+    return (long) FragmentQueue.slotsFor(capacity) * FragmentQueue.RECORD_BYTES;
+  }
+
+  /** Returns the bytes of the weights of both inboxes, of θ, and of both inboxes. */
+  private static long[] sizesOfVersion1(ModelShape shape) {
+    long weights = (long) shape.blocks() * Float.BYTES;
+    long model = weights * SharedModel.BLOCK_LENGTH;
+    return new long[] {weights, weights, model, model, model};
   }
 
   /**
    * Maps the file of an earlier node of the same trainer, or else sizes an empty file and reserves
    * all of its pages, so that no access can raise SIGBUS.
    *
+   * @param version the version that the trainer reads: 1 or {@value #VERSION}
    * @param availableBytes the memory that the machine can spare
    * @throws IllegalArgumentException if the file holds anything else, or another node uses it
    * @throws NodeException if the memory or the space does not suffice
    */
-  public static SharedFile open(Path path, TensorLayout layout, long availableBytes) {
+  public static SharedFile open(Path path, int version, TensorLayout layout, long availableBytes) {
     SharedFile file = null;
     try {
       file =
           new SharedFile(
               FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE),
-              layout.blocks());
+              version,
+              layout.shape());
       file.attach(path, layout, availableBytes);
       return file;
     } catch (IOException fault) {
@@ -87,37 +121,48 @@ public final class SharedFile implements InboxLocks, AutoCloseable {
     if (isNew) {
       reserve(availableBytes);
     }
-    model =
-        new SharedModel(
-            new UnsafeBuffer(map(0, SharedModel.HEADER_BYTES)),
-            vector(parametersOffset(), blocks * SharedModel.BLOCK_LENGTH),
-            List.of(
-                vector(inboxOffset(0), blocks * SharedModel.BLOCK_LENGTH),
-                vector(inboxOffset(1), blocks * SharedModel.BLOCK_LENGTH)),
-            List.of(vector(weightsOffset(0), blocks), vector(weightsOffset(1), blocks)),
-            this);
+    AtomicBuffer header = new UnsafeBuffer(map(0, SharedModel.HEADER_BYTES));
+    if (version == 1) {
+      model = SharedModel.allocate(header, shape);
+      int length = shape.blocks() * SharedModel.BLOCK_LENGTH;
+      standIn =
+          new Version1Trainer(
+              model,
+              channel,
+              vector(2, length),
+              List.of(vector(3, length), vector(4, length)),
+              List.of(vector(0, shape.blocks()), vector(1, shape.blocks())));
+    } else {
+      model =
+          new SharedModel(
+              header, shape, queue(0, shape.inboxCapacity()), queue(2, shape.outboxCapacity()));
+    }
     if (isNew) {
       model.initialise(layout);
-      model.set(HeaderWord.MAGIC, MAGIC);
+      model.set(HeaderWord.MAGIC, magic());
     }
+  }
+
+  private long magic() {
+    return MAGIC | (long) version << 56;
   }
 
   private boolean holds(TensorLayout layout) throws IOException {
     ByteBuffer words = ByteBuffer.allocate(2 * Long.BYTES).order(ByteOrder.nativeOrder());
     return channel.size() == bytes()
         && channel.read(words, 0) == words.capacity()
-        && words.getLong(HeaderWord.MAGIC.index() * Long.BYTES) == MAGIC
+        && words.getLong(HeaderWord.MAGIC.index() * Long.BYTES) == magic()
         && words.getLong(HeaderWord.LAYOUT.index() * Long.BYTES) == layout.hash();
   }
 
   /** Writes zeros, because Java has no {@code fallocate}. */
   private void reserve(long availableBytes) throws IOException {
     String need =
-        "the model and its two inboxes need %d MiB of shared memory"
-            .formatted((bytes() + MIB - 1) / MIB);
-    if (bytes() > availableBytes) {
+        "the shared file needs %d MiB, and the node %d MiB for its copy of the model"
+            .formatted((bytes() + MIB - 1) / MIB, (nodeBytes() + MIB - 1) / MIB);
+    if (bytes() + nodeBytes() > availableBytes) {
       throw new NodeException(
-          "%s, and %d MiB are available: free some memory, or freeze some parameters"
+          "%s, but %d MiB are available: free some memory, or freeze some parameters"
               .formatted(need, availableBytes / MIB),
           null);
     }
@@ -130,15 +175,27 @@ public final class SharedFile implements InboxLocks, AutoCloseable {
     } catch (IOException full) {
       channel.truncate(0);
       throw new NodeException(
-          ("%s, which cannot be reserved (%s): free or enlarge the file's directory (--shm-size"
+          ("%s, but the file cannot be reserved (%s): free or enlarge its directory (--shm-size"
                   + " for a container)")
               .formatted(need, full.getMessage()),
           full);
     }
   }
 
-  private ParameterVector vector(long offset, int length) throws IOException {
-    return ParameterVector.over(map(offset, (long) length * Float.BYTES));
+  /** Returns the node's own memory: its mirror, one request, and the queues of version 1. */
+  private long nodeBytes() {
+    long queues = version == 1 ? (long) shape.inboxCapacity() + shape.outboxCapacity() : 0;
+    return (queues + shape.length() + shape.window()) * Float.BYTES;
+  }
+
+  private FragmentQueue queue(int region, int capacity) throws IOException {
+    return new FragmentQueue(
+        new UnsafeBuffer(map(offsets[region], recordBytes(capacity))),
+        vector(region + 1, capacity));
+  }
+
+  private ParameterVector vector(int region, int length) throws IOException {
+    return ParameterVector.over(map(offsets[region], (long) length * Float.BYTES));
   }
 
   private ByteBuffer map(long offset, long bytes) throws IOException {
@@ -149,46 +206,29 @@ public final class SharedFile implements InboxLocks, AutoCloseable {
     return model;
   }
 
-  /** Returns the byte offset of the weights of inbox 0 or 1. */
-  public long weightsOffset(int box) {
-    return SharedModel.HEADER_BYTES + (long) box * BitUtil.align(blocks * Float.BYTES, PAGE_BYTES);
+  public int version() {
+    return version;
   }
 
-  /** Returns the byte offset of θ. */
-  public long parametersOffset() {
-    return weightsOffset(2);
+  /** Returns the work that the node must do in each cycle on behalf of the trainer. */
+  public Runnable standIn() {
+    return standIn;
   }
 
-  /** Returns the byte offset of inbox 0 or 1. */
-  public long inboxOffset(int box) {
-    return parametersOffset() + (1L + box) * blocks * SharedModel.BLOCK_LENGTH * Float.BYTES;
+  /**
+   * Returns the byte offset of a region. Version 2 has the inbox's records and values, and the
+   * outbox's. Version 1 has the weights of both inboxes, θ, and both inboxes.
+   */
+  public long offsetOf(int region) {
+    return offsets[region];
   }
 
   /** Returns the size of the file. */
   public long bytes() {
-    return inboxOffset(2);
+    return offsets[offsets.length - 1];
   }
 
-  @Override
-  public boolean tryLock(int box) {
-    try {
-      locks[box] = channel.tryLock(box, 1, false);
-      return locks[box] != null;
-    } catch (IOException fault) {
-      throw new UncheckedIOException("the shared file cannot be locked", fault);
-    }
-  }
-
-  @Override
-  public void unlock(int box) {
-    try {
-      locks[box].release();
-    } catch (IOException fault) {
-      throw new UncheckedIOException("the shared file cannot be unlocked", fault);
-    }
-  }
-
-  /** Releases the locks. The mappings stay valid while the model is reachable. */
+  /** Releases the lock. The mappings stay valid while the model is reachable. */
   @Override
   public void close() {
     CloseHelper.close(channel);

@@ -77,6 +77,7 @@ public interface GroupMessage extends ControlMessage {
       String address,
       String build,
       long layoutHash,
+      boolean isEqualWeight,
       Route route)
       implements MemberIdentity {}
 

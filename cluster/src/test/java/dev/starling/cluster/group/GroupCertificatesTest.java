@@ -14,8 +14,8 @@ import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.SiteCertificates;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.group.MemberSettings;
+import dev.starling.learning.external.BufferTrainer;
 import dev.starling.learning.external.HeaderWord;
-import dev.starling.learning.external.InboxReader;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
 import java.nio.FloatBuffer;
@@ -47,7 +47,7 @@ class GroupCertificatesTest {
     GroupSettings alice = settings(new SiteCertificates(folder).issue("alice", Role.SUBMITTER));
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> GroupNode.start(alice, LAYOUT, SharedModel.allocate(LAYOUT)))
+        .isThrownBy(() -> GroupNode.start(alice, LAYOUT, SharedModel.allocate(LAYOUT), () -> {}))
         .withMessageContainingAll("tls.pem is a submitter's", "with the role site");
   }
 
@@ -77,12 +77,11 @@ class GroupCertificatesTest {
 
   private GroupNode join(TlsSettings tls, float[] parameters) {
     SharedModel shared = SharedModel.allocate(LAYOUT);
-    InboxReader reader = new InboxReader(shared, FloatBuffer.wrap(parameters));
-    reader.publish();
+    BufferTrainer trainer = new BufferTrainer(shared, FloatBuffer.wrap(parameters), () -> 0);
     shared.set(HeaderWord.LOADED, 1);
-    GroupNode node = GroupNode.start(settings(tls), LAYOUT, shared);
+    GroupNode node = GroupNode.start(settings(tls), LAYOUT, shared, trainer::serveSnapshot);
     while (!node.joined().isDone()) {
-      reader.apply();
+      trainer.applyInbox();
       new SleepingMillisIdleStrategy(5).idle();
     }
     return node;
@@ -94,7 +93,7 @@ class GroupCertificatesTest {
         new HostPort(host, GroupSettings.DEFAULT_PORT),
         List.of(),
         Duration.ofMinutes(2),
-        new MemberSettings(1, 1, MemberSettings.AUTO_BITS, 0),
+        new MemberSettings(1, 4, 1, MemberSettings.AUTO_BITS, 0, false),
         TransportChoice.AUTO,
         Optional.empty(),
         Optional.of(tls),

@@ -1,8 +1,8 @@
 package dev.starling.api;
 
 import dev.starling.cluster.group.GroupNode;
+import dev.starling.learning.external.BufferTrainer;
 import dev.starling.learning.external.HeaderWord;
-import dev.starling.learning.external.InboxReader;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
 import java.nio.FloatBuffer;
@@ -32,9 +32,11 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>The parameters are read and written only inside this class's methods, on the calling thread.
- * Other threads push from a copy, so a member takes three times the parameters' memory, off the
- * heap. If those threads fail, the error is logged and training goes on alone. Not thread-safe.
+ * <p>The parameters are written only inside this class's methods, on the calling thread, and a step
+ * touches only the fragments that are exchanged. Another thread reads the parameters when a
+ * newcomer needs them, so do not swap other weights into them. A member takes about twice the
+ * parameters' memory, off the heap. If its threads fail, the error is logged and training goes on
+ * alone. Not thread-safe.
  *
  * <p>The JVM must be started with {@code --add-opens java.base/jdk.internal.misc=ALL-UNNAMED}.
  */
@@ -42,7 +44,7 @@ public final class GroupMember implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
 
   private final SharedModel shared;
-  private final InboxReader reader;
+  private final BufferTrainer trainer;
   private final GroupNode node;
   private final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
 
@@ -56,10 +58,9 @@ public final class GroupMember implements AutoCloseable {
       FloatBuffer parameters, Object owner, TensorLayout layout, GroupOptions options) {
     this.owner = owner;
     shared = SharedModel.allocate(layout);
-    reader = new InboxReader(shared, parameters);
-    reader.publish();
+    trainer = new BufferTrainer(shared, parameters, SystemNanoClock.INSTANCE);
     shared.set(HeaderWord.LOADED, 1);
-    node = GroupNode.start(options.settings(), layout, shared);
+    node = GroupNode.start(options.settings(), layout, shared, trainer::serveSnapshot);
   }
 
   /**
@@ -128,9 +129,8 @@ public final class GroupMember implements AutoCloseable {
   }
 
   /**
-   * Mixes the models that have arrived into the parameters. Call between the gradient and the
-   * update: after the update, mixing would shrink a step that no peer has seen yet. Waits only
-   * under {@link GroupOptions#maxLead}.
+   * Applies the moves that have arrived to the parameters. Call between the gradient and the
+   * update. Waits only under {@link GroupOptions#maxLead}.
    *
    * @throws StarlingException if the thread is interrupted while it waits
    */
@@ -147,9 +147,9 @@ public final class GroupMember implements AutoCloseable {
   /** Offers the updated parameters, and reports the step's loss to {@code starling status}. */
   public void afterStep(double loss) {
     requireOpen();
-    reader.publish();
     shared.setDouble(HeaderWord.LOSS, loss);
     shared.add(HeaderWord.STEPS, 1);
+    trainer.serveOutbox();
   }
 
   /**
@@ -164,7 +164,6 @@ public final class GroupMember implements AutoCloseable {
   public int finish(Duration timeout) {
     requireOpen();
     long beganNs = SystemNanoClock.INSTANCE.nanoTime();
-    reader.publish();
     shared.add(HeaderWord.FINISH, 1);
     try {
       applyUntil(
@@ -239,13 +238,14 @@ public final class GroupMember implements AutoCloseable {
   }
 
   private void applyUntil(BooleanSupplier isDone) {
-    reader.apply();
+    trainer.applyInbox();
     while (!isDone.getAsBoolean()) {
       if (Thread.currentThread().isInterrupted()) {
         throw new StarlingException("interrupted while waiting for the group", null);
       }
       idle.idle();
-      reader.apply();
+      trainer.applyInbox();
+      trainer.serveOutbox();
     }
   }
 

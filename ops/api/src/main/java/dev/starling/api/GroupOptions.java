@@ -23,6 +23,8 @@ public final class GroupOptions {
   private int minMembers = 1;
   private Duration joinTimeout = Duration.ofSeconds(GroupSettings.DEFAULT_JOIN_SECONDS);
   private double pushesPerStep = MemberSettings.DEFAULT_PUSHES_PER_STEP;
+  private double stalenessTarget = MemberSettings.DEFAULT_STALENESS_TARGET;
+  private boolean isEqualWeight;
   private int bits = MemberSettings.AUTO_BITS;
   private long maxLead;
   private Transport transport = Transport.AUTO;
@@ -69,14 +71,30 @@ public final class GroupOptions {
     return with(copy -> copy.joinTimeout = timeout);
   }
 
-  /** Sets the highest gossip rate; 2 by default. A peer gets at most one push per step. */
+  /**
+   * Sets the steps of a peer that this member's model should lack on average; 4 by default. The
+   * gossip rate follows from the target, as far as the link and a tenth of the time allow.
+   */
+  public GroupOptions stalenessTarget(double steps) {
+    return with(copy -> copy.stalenessTarget = steps);
+  }
+
+  /**
+   * Gives each member's data the same weight, whatever its speed, and corrects the drift on non-IID
+   * data. All members must agree. By default every step counts the same.
+   */
+  public GroupOptions equalWeight(boolean isOn) {
+    return with(copy -> copy.isEqualWeight = isOn);
+  }
+
+  /** Sets the most models that the member sends per step, requests and replies; 2 by default. */
   public GroupOptions pushesPerStep(double rate) {
     return with(copy -> copy.pushesPerStep = rate);
   }
 
   /**
-   * Fixes the bits per parameter of a push to another machine at 8, 16 or 32. The default, 0,
-   * follows the link.
+   * Fixes the bits per parameter in a group that spans machines at 8, 16 or 32. The default, 0,
+   * means 8 for a model of more than 1,024 parameters.
    */
   public GroupOptions bits(int bitsPerParameter) {
     return with(copy -> copy.bits = bitsPerParameter);
@@ -125,7 +143,8 @@ public final class GroupOptions {
         own,
         nodes.stream().map(node -> HostPort.parse(node, own.port())).toList(),
         joinTimeout,
-        new MemberSettings(minMembers, pushesPerStep, bits, maxLead),
+        new MemberSettings(
+            minMembers, stalenessTarget, pushesPerStep, bits, maxLead, isEqualWeight),
         transport.choice(),
         mtuBytes,
         tls,
@@ -139,6 +158,8 @@ public final class GroupOptions {
     copy.minMembers = minMembers;
     copy.joinTimeout = joinTimeout;
     copy.pushesPerStep = pushesPerStep;
+    copy.stalenessTarget = stalenessTarget;
+    copy.isEqualWeight = isEqualWeight;
     copy.bits = bits;
     copy.maxLead = maxLead;
     copy.transport = transport;

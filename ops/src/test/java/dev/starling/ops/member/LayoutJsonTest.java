@@ -21,7 +21,7 @@ class LayoutJsonTest {
   void shouldReadOneLineAndLeaveTheRest() throws IOException {
     InputStream input = new ByteArrayInputStream(bytes(LAYOUT + "\nx"));
 
-    assertThat(LayoutJson.read(input).description())
+    assertThat(LayoutJson.read(input).layout().description())
         .containsExactly("w [2, 3] float32", "b [] ab12 (frozen)");
     assertThat(input.read()).isEqualTo('x');
   }
@@ -52,7 +52,7 @@ class LayoutJsonTest {
       byte[] line = bytes(LAYOUT);
       line[random.nextInt(line.length)] = (byte) random.nextInt(256);
       try {
-        assertThat(LayoutJson.read(new ByteArrayInputStream(line)).blocks())
+        assertThat(LayoutJson.read(new ByteArrayInputStream(line)).layout().shape().blocks())
             .as("seed %d", seed)
             .isPositive();
       } catch (IllegalArgumentException refused) {

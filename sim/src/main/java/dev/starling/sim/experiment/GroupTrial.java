@@ -59,7 +59,13 @@ record GroupTrial(Map<GroupKey, String> settings) implements Trial {
     int fixedBits = bits.equals("auto") ? MemberSettings.AUTO_BITS : whole(GroupKey.BITS, 8, 32);
     int maxLead = whole(GroupKey.MAX_LEAD, 0, 1_000_000_000);
     try {
-      return new MemberSettings(members, pushesPerStep, fixedBits, maxLead);
+      return new MemberSettings(
+          members,
+          MemberSettings.DEFAULT_STALENESS_TARGET,
+          pushesPerStep,
+          fixedBits,
+          maxLead,
+          false);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("group." + e.getMessage(), e);
     }

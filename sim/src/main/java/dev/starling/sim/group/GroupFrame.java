@@ -1,7 +1,8 @@
 package dev.starling.sim.group;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
+import dev.starling.learning.exchange.ExchangeFrame;
 import dev.starling.learning.external.ExternalLearner;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
@@ -9,111 +10,91 @@ import dev.starling.wire.FrameWriter;
 
 /** A copy of one frame on its way between two simulated members. Pooled by the network. */
 final class GroupFrame implements FrameView, AutoCloseable {
-  /** The most parameters of a frame. As on a real link, frames end inside the inbox's blocks. */
+  /** The most words of a frame. As on a real link, frames end inside the mirror's blocks. */
   static final int MAX_LENGTH = 3_000;
 
-  private final ParameterVector payload = ParameterVector.allocate(MAX_LENGTH + 1);
+  private final ParameterVector payload = ParameterVector.allocate(MAX_LENGTH);
+  private final long[] versions = new long[ExternalLearner.SLOTS];
   private final ParameterView view = new ParameterView();
-  private Head head;
-  private int offset;
+  private final ExchangeFrame frame = new ExchangeFrame();
+  private int session;
 
-  /** The number of parameters; 0 in the frame of versions. */
-  private int count;
-
-  /** The payload's length while it is quantized; otherwise 0. */
-  private int words;
-
-  /** The fields that all frames of a transfer share. */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  record Head(int session, int source, int target, long sequence, long[] versions) {}
-
-  /** Becomes the frame of versions, and returns its bytes on the wire. */
-  int fillVersions(Head of) {
-    head = of;
-    offset = 0;
-    count = 0;
-    words = 0;
-    return FrameWriter.versionFrameBytes(length());
-  }
-
-  /** Copies a slice of θ, and returns the frame's bytes on the wire. */
-  int fillParameters(Head of, ParameterVector theta, int from, int bits, SliceQuantizer quantizer) {
-    head = of;
-    offset = from;
-    count = Math.min(MAX_LENGTH, theta.length() - from);
-    if (bits == Float.SIZE) {
-      words = 0;
-      payload.copyFrom(0, view.wrap(theta, from, count));
-      view.wrap(payload, 0, count);
-      return FrameWriter.parameterFrameBytes(count);
+  /**
+   * Becomes a copy of a frame, and returns its bytes on the wire.
+   *
+   * @param from distinguishes the sender's frames from those of all other nodes
+   */
+  int fill(int from, ExchangeFrame original) {
+    session = from;
+    frame.aimLike(original);
+    if (original.carriesVersions()) {
+      System.arraycopy(original.allVersions(), 0, versions, 0, versions.length);
+      frame.carry(original.kind(), versions, original.offset(), original.length());
+      return FrameWriter.versionFrameBytes(original.length());
     }
-    words = SliceQuantizer.words(count, bits);
-    quantizer.encode(theta, from, count, bits, view.wrap(payload, 0, words));
-    return FrameWriter.parameterFrameBytes(words);
-  }
-
-  /** Decodes quantized parameters against the receiver's model, into {@code scratch}. */
-  void decode(ExternalLearner receiver, SliceQuantizer quantizer, ParameterVector scratch) {
-    if (words > 0) {
-      ParameterVector own = receiver.state().isActive() ? receiver.parameters() : null;
-      quantizer.decode(view, own, offset, scratch);
-      view.wrap(scratch, 0, count);
-    }
+    payload.copyFrom(0, original.parameters());
+    frame.carry(original.kind(), original.offset(), view.wrap(payload, 0, original.length()));
+    return FrameWriter.parameterFrameBytes(original.length());
   }
 
   @Override
   public int session() {
-    return head.session();
+    return session;
+  }
+
+  @Override
+  public FrameKind kind() {
+    return frame.kind();
   }
 
   @Override
   public int source() {
-    return head.source();
+    return frame.source();
   }
 
   @Override
   public int target() {
-    return head.target();
+    return frame.target();
   }
 
   @Override
   public long pushSequence() {
-    return head.sequence();
+    return frame.pushSequence();
   }
 
   @Override
   public long sourceVersion() {
-    return head.versions()[head.source()];
+    return frame.sourceVersion();
   }
 
   @Override
   public double capacityIntegral() {
-    return 0;
+    return frame.capacityIntegral();
   }
 
   @Override
   public boolean carriesVersions() {
-    return count == 0;
+    return frame.carriesVersions();
   }
 
   @Override
   public int offset() {
-    return offset;
+    return frame.offset();
   }
 
   @Override
   public int length() {
-    return carriesVersions() ? head.versions().length : count;
+    return frame.length();
   }
 
   @Override
   public long version(int index) {
-    return head.versions()[index];
+    return frame.version(index);
   }
 
   @Override
   public ParameterView parameters() {
-    return view;
+    return frame.parameters();
   }
 
   @Override

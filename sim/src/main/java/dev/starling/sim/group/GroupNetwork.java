@@ -1,8 +1,5 @@
 package dev.starling.sim.group;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
-import dev.starling.learning.external.ExternalLearner;
-import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,8 +24,6 @@ final class GroupNetwork implements AutoCloseable {
   private final long[][] lastFrameNs;
   private final List<GroupFrame> frames = new ArrayList<>();
   private final Deque<GroupFrame> unused = new ArrayDeque<>();
-  private final SliceQuantizer quantizer = new SliceQuantizer();
-  private final ParameterVector decoded = ParameterVector.allocate(GroupFrame.MAX_LENGTH);
 
   GroupNetwork(int machines, GroupLink.Schedule links, EventQueue events, RandomStream losses) {
     this.events = events;
@@ -50,10 +45,6 @@ final class GroupNetwork implements AutoCloseable {
 
   int machines() {
     return nodes.length;
-  }
-
-  SliceQuantizer quantizer() {
-    return quantizer;
   }
 
   void bind(int machine, VirtualNode node) {
@@ -124,15 +115,6 @@ final class GroupNetwork implements AutoCloseable {
     return unused.pop();
   }
 
-  /** Gives a received frame to the learner if it is addressed to its slot, and releases it. */
-  void deliver(GroupFrame frame, ExternalLearner learner) {
-    if (frame.target() == learner.id()) {
-      frame.decode(learner, quantizer, decoded);
-      learner.onFrame(frame);
-    }
-    release(frame);
-  }
-
   void release(GroupFrame frame) {
     unused.push(frame);
   }
@@ -140,6 +122,5 @@ final class GroupNetwork implements AutoCloseable {
   @Override
   public void close() {
     frames.forEach(GroupFrame::close);
-    decoded.close();
   }
 }

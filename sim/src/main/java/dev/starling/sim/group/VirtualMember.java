@@ -4,11 +4,10 @@ import dev.starling.group.MemberIdentity;
 import dev.starling.group.MemberSettings;
 import dev.starling.group.MemberState;
 import dev.starling.group.Peer;
+import dev.starling.learning.external.BufferTrainer;
 import dev.starling.learning.external.HeaderWord;
-import dev.starling.learning.external.InboxReader;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
-import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.nio.FloatBuffer;
 import java.util.List;
@@ -34,7 +33,7 @@ public final class VirtualMember {
   private final Options options;
   private final float[] parameters;
   private final SharedModel shared;
-  private final InboxReader reader;
+  private final BufferTrainer trainer;
   private final RandomStream random;
   private final long id;
   private final long startedMs;
@@ -63,8 +62,7 @@ public final class VirtualMember {
     id = random.nextLong() | 1;
     startedMs = group.nowNs() / 1_000_000 + options.clockErrorMs();
     shared = SharedModel.allocate(TensorLayout.ofVector(parameters.length));
-    reader = new InboxReader(shared, FloatBuffer.wrap(parameters));
-    reader.publish();
+    trainer = new BufferTrainer(shared, FloatBuffer.wrap(parameters), group::nowNs);
     shared.set(HeaderWord.LOADED, 1);
     startNode();
   }
@@ -101,8 +99,8 @@ public final class VirtualMember {
         NO_TIMEOUT,
         () -> {
           update.run();
-          reader.publish();
           shared.add(HeaderWord.STEPS, 1);
+          trainer.serveOutbox();
           node.wake();
           then.run();
         });
@@ -114,7 +112,6 @@ public final class VirtualMember {
    * @param then receives the number of models in the mean, or {@link #TIMED_OUT}
    */
   public void finish(long timeoutNs, IntConsumer then) {
-    reader.publish();
     shared.add(HeaderWord.FINISH, 1);
     node.wake();
     await(
@@ -131,11 +128,6 @@ public final class VirtualMember {
   public void togglePause() {
     shared.add(HeaderWord.PAUSES, 1);
     node.wake();
-  }
-
-  /** Copies the parameters to θ without a step, which is how a node sees a step in progress. */
-  public void publish() {
-    reader.publish();
   }
 
   /** Lets time pass for the trainer, which neither mixes nor steps meanwhile. */
@@ -171,6 +163,9 @@ public final class VirtualMember {
   }
 
   private void lookSoon() {
+    if (!isGone && trainer.serveSnapshot()) {
+      node.wake();
+    }
     if (waiting != null) {
       group.after(POLL_NS, this::look);
     }
@@ -181,12 +176,14 @@ public final class VirtualMember {
     if (wait == null) {
       return;
     }
-    if (reader.apply()) {
+    if (trainer.applyInbox()) {
       node.wake();
     }
     if (wait.isOver().getAsBoolean()) {
       waiting = null;
       wait.then().run();
+    } else if (trainer.serveOutbox()) {
+      node.wake();
     }
   }
 
@@ -247,8 +244,7 @@ public final class VirtualMember {
 
   void close() {
     crash();
-    shared.parameters().close();
-    shared.inboxes().forEach(ParameterVector::close);
-    shared.weights().forEach(ParameterVector::close);
+    shared.inbox().values().close();
+    shared.outbox().values().close();
   }
 }

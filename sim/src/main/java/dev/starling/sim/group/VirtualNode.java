@@ -175,7 +175,11 @@ final class VirtualNode implements HeartbeatPort {
       member.onPeers(peers);
     }
     while (!received.isEmpty()) {
-      network.deliver(received.remove(), learner);
+      GroupFrame frame = received.remove();
+      if (frame.target() == learner.id()) {
+        member.onFrame(frame, events.nowNs());
+      }
+      network.release(frame);
     }
     member.poll(events.nowNs());
     member.writeStatistics();
@@ -209,7 +213,7 @@ final class VirtualNode implements HeartbeatPort {
   void kill() {
     if (isAlive) {
       isAlive = false;
-      learner.close();
+      member.close();
     }
   }
 
@@ -230,7 +234,7 @@ final class VirtualNode implements HeartbeatPort {
   }
 
   boolean hasAdopted() {
-    return member.hasAdopted();
+    return member.donor().isPresent();
   }
 
   long stepsOf(int slot) {

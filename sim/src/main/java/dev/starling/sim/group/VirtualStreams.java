@@ -1,9 +1,12 @@
 package dev.starling.sim.group;
 
 import dev.starling.group.ModelPort;
+import dev.starling.learning.exchange.ExchangeFrame;
+import dev.starling.learning.exchange.ExchangeHost;
 import dev.starling.learning.external.ExternalLearner;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.Offer;
-import java.util.function.BooleanSupplier;
+import dev.starling.params.ParameterView;
 
 /**
  * The {@link ModelPort} of a simulated node. Each slice of θ is copied when its frame is sent, and
@@ -21,12 +24,14 @@ final class VirtualStreams implements ModelPort {
   /** By slot: the time at which the stream's last frame will have left. */
   private final long[] drainedNs = new long[ExternalLearner.SLOTS];
 
+  private final ExchangeFrame part = new ExchangeFrame();
+  private final ParameterView slice = new ParameterView();
   private long bytesSent;
 
   private static final class Transfer {
     VirtualNode receiver;
-    GroupFrame.Head head;
-    int bits;
+    long sequence;
+    final long[] versions = new long[ExternalLearner.SLOTS];
 
     /** The next parameter; −1 before the frame of versions. */
     int next = -1;
@@ -58,59 +63,76 @@ final class VirtualStreams implements ModelPort {
   }
 
   @Override
-  public boolean isConnected(int slot) {
-    return node.holderOf(slot) != null;
+  public int maxPayloadBytes(int slot) {
+    if (node.holderOf(slot) == null) {
+      return ExchangeHost.NOT_CONNECTED;
+    }
+    return hasRoom(slot) ? GroupFrame.MAX_LENGTH * Float.BYTES : ExchangeHost.FULL;
+  }
+
+  /** A stream buffers what the link sends until the next duty cycle. */
+  private boolean hasRoom(int slot) {
+    long waitNs = drainedNs[slot] - VirtualNode.CYCLE_NS - events.nowNs();
+    if (waitNs > 0) {
+      node.wakeAfter(Math.max(waitNs, VirtualNode.CYCLE_NS));
+    }
+    return waitNs <= 0;
   }
 
   @Override
-  public void begin(int slot, int bits) {
-    long[] versions = new long[ExternalLearner.SLOTS];
-    learner.versions().copyTo(versions);
+  public boolean send(ExchangeFrame frame) {
+    transmit(frame, node.holderOf(frame.target()));
+    return true;
+  }
+
+  @Override
+  public void begin(int slot) {
     Transfer transfer = new Transfer();
+    learner.versions().copyTo(transfer.versions);
     transfer.receiver = node.holderOf(slot);
-    transfer.head =
-        new GroupFrame.Head(session, learner.id(), slot, learner.pushSequence(), versions);
-    transfer.bits = bits;
+    transfer.sequence = learner.pushSequence();
     transfer.outcome = transfer.receiver == null ? Offer.NOT_CONNECTED : null;
     transfers[slot] = transfer;
   }
 
   @Override
-  public int advance(int slot, BooleanSupplier isIntact) {
+  public int advance(int slot) {
     Transfer transfer = transfers[slot];
     int frames = 0;
     while (transfer.outcome == null) {
-      // A stream buffers what the link sends until the next duty cycle.
-      long waitNs = drainedNs[slot] - VirtualNode.CYCLE_NS - events.nowNs();
       if (transfer.next == learner.parameters().length()) {
         transfer.outcome = Offer.SENT;
       } else if (!transfer.receiver.isAlive()) {
         transfer.outcome = transfer.next < 0 ? Offer.NOT_CONNECTED : Offer.ABANDONED;
-      } else if (waitNs > 0 || !isIntact.getAsBoolean()) {
-        node.wakeAfter(Math.max(waitNs, VirtualNode.CYCLE_NS));
-        break;
-      } else {
+      } else if (hasRoom(slot)) {
         sendNext(slot, transfer);
         frames++;
+      } else {
+        break;
       }
     }
     return frames;
   }
 
   private void sendNext(int slot, Transfer transfer) {
+    part.aim(learner.id(), slot, transfer.sequence, transfer.versions[learner.id()], 0);
+    if (transfer.next < 0) {
+      part.carry(FrameKind.PUSH_VERSIONS, transfer.versions, 0, transfer.versions.length);
+      transfer.next = 0;
+    } else {
+      int count = Math.min(GroupFrame.MAX_LENGTH, learner.parameters().length() - transfer.next);
+      slice.wrap(learner.parameters(), transfer.next, count);
+      part.carry(FrameKind.PUSH_PARAMETERS, transfer.next, slice);
+      transfer.next += count;
+    }
+    transmit(part, transfer.receiver);
+  }
+
+  private void transmit(ExchangeFrame original, VirtualNode receiver) {
     GroupFrame frame = network.borrow();
-    int bytes =
-        transfer.next < 0
-            ? frame.fillVersions(transfer.head)
-            : frame.fillParameters(
-                transfer.head,
-                learner.parameters(),
-                transfer.next,
-                transfer.bits,
-                network.quantizer());
-    transfer.next = transfer.next < 0 ? 0 : transfer.next + frame.length();
+    int bytes = frame.fill(session, original);
     bytesSent += bytes;
-    drainedNs[slot] = network.send(node.machine(), transfer.receiver, frame, bytes);
+    drainedNs[original.target()] = network.send(node.machine(), receiver, frame, bytes);
   }
 
   @Override
@@ -127,11 +149,5 @@ final class VirtualStreams implements ModelPort {
   @Override
   public void abandon(int slot) {
     transfers[slot] = null;
-  }
-
-  /** Computing takes no virtual time. */
-  @Override
-  public long encodingNs(int slot) {
-    return 0;
   }
 }

@@ -95,9 +95,11 @@ record GroupSchedule(
         1 + random.nextInt(5),
         new MemberSettings(
             1 + random.nextInt(2),
+            4,
             random.nextInt(4) == 0 ? 2 : 1,
             random.nextInt(10) == 0 ? MemberSettings.AUTO_BITS : Float.SIZE,
-            random.nextInt(5) == 0 ? 4 : 0),
+            random.nextInt(5) == 0 ? 4 : 0,
+            false),
         new GroupLink(random.nextInt(2) == 0 ? 3e6 : 1e8, between(0, 0.05, random), 0),
         finishesNs,
         faults);

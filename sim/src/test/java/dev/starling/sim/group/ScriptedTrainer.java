@@ -125,7 +125,6 @@ final class ScriptedTrainer {
     divergedNs = Math.min(divergedNs, group.nowNs());
     parameters[1 + random.nextInt(LENGTH - 1)] =
         random.nextInt(2) == 0 ? Float.NaN : Float.POSITIVE_INFINITY;
-    member.publish();
     next();
   }
 
@@ -133,13 +132,11 @@ final class ScriptedTrainer {
     boolean pauses = pausesWhenIdle;
     if (pauses) {
       member.togglePause();
-      member.shared().parameters().fill(SWAPPED);
     }
     member.compute(
         idleUntilNs - group.nowNs(),
         () -> {
           if (pauses) {
-            member.publish();
             member.togglePause();
           }
           next();

@@ -17,7 +17,10 @@ public final class Delegates {
   private final int[] delegates;
 
   /** The live learners of each delegate's machine, by the machine's id. */
-  private final Int2IntHashMap sizes = new Int2IntHashMap(0);
+  private final Int2IntHashMap sizes;
+
+  /** By learner id: the weight of its machine's learners; null if all weigh the same. */
+  private final double[] weights;
 
   /**
    * @param learners n
@@ -25,6 +28,8 @@ public final class Delegates {
    */
   public Delegates(Placement placement, int learners, IntPredicate isLive) {
     this.placement = placement;
+    sizes = new Int2IntHashMap(0);
+    weights = null;
     IntArrayList lowest = new IntArrayList();
     for (int learner = 0; learner < learners; learner++) {
       int machine = placement.machineOf(learner);
@@ -35,6 +40,22 @@ public final class Delegates {
       }
     }
     delegates = lowest.toIntArray();
+  }
+
+  private Delegates(Delegates other, double[] weights) {
+    placement = other.placement;
+    delegates = other.delegates;
+    sizes = other.sizes;
+    this.weights = weights;
+  }
+
+  /**
+   * Returns these delegates, with exchanges that conserve a weighted sum of the models.
+   *
+   * @param byLearner positive weights; not copied
+   */
+  public Delegates weighted(double[] byLearner) {
+    return new Delegates(this, byLearner);
   }
 
   /** Returns the number of machines with a live learner. */
@@ -61,9 +82,13 @@ public final class Delegates {
    * Returns the factor on a move at the machine of {@code learner}, which is 1 between machines of
    * equal size. The smaller machine moves further, so that the sum over all learners is conserved.
    */
-  float moveFactor(int learner, int peer) {
-    float own = sizeAt(learner);
-    float other = sizeAt(peer);
+  public float moveFactor(int learner, int peer) {
+    float own = weightAt(learner);
+    float other = weightAt(peer);
     return 2 * other / (own + other);
+  }
+
+  private float weightAt(int learner) {
+    return sizeAt(learner) * (weights == null ? 1 : (float) weights[learner]);
   }
 }

@@ -7,15 +7,13 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.version.Version;
 
 /**
  * The state and the operations that both roles of a {@link MachineExchange} share: the placement,
  * the quantizer with its scratch memory, and the application of a move. Used by one thread.
  */
 final class ExchangeContext implements AutoCloseable {
-  /** Most values in a frame; the largest packet holds fewer. */
-  static final int MAX_SLICE = 1 << 16;
-
   /** Slices per model, so that a reply can leave while the rest of the request arrives. */
   private static final int SLICES = 8;
 
@@ -55,11 +53,12 @@ final class ExchangeContext implements AutoCloseable {
     this.host = host;
     this.measured = measured;
     id = model.versions().owner();
-    parameters = model.parameters().length();
+    parameters = model.length();
     // Two slices are the least from which the RequestWindow can tell bandwidth from latency.
     int least = Math.min(MIN_SLICE, (parameters + 1) / 2);
-    sliceValues = Math.min(MAX_SLICE, Math.max(least, (parameters + SLICES - 1) / SLICES));
-    values = ParameterVector.allocate(Math.min(parameters, MAX_SLICE));
+    sliceValues =
+        Math.min(MachineExchange.MAX_SLICE, Math.max(least, (parameters + SLICES - 1) / SLICES));
+    values = ParameterVector.allocate(Math.min(parameters, MachineExchange.MAX_SLICE));
     encoded = ParameterVector.allocate(SliceQuantizer.words(values.length(), Float.SIZE) + 1);
     mean = new MachineMean(model);
     stepsAtLastMove = steps();
@@ -87,6 +86,33 @@ final class ExchangeContext implements AutoCloseable {
    */
   ParameterVector machineModel(int offset, int count) {
     return mean.read(offset, count, delegates == null ? 1 : delegates.sizeAt(id));
+  }
+
+  /** Returns a model that is close to a peer's in the given range; null if there is none. */
+  ParameterVector similar(int offset, int count) {
+    return model.versionAt(offset, count) == Version.NONE ? null : machineModel(offset, count);
+  }
+
+  /** Asks the model for the next {@code count} values of a message, which may wrap around. */
+  void prefetch(OutgoingSlices message, int count) {
+    int first = message.nextCount(count);
+    model.prefetch(message.nextOffset(), first, message.version());
+    if (count > first) {
+      model.prefetch(0, count - first, message.version());
+    }
+  }
+
+  /** Returns whether the next {@code count} values of a message are as new as its version. */
+  boolean isReadable(OutgoingSlices message, int count) {
+    return model.versionAt(message.nextOffset(), message.nextCount(count)) >= message.version();
+  }
+
+  /**
+   * Sends the next frame of versions of a message whose first {@code count} values are readable.
+   */
+  boolean sendVersions(OutgoingSlices message, FrameKind kind, int count, int maxBytes) {
+    long version = model.versionAt(message.nextOffset(), message.nextCount(count));
+    return message.sendVersions(kind, model.versions(), version, maxBytes, frame, host);
   }
 
   /** Returns a view of some values, valid until the next call. */

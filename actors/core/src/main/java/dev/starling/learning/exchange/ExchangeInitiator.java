@@ -35,6 +35,10 @@ final class ExchangeInitiator {
   private RequestWindow window;
   private boolean isOpen;
   private boolean isBlocked;
+
+  /** Whether the request waits for the own model alone, for which no peer's timeout may run. */
+  private boolean isAwaitingModel;
+
   private int answered;
   private long begun;
   private long begunNs;
@@ -96,19 +100,34 @@ final class ExchangeInitiator {
   /** Sends what is due, and returns the number of frames. */
   int poll(long nowNs) {
     isBlocked = false;
+    if (isOpen && isAwaitingModel) {
+      activeNs = nowNs;
+    }
     if (isOpen && nowNs >= deadlineNs()) {
       timeout.expire();
       isOpen = false;
     }
-    if (!isOpen && nowNs >= deadlineNs()) {
+    if (!isOpen && nowNs >= deadlineNs() && context.model.tryBeginRequest()) {
       begin(nowNs);
     }
     int frames = 0;
-    while (isOpen && hasMoreToSend() && sendNext()) {
+    while (isOpen && room() > 0 && isReadable() && sendNext()) {
       activeNs = nowNs;
       frames++;
     }
+    if (isOpen && room() > 0 && context.model.mayExtendRequest()) {
+      context.prefetch(request, Math.min(context.parameters - request.done, room() + slice()));
+    }
+    isAwaitingModel = isOpen && answered == request.done && !isReadable();
     return frames;
+  }
+
+  /** Drops the request to a peer, and ignores that peer's replies to earlier ones. */
+  void forget(int peer) {
+    peers.remove(peer);
+    if (request.peer == peer) {
+      abandon();
+    }
   }
 
   /** Forgets the exchange in progress, because the model is no longer current. */
@@ -120,7 +139,9 @@ final class ExchangeInitiator {
   /** Returns the reply to which {@code frame} belongs; null if it answers no request. */
   IncomingSlices replyOf(FrameView frame) {
     Peer peer = peers.get(frame.source());
-    return peer == null || frame.pushSequence() > request.sequence ? null : peer.reply();
+    long sequence = frame.pushSequence();
+    boolean isAsked = peer != null && sequence >= peer.firstRound() && sequence <= request.sequence;
+    return isAsked ? peer.reply() : null;
   }
 
   /** Records the round of a request from another machine. */
@@ -173,13 +194,15 @@ final class ExchangeInitiator {
     int rank = delegates.rankOf(context.id);
     int peer = delegates.at(schedule.advance(rank, delegates.count()));
     if (!peers.containsKey(peer)) {
-      peers.put(peer, new Peer(new IncomingSlices(context.parameters), new RequestWindow()));
+      peers.put(
+          peer,
+          new Peer(new IncomingSlices(context.parameters), new RequestWindow(), schedule.round()));
     }
     window = peers.get(peer).window();
     // Machines that start at different slices rarely work on the same one at the same time.
     int slices = (context.parameters - 1) / context.sliceValues() + 1;
     int start = (int) ((long) rank * slices / delegates.count()) * context.sliceValues();
-    request.open(peer, schedule.round(), start);
+    request.open(peer, schedule.round(), start, context.model.versions().own());
     begun++;
     // The first estimates of the second moment differ most, so they are sent more often.
     if (begun % SECOND_MOMENT_PERIOD == 0 || Long.bitCount(begun) == 1) {
@@ -193,10 +216,23 @@ final class ExchangeInitiator {
     begunSteps = context.steps();
   }
 
-  private boolean hasMoreToSend() {
+  /** Returns the values that are missing until the window is full; a last slice may exceed it. */
+  private int room() {
     // A train needs two slices.
-    double limit = Math.max(window.share() * context.parameters, context.sliceValues() + 1.0);
-    return !request.isComplete() && request.done - answered < limit;
+    double limit = Math.max(window.share() * context.parameters, slice() + 1.0);
+    if (context.model.maxWindow() < context.parameters) {
+      limit = Math.min(limit, context.model.maxWindow() - slice());
+    }
+    double unsent = context.parameters - request.done;
+    return (int) Math.ceil(Math.min(unsent, limit - (request.done - answered)));
+  }
+
+  private int slice() {
+    return context.sliceValues();
+  }
+
+  private boolean isReadable() {
+    return context.isReadable(request, slice());
   }
 
   private boolean sendNext() {
@@ -217,8 +253,7 @@ final class ExchangeInitiator {
       return sendSecondMoment(maxBytes);
     }
     if (!request.hasSentVersions()) {
-      return request.sendVersions(
-          FrameKind.EXCHANGE_VERSIONS, own, maxBytes, context.frame, context.host);
+      return context.sendVersions(request, FrameKind.EXCHANGE_VERSIONS, slice(), maxBytes);
     }
     int offset = request.nextOffset();
     int count = request.nextCount(context.capacity(maxBytes));
@@ -254,5 +289,5 @@ final class ExchangeInitiator {
   }
 
   /** The state that is kept for each responder. */
-  private record Peer(IncomingSlices reply, RequestWindow window) {}
+  private record Peer(IncomingSlices reply, RequestWindow window, long firstRound) {}
 }

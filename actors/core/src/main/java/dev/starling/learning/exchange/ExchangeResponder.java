@@ -52,15 +52,35 @@ final class ExchangeResponder implements AutoCloseable {
       }
       slot.isOpen = true;
       initiator.onRequest(frame.pushSequence());
-      slot.reply.open(frame.source(), frame.pushSequence(), 0);
+      slot.reply.open(frame.source(), frame.pushSequence(), 0, context.model.versions().own());
     }
     return slot == null ? null : slot.request;
+  }
+
+  /** Returns whether a request's next {@code count} values fit beside those not yet answered. */
+  boolean hasRoom(IncomingSlices request, int count) {
+    Slot slot = slotOf(request.peer);
+    return request.done - slot.reply.done + count <= slot.values.length();
+  }
+
+  /** Drops a peer's request. */
+  void forget(int peer) {
+    Slot slot = slotOf(peer);
+    if (slot != null) {
+      slots.remove(slot);
+      slot.values.close();
+    }
   }
 
   /** Stores the slice that has been decoded for {@code frame}. */
   void onSlice(IncomingSlices request, FrameView frame, int count) {
     Slot slot = slotOf(request.peer);
-    Kernels.multiple(1, context.values, slot.values, frame.offset(), count);
+    int index = slot.indexOf(request);
+    int first = Math.min(count, slot.values.length() - index);
+    slot.values.copyFrom(index, context.view(context.values, 0, first));
+    if (first < count) {
+      slot.values.copyFrom(0, context.view(context.values, first, count - first));
+    }
     slot.reply.start = request.start;
     slot.moveRate = frame.capacityIntegral();
     request.done += count;
@@ -75,8 +95,11 @@ final class ExchangeResponder implements AutoCloseable {
     int frames = 0;
     for (int i = 0; i < slots.size(); i++) {
       Slot slot = slots.get(i);
-      while (slot.isOpen && slot.reply.done < slot.request.done && sendNext(slot)) {
+      while (slot.isOpen && slot.unanswered() > 0 && isReadable(slot) && sendNext(slot)) {
         frames++;
+      }
+      if (slot.isOpen && slot.unanswered() > 0) {
+        context.prefetch(slot.reply, slot.unanswered());
       }
     }
     return frames;
@@ -86,6 +109,14 @@ final class ExchangeResponder implements AutoCloseable {
   public void close() {
     slots.forEach(slot -> slot.values.close());
     slots.clear();
+  }
+
+  private boolean isReadable(Slot slot) {
+    return context.isReadable(slot.reply, nextSlice(slot));
+  }
+
+  private int nextSlice(Slot slot) {
+    return Math.min(slot.unanswered(), context.sliceValues());
   }
 
   private boolean sendNext(Slot slot) {
@@ -104,12 +135,12 @@ final class ExchangeResponder implements AutoCloseable {
     OutgoingSlices reply = slot.reply;
     VersionVector own = context.model.versions();
     if (!reply.hasSentVersions()) {
-      return reply.sendVersions(
-          FrameKind.REPLY_VERSIONS, own, maxBytes, context.frame, context.host);
+      return context.sendVersions(reply, FrameKind.REPLY_VERSIONS, nextSlice(slot), maxBytes);
     }
     int offset = reply.nextOffset();
-    int count =
-        reply.nextCount(Math.min(slot.request.done - reply.done, context.capacity(maxBytes)));
+    int index = slot.indexOf(reply);
+    int stored = Math.min(slot.unanswered(), slot.values.length() - index);
+    int count = reply.nextCount(Math.min(stored, context.capacity(maxBytes)));
     if (context.model.needsModel()) {
       return acknowledge(slot, offset, count);
     }
@@ -117,7 +148,7 @@ final class ExchangeResponder implements AutoCloseable {
     float weight = initiator.awaitsMoveOf(offset + count / 2) ? WEIGHT / 2 : WEIGHT;
     ParameterVector move = context.values;
     Kernels.clear(move, 0, count);
-    Kernels.axpy(weight, context.view(slot.values, offset, count), move, 0);
+    Kernels.axpy(weight, context.view(slot.values, index, count), move, 0);
     Kernels.axpy(
         -weight, context.view(context.machineModel(offset, count), offset, count), move, 0);
     if (!context.model.guard().isSane(context.view(move, 0, count))) {
@@ -191,7 +222,8 @@ final class ExchangeResponder implements AutoCloseable {
       context.count(LearnerCounter.SLOTS_EVICTED);
       return oldest;
     }
-    slots.add(new Slot(context.parameters, context.model.versions().count()));
+    slots.add(
+        new Slot(context.parameters, context.model.maxWindow(), context.model.versions().count()));
     return slots.get(slots.size() - 1);
   }
 
@@ -200,16 +232,26 @@ final class ExchangeResponder implements AutoCloseable {
     final IncomingSlices request;
     final OutgoingSlices reply;
 
-    /** The initiator's model, as far as it has arrived. */
+    /** The initiator's model as far as it has arrived, or else a ring of its unanswered values. */
     final ParameterVector values;
 
     double moveRate;
     boolean isOpen;
 
-    Slot(int parameters, int columns) {
+    Slot(int parameters, int window, int columns) {
       request = new IncomingSlices(parameters);
       reply = new OutgoingSlices(parameters, columns);
-      values = ParameterVector.allocate(parameters);
+      values = ParameterVector.allocate(window);
+    }
+
+    int unanswered() {
+      return request.done - reply.done;
+    }
+
+    /** Returns where the next value of the request or the reply lies in {@link #values}. */
+    int indexOf(SlicedMessage message) {
+      boolean isWhole = values.length() == message.parameters;
+      return isWhole ? message.nextOffset() : message.done % values.length();
     }
   }
 }

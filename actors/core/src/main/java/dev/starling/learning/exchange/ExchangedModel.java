@@ -8,10 +8,43 @@ import dev.starling.version.VersionVector;
 
 /**
  * The model that represents a machine in a {@link MachineExchange}. The exchange only reads the
- * model; moves reach the model as frames.
+ * model; moves reach the model as frames. The default methods describe a model that is always up to
+ * date. A model in another process overrides them, and is read a fragment at a time.
  */
 public interface ExchangedModel {
   ParameterVector parameters();
+
+  /** Returns the number of leading {@link #parameters} that are exchanged. */
+  default int length() {
+    return parameters().length();
+  }
+
+  /**
+   * Returns the most values that a request may have under way, which is also a responder's memory
+   * per request. Must be the same on all machines, and {@link #length} if {@link #needsModel} can
+   * be true.
+   */
+  default int maxWindow() {
+    return length();
+  }
+
+  /** Returns whether a request that is due may begin; if so, it begins. */
+  default boolean tryBeginRequest() {
+    return true;
+  }
+
+  /** Returns whether further values of the own request may be prefetched now. */
+  default boolean mayExtendRequest() {
+    return true;
+  }
+
+  /** Asks that {@link #versionAt} reach at least {@code version} for these values. */
+  default void prefetch(int offset, int count, long version) {}
+
+  /** Returns the own version that these {@link #parameters} contain. */
+  default long versionAt(int offset, int count) {
+    return versions().own();
+  }
 
   /** Returns the moving average of the models that the learner receives; null if it keeps none. */
   ParameterVector anchor();

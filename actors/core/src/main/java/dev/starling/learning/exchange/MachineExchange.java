@@ -33,10 +33,14 @@ import dev.starling.version.VersionVector;
  * next request as a push, and answers with moves of zero.
  *
  * <p>The host passes frames to {@link #onFrame}, and calls {@link #poll} after them, when the link
- * has room again, and at {@link #deadlineNs}. Memory: one model for each request in progress, at
- * most eight. In the steady state nothing is allocated. Used by the thread of its model.
+ * has room again, and at {@link #deadlineNs}. Memory: {@link ExchangedModel#maxWindow} values for
+ * each request in progress, at most eight. In the steady state nothing is allocated. Used by the
+ * thread of its model.
  */
 public final class MachineExchange implements AutoCloseable {
+  /** Most values in a frame; the largest packet holds fewer. */
+  public static final int MAX_SLICE = 1 << 16;
+
   private final ExchangeContext context;
   private final ExchangeInitiator initiator;
   private final ExchangeResponder responder;
@@ -72,9 +76,25 @@ public final class MachineExchange implements AutoCloseable {
 
   /** Applies a placement and a decision of the node's controller. Only a delegate initiates. */
   public void follow(Delegates delegates, NodeChoice choice, long nowNs) {
+    follow(delegates, choice.bits(), choice.exchangesPerSecond(), nowNs);
+  }
+
+  /**
+   * Applies a placement, a precision and a rate.
+   *
+   * @param exchangesPerSecond infinite to leave the timing to {@link
+   *     ExchangedModel#tryBeginRequest}
+   */
+  public void follow(Delegates delegates, int bits, double exchangesPerSecond, long nowNs) {
     context.delegates = delegates;
-    context.bits = choice.bits();
-    initiator.setRate(choice.exchangesPerSecond(), nowNs);
+    context.bits = bits;
+    initiator.setRate(exchangesPerSecond, nowNs);
+  }
+
+  /** Drops the requests to and from a peer, such as one whose id another learner has taken. */
+  public void forget(int peer) {
+    initiator.forget(peer);
+    responder.forget(peer);
   }
 
   /** Takes a frame of a kind that this class {@link #handles}; counts it if it is refused. */
@@ -147,13 +167,11 @@ public final class MachineExchange implements AutoCloseable {
       return takeVersions(message, frame);
     }
     int count = SliceQuantizer.count(frame.parameters());
-    if (!message.expects(frame, count)) {
+    if (!message.expects(frame, count) || (isRequest && !responder.hasRoom(message, count))) {
       return LearnerCounter.FRAMES_STALE;
     }
     ParameterVector similar =
-        isRequest && context.model.canExchange()
-            ? context.machineModel(frame.offset(), count)
-            : null;
+        isRequest && context.model.canExchange() ? context.similar(frame.offset(), count) : null;
     if (!context.decode(frame.parameters(), similar, frame.offset())) {
       return LearnerCounter.FRAMES_INSANE;
     }

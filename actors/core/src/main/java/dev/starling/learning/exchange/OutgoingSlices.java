@@ -16,9 +16,18 @@ final class OutgoingSlices extends SlicedMessage {
     versions = new long[columns];
   }
 
-  void open(int newPeer, long newSequence, int newStart) {
+  /**
+   * @param version the oldest own version that the message's values may have
+   */
+  void open(int newPeer, long newSequence, int newStart, long version) {
     begin(newPeer, newSequence, newStart);
+    ownVersion = version;
     columnsSent = -1;
+  }
+
+  /** Returns the own version that all values of the message must contain. */
+  long version() {
+    return ownVersion;
   }
 
   boolean hasSentVersions() {
@@ -29,13 +38,22 @@ final class OutgoingSlices extends SlicedMessage {
    * Sends the next frame of versions. They are captured before any value is read, so they are a
    * lower bound for all values.
    *
+   * @param version the own version that the first values contain
    * @return whether the host took the frame
    */
   boolean sendVersions(
-      FrameKind kind, VersionVector own, int maxBytes, ExchangeFrame frame, ExchangeHost host) {
+      FrameKind kind,
+      VersionVector own,
+      long version,
+      int maxBytes,
+      ExchangeFrame frame,
+      ExchangeHost host) {
     if (columnsSent <= 0) {
       own.copyTo(versions);
-      ownVersion = own.own();
+      ownVersion = version;
+      if (own.ownColumn() >= 0) {
+        versions[own.ownColumn()] = version;
+      }
       columnsSent = 0;
     }
     int count = Math.min(versions.length - columnsSent, maxBytes / Long.BYTES);

@@ -20,12 +20,13 @@ import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
+import org.agrona.collections.LongArrayQueue;
 
 /**
- * Push gossip for a model that an external trainer updates. Frames are validated as for any
- * learner, but are mixed into the {@link Inbox}, with w = ½, and never into θ. The versions of a
- * push are merged only once the trainer has applied it, so that θ never claims a step that it
- * lacks.
+ * The node's view of a model that an external trainer updates: its {@link ModelMirror}, its version
+ * vector, and the whole model that the member has requested from a peer. Frames are validated as
+ * for any learner. A version is merged when the mirror contains it; the trainer follows before its
+ * next update.
  *
  * <p>A version counts optimizer steps. Members claim slots without a coordinator, so an incarnation
  * is a random tag of a claim, not a counter: a version is valid only while its tag is that of the
@@ -38,12 +39,11 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
   /** Sequence numbers from here on mark a model that the receiver has requested. */
   public static final long FIRST_REQUEST = 1L << 62;
 
-  private static final float PUSH_WEIGHT = 0.5f;
   private static final int BLOCK = SharedModel.BLOCK_LENGTH;
   private static final Origins ORIGINS = Origins.of(SLOTS, SLOTS, SLOTS, 0);
 
   private final SharedModel shared;
-  private final Inbox inbox;
+  private final ModelMirror mirror;
   private final LearnerCounters counters = new LearnerCounters();
   private final DivergenceGuard guard =
       new DivergenceGuard(
@@ -52,34 +52,28 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
   private final ParameterView block = new ParameterView();
   private final int[] incarnations = new int[SLOTS];
 
-  /** By source: whether its current push is mixed. */
-  private final boolean[] isMixed = new boolean[SLOTS];
+  /** The block that the frames of the awaited model are filling. */
+  private final ParameterVector partialBlock = ParameterVector.allocate(BLOCK);
 
-  /** By source: the block that its frames are filling; allocated on first use. */
-  private final ParameterVector[] partialBlocks = new ParameterVector[SLOTS];
-
+  private final long[] merged = new long[SLOTS];
   private final long[] framesFrom = new long[SLOTS];
 
-  /** By inbox: the versions and the number of the complete pushes that wait in it. */
-  private final long[][] pendingVersions = new long[2][SLOTS];
+  /** The mirror's mark after each complete exchange that the trainer has not applied. */
+  private final LongArrayQueue unapplied = new LongArrayQueue();
 
-  private final int[] pendingPushes = new int[2];
   private VersionVector versions;
   private IncomingPushes incoming;
-  private long pushes;
   private long sequence;
-  private boolean mixesPushes;
-  private boolean mixesAfterStep;
   private long awaitedRequest;
   private IntToDoubleFunction awaitedWeights;
   private int awaitedBlocks;
   private boolean hasAwaited;
 
-  /** Creates a learner that ignores pushes and has not claimed a slot. */
+  /** Creates a learner that has not claimed a slot. */
   public ExternalLearner(SharedModel shared) {
     this.shared = shared;
-    inbox = new Inbox(shared, this::onApplied);
-    check = new ModelCheck(shared.parameters(), guard);
+    mirror = new ModelMirror(shared, guard);
+    check = new ModelCheck(mirror.parameters(), guard);
     claim(0, 0);
   }
 
@@ -110,191 +104,150 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
   }
 
   /**
-   * Unlocks the inbox and catches up with the trainer. Must be called after each batch of frames.
+   * Catches up with the trainer.
    *
    * @return the number of steps that the trainer has made since the last call
    */
   public long poll() {
-    inbox.release();
     long steps = Math.max(0, shared.get(HeaderWord.STEPS) - Version.count(versions.own()));
     for (long i = 0; i < steps; i++) {
       versions.advanceOwn();
     }
     if (steps > 0) {
-      check.forget();
-      mixesPushes |= mixesAfterStep;
       counters.add(LearnerCounter.STEPS, steps);
       counters.add(LearnerCounter.UPDATES, steps);
+    }
+    mirror.collect();
+    while (!unapplied.isEmpty() && mirror.hasApplied(unapplied.peekLong())) {
+      unapplied.pollLong();
+      counters.increment(LearnerCounter.PUSHES_MIXED);
     }
     return steps;
   }
 
-  /** Mixes the pushes that begin from now on, and no longer awaits a requested model. */
-  public void mixPushes() {
-    ignorePushes();
-    mixesPushes = true;
+  public ModelMirror mirror() {
+    return mirror;
   }
 
-  /** Ignores all pushes, including the rest of those in progress. */
-  public void ignorePushes() {
-    mixesPushes = false;
-    mixesAfterStep = false;
+  public DivergenceGuard guard() {
+    return guard;
+  }
+
+  /** Merges the versions of a peer with which every parameter has been exchanged. */
+  public void onExchanged(long[] peerVersions) {
+    System.arraycopy(peerVersions, 0, merged, 0, SLOTS);
+    versions.raise(valid(merged));
+    counters.increment(LearnerCounter.MESSAGES_RECEIVED);
+    unapplied.offerLong(mirror.mark());
+  }
+
+  /** Ignores the rest of the awaited model. */
+  public void cancelRequest() {
     awaitedRequest = 0;
     hasAwaited = false;
-    Arrays.fill(isMixed, false);
-  }
-
-  /** Ignores all pushes until the trainer makes its next step. */
-  public void ignorePushesUntilStep() {
-    ignorePushes();
-    mixesAfterStep = true;
   }
 
   /**
-   * Mixes only the model that is sent in answer to {@code request}.
+   * Mixes the model that is sent in answer to {@code request} into the mirror, from where {@link
+   * ModelMirror#store} hands it to the trainer.
    *
    * @param request at least {@link #FIRST_REQUEST}
    * @param firstBlock the blocks before this one are skipped
    * @param weights returns the mixing weight of a block, in (0, 1]
    */
   public void awaitModel(long request, int firstBlock, IntToDoubleFunction weights) {
-    ignorePushes();
+    mirror.cancelReads();
+    hasAwaited = false;
     awaitedRequest = request;
     awaitedBlocks = firstBlock;
     awaitedWeights = weights;
   }
 
-  /** Returns the first block of the model awaited last that has not reached the inbox. */
+  /** Returns the first block of the model awaited last that has not been mixed in. */
   public int awaitedBlocks() {
     return awaitedBlocks;
   }
 
-  /** Whether the awaited model has arrived complete; the trainer may not have applied it yet. */
+  /** Whether the awaited model has arrived complete. */
   public boolean hasAwaitedModel() {
     return hasAwaited;
   }
 
-  /** Whether the trainer has applied everything that has arrived. */
-  public boolean isInboxEmpty() {
-    return inbox.isEmpty();
+  /** Whether a frame comes from the holder of its source's slot. */
+  public boolean isFromPeer(FrameView frame) {
+    int source = frame.source();
+    return source >= 0
+        && source < SLOTS
+        && source != id()
+        && incarnations[source] != 0
+        && Version.incarnation(frame.sourceVersion()) == incarnations[source];
   }
 
-  /** Returns the number of frames that have come from a slot, valid or not. */
+  /** Returns the number of frames of whole models that have come from a slot, valid or not. */
   public long framesFrom(int slot) {
     return framesFrom[slot];
   }
 
-  /** Handles a received frame, which is borrowed for the duration of this call. */
+  /** Handles a frame of a whole model, which is borrowed for the duration of this call. */
   public void onFrame(FrameView frame) {
     int source = frame.source();
     if (source >= 0 && source < SLOTS) {
       framesFrom[source]++;
     }
     IncomingPush push = incoming.accept(frame);
-    if (push == null) {
-      return;
-    }
-    if (frame.kind() == FrameKind.PUSH_VERSIONS) {
-      isMixed[source] = isWanted(frame);
+    if (push == null || frame.kind() == FrameKind.PUSH_VERSIONS) {
       return;
     }
     push.advanceParameters(frame.length());
-    if (isMixed[source]) {
+    if (isAwaited(frame)) {
       mix(frame, push);
     } else if (push.isComplete()) {
       incoming.finish();
     }
   }
 
-  private boolean isWanted(FrameView frame) {
-    if (Version.incarnation(frame.sourceVersion()) != incarnations[frame.source()]) {
-      return false;
-    }
-    if (frame.pushSequence() >= FIRST_REQUEST) {
-      return frame.pushSequence() == awaitedRequest && !hasAwaited;
-    }
-    return mixesPushes;
+  private boolean isAwaited(FrameView frame) {
+    return awaitedRequest != 0
+        && frame.pushSequence() == awaitedRequest
+        && !hasAwaited
+        && isFromPeer(frame);
   }
 
+  /**
+   * The donor has checked the mean magnitude of the whole model. A single frame may exceed that
+   * bound, and refusing the frame would repeat the request forever.
+   */
   private void mix(FrameView frame, IncomingPush push) {
-    if (!isAcceptable(frame)) {
+    if (!Kernels.isSane(frame.parameters(), Float.MAX_VALUE)) {
       counters.increment(LearnerCounter.FRAMES_INSANE);
       incoming.abandon();
       return;
     }
-    int box = collect(frame);
-    if (box < 0) {
-      incoming.abandon();
-      return;
-    }
+    mixBlocks(frame);
     counters.increment(LearnerCounter.FRAMES_MIXED);
     if (push.isComplete()) {
-      long[] received = valid(push.metadata().versions());
-      for (int slot = 0; slot < SLOTS; slot++) {
-        pendingVersions[box][slot] = Math.max(pendingVersions[box][slot], received[slot]);
-      }
-      pendingPushes[box]++;
-      counters.increment(LearnerCounter.MESSAGES_RECEIVED);
-      hasAwaited |= frame.pushSequence() == awaitedRequest;
+      onExchanged(push.metadata().versions());
+      hasAwaited = true;
       incoming.finish();
     }
   }
 
-  /**
-   * The donor of a requested model has checked the mean magnitude of the whole. A single frame may
-   * exceed that bound, and refusing the frame would repeat the request forever.
-   */
-  private boolean isAcceptable(FrameView frame) {
-    return frame.pushSequence() >= FIRST_REQUEST
-        ? Kernels.isSane(frame.parameters(), Float.MAX_VALUE)
-        : guard.isSane(frame.parameters());
-  }
-
-  /**
-   * Cuts a frame into blocks, and adds each block that it completes to the inbox.
-   *
-   * @return the inbox of the last such block, 0 if there is none, or −1 on failure
-   */
-  private int collect(FrameView frame) {
-    int source = frame.source();
-    if (partialBlocks[source] == null) {
-      partialBlocks[source] = ParameterVector.allocate(BLOCK);
-    }
-    int box = 0;
-    int done = 0;
-    while (done < frame.length() && box >= 0) {
+  /** Cuts a frame into blocks, and mixes in each block that it completes. */
+  private void mixBlocks(FrameView frame) {
+    for (int done = 0; done < frame.length(); ) {
       int at = frame.offset() + done;
       int count = Math.min(BLOCK - at % BLOCK, frame.length() - done);
       block.wrap(frame.parameters(), done, count);
       if (count < BLOCK) {
-        partialBlocks[source].copyFrom(at % BLOCK, block);
-        block.wrap(partialBlocks[source], 0, BLOCK);
+        partialBlock.copyFrom(at % BLOCK, block);
+        block.wrap(partialBlock, 0, BLOCK);
       }
-      if ((at + count) % BLOCK == 0) {
-        box =
-            frame.pushSequence() < FIRST_REQUEST
-                ? inbox.add(at / BLOCK, block, PUSH_WEIGHT)
-                : addAwaited(at / BLOCK);
+      if ((at + count) % BLOCK == 0 && at / BLOCK >= awaitedBlocks) {
+        mirror.mix(at / BLOCK, block, (float) awaitedWeights.applyAsDouble(at / BLOCK));
+        awaitedBlocks = at / BLOCK + 1;
       }
       done += count;
     }
-    return box;
-  }
-
-  private int addAwaited(int index) {
-    if (index < awaitedBlocks) {
-      return 0;
-    }
-    int box = inbox.add(index, block, (float) awaitedWeights.applyAsDouble(index));
-    awaitedBlocks = box < 0 ? index : index + 1;
-    return box;
-  }
-
-  private void onApplied(int box) {
-    versions.raise(valid(pendingVersions[box]));
-    counters.add(LearnerCounter.PUSHES_MIXED, pendingPushes[box]);
-    Arrays.fill(pendingVersions[box], Version.NONE);
-    pendingPushes[box] = 0;
   }
 
   /** Erases, in place, the versions that are not of their slot's holder. */
@@ -307,25 +260,16 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     return bySlot;
   }
 
-  /** Scans θ for divergence, at most once per step. */
+  /** Scans the mirror for divergence; meaningful once it holds a whole model. */
   public boolean isSane() {
-    return check.isSane();
-  }
-
-  /** Makes {@link #isSane} scan again, for a θ that the trainer may have written without a step. */
-  public void forgetCheck() {
     check.forget();
-  }
-
-  /** Numbers the push that the host is about to begin. */
-  public void beginPush() {
-    sequence = ++pushes;
-    counters.increment(LearnerCounter.PUSHES_ASKED);
+    return check.isSane();
   }
 
   /** Marks the push that the host is about to begin as the answer to a peer's request. */
   public void beginAnswer(long request) {
     sequence = request;
+    counters.increment(LearnerCounter.PUSHES_ASKED);
   }
 
   /** Returns the number of steps of a slot's holder that θ contains. */
@@ -342,14 +286,15 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     return versions.owner();
   }
 
+  /** Whole models are never quantized, so no frame needs θ to be decoded. */
   @Override
   public LearnerState state() {
-    return mixesPushes && !shared.isPaused() ? LearnerState.RUNNING : LearnerState.AWAITING_MODEL;
+    return LearnerState.AWAITING_MODEL;
   }
 
   @Override
   public ParameterVector parameters() {
-    return shared.parameters();
+    return mirror.parameters();
   }
 
   @Override
@@ -357,7 +302,7 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     return versions;
   }
 
-  /** The trainer may write θ at any time, so the receiver's check is the one that counts. */
+  /** A read may change θ while it is sent, so the receiver's check is the one that counts. */
   @Override
   public boolean isKnownSane() {
     return check.isKnownSane();
@@ -375,11 +320,7 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
 
   @Override
   public void close() {
-    inbox.release();
-    for (ParameterVector partial : partialBlocks) {
-      if (partial != null) {
-        partial.close();
-      }
-    }
+    mirror.close();
+    partialBlock.close();
   }
 }

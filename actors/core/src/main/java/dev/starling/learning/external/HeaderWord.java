@@ -2,8 +2,8 @@ package dev.starling.learning.external;
 
 /**
  * The 64-bit words in the header of a {@link SharedModel}. Clients in other languages use the
- * indexes, which docs/formats.md lists, so an index must never change. Except for the two {@code
- * FILLED} words, each word has one writer, because Python has no atomic operations.
+ * indexes, which docs/formats.md lists, so an index must never change. Each word has one writer,
+ * because Python has no atomic operations.
  */
 public enum HeaderWord {
   /** Identifies the format and its version. */
@@ -19,7 +19,7 @@ public enum HeaderWord {
   /** The group's mean progress when the member joined, in steps. */
   STEPS_BEFORE(5),
 
-  /** Trainer: 1 once θ holds the model. */
+  /** Trainer: 1 once it serves the queues. */
   LOADED(8),
   /** Trainer: optimizer steps completed. */
   STEPS(9),
@@ -29,15 +29,17 @@ public enum HeaderWord {
   PAUSES(11),
   /** Trainer: incremented to request the final consensus. */
   FINISH(12),
-  /** Trainer: the inbox that the node should fill, 0 or 1. */
-  ACTIVE(13),
   /** Trainer: set to {@link #FINISH} when the trainer stops waiting for that consensus. */
   WITHDRAWN(14),
 
-  /** Nonzero while inbox 0 holds something; written under that inbox's lock. */
-  FILLED_0(16),
-  /** Nonzero while inbox 1 holds something; written under that inbox's lock. */
-  FILLED_1(17),
+  /** Trainer: the learning rate of the latest step, a float64; 0 if unknown. */
+  LEARNING_RATE(15),
+  /** Trainer: the records of the inbox that it has applied. */
+  INBOX_DONE(18),
+  /** Trainer: the records of the outbox that it has filled. */
+  OUTBOX_DONE(19),
+  /** Trainer: the time that it has spent on records. */
+  SERVING_NS(20),
 
   /** Rises while the node runs. */
   HEARTBEAT(24),
@@ -51,7 +53,10 @@ public enum HeaderWord {
   PROGRESS(28),
   /** Number of models that the last consensus averaged. */
   CONSENSUS_SIZE(29),
+  INBOX_POSTED(30),
+  OUTBOX_POSTED(31),
 
+  /** Complete requests, replies and models for newcomers. */
   PUSHES_SENT(32),
   /** Pushes that reached the inbox complete. */
   PUSHES_RECEIVED(33),
@@ -73,7 +78,9 @@ public enum HeaderWord {
   /** The part of the model's age that peers have contributed; see {@link SharedModel#modelAge}. */
   INHERITED_AGE(43),
   /** The id of the last consensus that θ has taken. */
-  MEAN_TAKEN(44);
+  MEAN_TAKEN(44),
+  /** 1 while the node needs the whole model, even from a trainer that makes no steps. */
+  SNAPSHOT_WANTED(45);
 
   private final int index;
 
@@ -84,9 +91,5 @@ public enum HeaderWord {
   /** Returns the word's position in the header, counted in words. */
   public int index() {
     return index;
-  }
-
-  static HeaderWord filled(int box) {
-    return box == 0 ? FILLED_0 : FILLED_1;
   }
 }

@@ -1,43 +1,42 @@
 package dev.starling.learning.external;
 
-import dev.starling.params.ParameterVector;
-import java.util.List;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The memory that a trainer and its node share: a header of {@link HeaderWord}s, θ, and two
- * inboxes, each with one weight per block of {@value #BLOCK_LENGTH} parameters. Any thread may
- * access the header. The memory is released when this object becomes unreachable, so that neither
- * side can outlive it.
+ * The memory that a trainer and its node share: a header of {@link HeaderWord}s, and two queues
+ * through which fragments of the model pass. The model θ itself stays with the trainer. Any thread
+ * may access the header. The memory is released when this object becomes unreachable, so that
+ * neither side can outlive it.
  *
- * @param parameters θ, padded with zeros to whole blocks
- * @param inboxes two vectors of the length of θ
- * @param weights two vectors with one value per block
+ * @param inbox moves and models for the trainer
+ * @param outbox fragments that the node has asked for
  */
 public record SharedModel(
-    AtomicBuffer header,
-    ParameterVector parameters,
-    List<ParameterVector> inboxes,
-    List<ParameterVector> weights,
-    InboxLocks locks) {
+    AtomicBuffer header, ModelShape shape, FragmentQueue inbox, FragmentQueue outbox) {
   public static final int HEADER_BYTES = 4096;
+
+  /** The unit in which the node reads θ, in values. */
   public static final int BLOCK_LENGTH = 4096;
 
   /** Allocates the memory for a trainer in this JVM. */
   public static SharedModel allocate(TensorLayout layout) {
-    int blocks = layout.blocks();
-    int length = blocks * BLOCK_LENGTH;
     SharedModel model =
-        new SharedModel(
+        allocate(
             new UnsafeBuffer(BufferUtil.allocateDirectAligned(HEADER_BYTES, Long.BYTES)),
-            ParameterVector.allocate(length),
-            List.of(ParameterVector.allocate(length), ParameterVector.allocate(length)),
-            List.of(ParameterVector.allocate(blocks), ParameterVector.allocate(blocks)),
-            InboxLocks.inProcess());
+            layout.shape());
     model.initialise(layout);
     return model;
+  }
+
+  /** Allocates the queues for a header that exists. */
+  public static SharedModel allocate(AtomicBuffer header, ModelShape shape) {
+    return new SharedModel(
+        header,
+        shape,
+        FragmentQueue.allocate(shape.inboxCapacity()),
+        FragmentQueue.allocate(shape.outboxCapacity()));
   }
 
   /** Sets the words of a new header that do not start at 0. */
@@ -78,13 +77,5 @@ public record SharedModel(
   /** Returns the length of the longest chain of steps, of any members, that has led to θ. */
   public long modelAge() {
     return get(HeaderWord.INHERITED_AGE) + get(HeaderWord.STEPS);
-  }
-
-  boolean isFilled(int box) {
-    return get(HeaderWord.filled(box)) != 0;
-  }
-
-  int activeBox() {
-    return (int) (get(HeaderWord.ACTIVE) & 1);
   }
 }

@@ -13,9 +13,10 @@ import java.util.stream.Stream;
  * The tensors of a model, in order, which must be equal on all members of a group. Immutable.
  *
  * @param shared the tensors that are mixed; each begins on a cache line of θ
+ * @param copied the tensors that only a newcomer takes from a peer; they follow the shared ones
  * @param frozen the tensors that stay with the trainer, and are only compared
  */
-public record TensorLayout(List<Tensor> shared, List<Tensor> frozen) {
+public record TensorLayout(List<Tensor> shared, List<Tensor> copied, List<Tensor> frozen) {
   /** One Java mapping holds less than 2 GiB. */
   public static final int MAX_PARAMETERS = 536_000_000;
 
@@ -29,11 +30,13 @@ public record TensorLayout(List<Tensor> shared, List<Tensor> frozen) {
    */
   public TensorLayout {
     shared = List.copyOf(shared);
+    copied = List.copyOf(copied);
     frozen = List.copyOf(frozen);
     double length = shared.stream().mapToDouble(Tensor::paddedLength).sum();
     if (length == 0) {
       throw new IllegalArgumentException("the model has no trainable parameters to share");
     }
+    length += copied.stream().mapToDouble(Tensor::paddedLength).sum();
     if (length > MAX_PARAMETERS) {
       throw new IllegalArgumentException(
           String.format(
@@ -42,11 +45,16 @@ public record TensorLayout(List<Tensor> shared, List<Tensor> frozen) {
               length,
               MAX_PARAMETERS));
     }
-    if (bytesOf(describe(shared, frozen)).length > MAX_DESCRIPTION_BYTES) {
+    if (bytesOf(describe(shared, copied, frozen)).length > MAX_DESCRIPTION_BYTES) {
       throw new IllegalArgumentException(
           "the names and shapes of the model's %d tensors exceed the limit of %d bytes"
-              .formatted(shared.size() + frozen.size(), MAX_DESCRIPTION_BYTES));
+              .formatted(shared.size() + copied.size() + frozen.size(), MAX_DESCRIPTION_BYTES));
     }
+  }
+
+  /** Creates a layout without copied tensors. */
+  public TensorLayout(List<Tensor> shared, List<Tensor> frozen) {
+    this(shared, List.of(), frozen);
   }
 
   /**
@@ -83,24 +91,26 @@ public record TensorLayout(List<Tensor> shared, List<Tensor> frozen) {
   }
 
   /**
-   * Returns the index in θ of each shared tensor's first value, followed by the end of the last.
+   * Returns the index in θ of the first value of each shared and each copied tensor, followed by
+   * the end of the last.
    */
   public int[] offsets() {
-    int[] offsets = new int[shared.size() + 1];
-    for (int i = 0; i < shared.size(); i++) {
-      offsets[i + 1] = offsets[i] + (int) shared.get(i).paddedLength();
+    List<Tensor> all = Stream.concat(shared.stream(), copied.stream()).toList();
+    int[] offsets = new int[all.size() + 1];
+    for (int i = 0; i < all.size(); i++) {
+      offsets[i + 1] = offsets[i] + (int) all.get(i).paddedLength();
     }
     return offsets;
   }
 
-  /** Returns the length of θ, in blocks of {@link SharedModel#BLOCK_LENGTH}. */
-  public int blocks() {
-    return (offsets()[shared.size()] - 1) / SharedModel.BLOCK_LENGTH + 1;
+  public ModelShape shape() {
+    int[] offsets = offsets();
+    return new ModelShape(offsets[shared.size()], offsets[offsets.length - 1]);
   }
 
   /** Returns one line per tensor. */
   public List<String> description() {
-    return describe(shared, frozen);
+    return describe(shared, copied, frozen);
   }
 
   /** Returns the first 64 bits of the SHA-256 of the description. */
@@ -126,10 +136,13 @@ public record TensorLayout(List<Tensor> shared, List<Tensor> frozen) {
     return Optional.empty();
   }
 
-  private static List<String> describe(List<Tensor> shared, List<Tensor> frozen) {
-    return Stream.concat(
+  private static List<String> describe(
+      List<Tensor> shared, List<Tensor> copied, List<Tensor> frozen) {
+    return Stream.of(
             shared.stream().map(Tensor::describe),
+            copied.stream().map(tensor -> tensor.describe() + " (copied)"),
             frozen.stream().map(tensor -> tensor.describe() + " (frozen)"))
+        .flatMap(lines -> lines)
         .toList();
   }
 

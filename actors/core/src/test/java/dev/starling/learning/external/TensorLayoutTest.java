@@ -17,8 +17,8 @@ class TensorLayoutTest {
 
     assertThat(new TensorLayout(List.of(WEIGHT, empty, SCALAR), List.of()).offsets())
         .containsExactly(0, 32, 32, 48);
-    assertThat(TensorLayout.ofVector(4_096).blocks()).isOne();
-    assertThat(TensorLayout.ofVector(4_097).blocks()).isEqualTo(2);
+    assertThat(TensorLayout.ofVector(4_096).shape().blocks()).isOne();
+    assertThat(TensorLayout.ofVector(4_097).shape().blocks()).isEqualTo(2);
   }
 
   @Test
@@ -34,7 +34,7 @@ class TensorLayoutTest {
 
   @Test
   void shouldRefuseMoreParametersThanOneMappingHolds() {
-    long largest = TensorLayout.ofVector(TensorLayout.MAX_PARAMETERS).blocks();
+    long largest = TensorLayout.ofVector(TensorLayout.MAX_PARAMETERS).shape().blocks();
     assertThat(largest * SharedModel.BLOCK_LENGTH * Float.BYTES).isLessThan(Integer.MAX_VALUE);
 
     Tensor overflowing = new Tensor("huge", List.of(1L << 32, 1L << 32), "");

@@ -113,11 +113,30 @@ public final class MemberCommand implements Callable<Integer> {
   private double joinSeconds;
 
   @Option(
+      names = "--staleness-target",
+      paramLabel = "STEPS",
+      defaultValue = "" + MemberSettings.DEFAULT_STALENESS_TARGET,
+      description =
+          "Steps of a peer that this member's model should lack on average. The gossip rate follows"
+              + " from it, as far as the link and a tenth of the time allow."
+              + " Default: ${DEFAULT-VALUE}.")
+  private double stalenessTarget;
+
+  @Option(
+      names = "--equal-weight",
+      arity = "0..1",
+      paramLabel = "true|false",
+      description =
+          "Gives each member's data the same weight, whatever its speed, and corrects the drift on"
+              + " non-IID data. All members must agree. By default every step counts the same.")
+  private boolean isEqualWeight;
+
+  @Option(
       names = "--pushes-per-step",
       paramLabel = "RATE",
       defaultValue = "" + MemberSettings.DEFAULT_PUSHES_PER_STEP,
       description =
-          "Highest gossip rate; a slow link lowers it. A peer gets at most one push per step."
+          "Highest gossip rate, in models sent per step. An exchange counts twice."
               + " Default: ${DEFAULT-VALUE}.")
   private double pushesPerStep;
 
@@ -126,7 +145,8 @@ public final class MemberCommand implements Callable<Integer> {
       paramLabel = "auto|8|16|32",
       defaultValue = AUTO,
       description =
-          "Bits per parameter of a push to another machine. Default: auto, which follows the link.")
+          "Bits per parameter in a group that spans machines. Default: auto, which is 8 for a model"
+              + " of more than 1,024 parameters.")
   private String bits;
 
   @Option(
@@ -169,17 +189,19 @@ public final class MemberCommand implements Callable<Integer> {
     }
   }
 
-  private void serve(GroupSettings settings, TensorLayout layout) {
+  private void serve(GroupSettings settings, LayoutJson model) {
+    TensorLayout layout = model.layout();
     interruption.answerWith(() -> stopped.complete(null));
     ParentWatch.start(System.in, interruption);
     if (parent != null) {
       ParentWatch.start(parent, interruption);
     }
-    try (SharedFile shared = SharedFile.open(file, layout, AvailableMemory.bytes());
+    try (SharedFile shared =
+            SharedFile.open(file, model.version(), layout, AvailableMemory.bytes());
         ClusterPage page =
             web.address().map(address -> ClusterPage.ofGroup(address, group)).orElse(null)) {
       events.mapped(shared, layout);
-      try (GroupNode node = GroupNode.start(settings, layout, shared.model())) {
+      try (GroupNode node = GroupNode.start(settings, layout, shared.model(), shared.standIn())) {
         if (page != null) {
           settings.tls().ifPresent(page::exportExpiryOf);
           page.follow(node::status, run -> {});
@@ -212,9 +234,11 @@ public final class MemberCommand implements Callable<Integer> {
         Duration.ofMillis((long) (joinSeconds * 1000)),
         new MemberSettings(
             minMembers,
+            stalenessTarget,
             pushesPerStep,
             bits.equals(AUTO) ? MemberSettings.AUTO_BITS : Integer.parseInt(bits),
-            maxLead),
+            maxLead,
+            isEqualWeight),
         transport.choice(),
         transport.mtuBytes(),
         tls.settings(),

@@ -3,6 +3,7 @@ package dev.starling.ops.member;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.starling.cluster.group.SharedFile;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.learning.external.TensorLayout.Tensor;
 import java.io.ByteArrayOutputStream;
@@ -11,18 +12,20 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the layout that a trainer sends as one line of JSON; see docs/formats.md. Stateless. */
-public final class LayoutJson {
+/**
+ * The line of JSON with which a trainer describes its model; see docs/formats.md.
+ *
+ * @param version of the shared file that the trainer reads
+ */
+public record LayoutJson(int version, TensorLayout layout) {
   private static final int MAX_BYTES = 16 << 20;
-
-  private LayoutJson() {}
 
   /**
    * Reads the first line of {@code input}, and nothing beyond it.
    *
    * @throws IllegalArgumentException if the line is no valid layout
    */
-  public static TensorLayout read(InputStream input) throws IOException {
+  public static LayoutJson read(InputStream input) throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int next = input.read(); next >= 0 && next != '\n'; next = input.read()) {
       if (line.size() == MAX_BYTES) {
@@ -43,7 +46,21 @@ public final class LayoutJson {
     if (!root.path("tensors").isArray()) {
       throw invalid("must be one line of JSON with the array \"tensors\"");
     }
-    return new TensorLayout(tensors(root.path("tensors")), tensors(root.path("frozen")));
+    JsonNode version = root.path("version");
+    boolean isKnown =
+        version.isInt() && version.intValue() >= 1 && version.intValue() <= SharedFile.VERSION;
+    if (!version.isMissingNode() && !isKnown) {
+      throw invalid(
+          ("asks for version %s of the shared file, but this node knows versions 1 to %d: install"
+                  + " the node that came with the client")
+              .formatted(version, SharedFile.VERSION));
+    }
+    return new LayoutJson(
+        version.asInt(1),
+        new TensorLayout(
+            tensors(root.path("tensors")),
+            tensors(root.path("copied")),
+            tensors(root.path("frozen"))));
   }
 
   private static List<Tensor> tensors(JsonNode array) {

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.group.SharedFile;
+import dev.starling.learning.external.FragmentQueue;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.ops.process.Failure;
 import java.io.PrintStream;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** Writes the lines of JSON that tell a trainer how its node starts; see docs/formats.md. */
@@ -18,36 +20,47 @@ public final class MemberEvents {
     this.out = out;
   }
 
-  /** Tells where everything lies in the shared file, in bytes. */
+  /** Tells where everything lies in the shared file. */
   public void mapped(SharedFile file, TensorLayout layout) {
-    ObjectNode json =
-        event("mapped")
-            .put("version", SharedFile.VERSION)
-            .put("bytes", file.bytes())
-            .put("blocks", layout.blocks())
-            .put("blockLength", SharedModel.BLOCK_LENGTH)
-            .put("parameters", file.parametersOffset());
-    json.putArray("inboxes").add(file.inboxOffset(0)).add(file.inboxOffset(1));
-    json.putArray("weights").add(file.weightsOffset(0)).add(file.weightsOffset(1));
-    ArrayNode tensors = json.putArray("tensors");
-    int[] offsets = layout.offsets();
-    for (int i = 0; i < layout.shared().size(); i++) {
-      tensors.add(file.parametersOffset() + (long) offsets[i] * Float.BYTES);
+    ObjectNode json = event("mapped").put("version", file.version()).put("bytes", file.bytes());
+    int[] offsets = Arrays.copyOf(layout.offsets(), layout.offsets().length - 1);
+    if (file.version() == 1) {
+      json.put("blocks", layout.shape().blocks())
+          .put("blockLength", SharedModel.BLOCK_LENGTH)
+          .put("parameters", file.offsetOf(2));
+      json.putArray("inboxes").add(file.offsetOf(3)).add(file.offsetOf(4));
+      json.putArray("weights").add(file.offsetOf(0)).add(file.offsetOf(1));
+      ArrayNode tensors = json.putArray("tensors");
+      Arrays.stream(offsets).forEach(at -> tensors.add(file.offsetOf(2) + (long) at * Float.BYTES));
+    } else {
+      Arrays.stream(offsets).forEach(json.putArray("offsets")::add);
+      json.put("length", layout.shape().length());
+      describe(json.putObject("inbox"), file, 0, file.model().inbox());
+      describe(json.putObject("outbox"), file, 2, file.model().outbox());
     }
     print(json);
+  }
+
+  private static void describe(ObjectNode json, SharedFile file, int region, FragmentQueue queue) {
+    json.put("records", file.offsetOf(region))
+        .put("values", file.offsetOf(region + 1))
+        .put("slots", queue.slots())
+        .put("capacity", queue.values().length());
   }
 
   /**
    * Tells that the trainer may start.
    *
+   * @param donor the address of the peer whose model the trainer has taken
    * @param page the URL of the live page
    */
-  public void joined(String address, long slot, boolean hasAdopted, Optional<String> page) {
+  public void joined(String address, long slot, Optional<String> donor, Optional<String> page) {
     print(
         event("joined")
             .put("address", address)
             .put("slot", slot)
-            .put("adopted", hasAdopted)
+            .put("adopted", donor.isPresent())
+            .put("donor", donor.orElse(null))
             .put("web", page.orElse(null)));
   }
 

@@ -1,0 +1,87 @@
+package dev.starling.group;
+
+import dev.starling.gossiprate.ControlSettings;
+import dev.starling.gossiprate.ExchangeController;
+import dev.starling.gossiprate.NodeChoice;
+import dev.starling.gossiprate.NodeController;
+import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.gossiprate.Placement;
+import dev.starling.random.RandomStream;
+
+/**
+ * Decides at which steps a member begins an exchange. It runs the {@link ExchangeController} of
+ * runs with the trainer's steps as its clock, so the rate follows the trainer through evaluations
+ * and changes of speed. The gaps are nearly regular, which needs fewer exchanges for the same
+ * staleness than a Poisson process; their jitter keeps members from colliding again and again. Used
+ * by one thread.
+ */
+final class ExchangeRate {
+  private static final ControlSettings RATE_ONLY =
+      new ControlSettings(true, false, 1, false, false, true, true, Double.POSITIVE_INFINITY);
+
+  /** The controller's clock: one step counts as one second. */
+  private static final long STEP_NS = 1_000_000_000;
+
+  /** A period spans this many staleness targets, so that it sees the effect of the last one. */
+  private static final int TARGETS_PER_PERIOD = 2;
+
+  private final NodeController controller;
+  private final NodeMeasurements measured = new NodeMeasurements();
+  private final RandomStream random;
+  private final double periodSteps;
+
+  /** A member sends two models per exchange that it begins: that request, and one reply. */
+  private final double maxPerStep;
+
+  private double perStep;
+  private double credit;
+  private double gap;
+  private boolean hasStepped;
+
+  ExchangeRate(MemberSettings settings, RandomStream random) {
+    this.random = random;
+    controller = new ExchangeController(RATE_ONLY, settings.stalenessTarget(), bits -> 0);
+    periodSteps = TARGETS_PER_PERIOD * settings.stalenessTarget();
+    maxPerStep = Math.min(1, settings.pushesPerStep() / 2);
+    gap = random.nextDouble();
+  }
+
+  /** Applies the law to the members of {@code placement}, in which each has its own machine. */
+  void place(Placement placement, int slot) {
+    controller.place(placement, slot, 1, 1);
+    measured.clear();
+    measured.addWork(1, 0, 0, 0);
+    decide();
+  }
+
+  /** Records how many steps of a partner the model lacks. */
+  void onStaleness(long steps) {
+    measured.addLag(true, (double) steps, (double) steps);
+  }
+
+  void onSteps(long steps) {
+    hasStepped = true;
+    // What a slow link cannot use expires.
+    credit = Math.min(gap + perStep, credit + (double) steps * perStep);
+    measured.addWork(steps, 0, 0, 0);
+    if (measured.updates() >= periodSteps && measured.remote().count() > 0) {
+      decide();
+    }
+  }
+
+  /** Returns whether an exchange may begin now, at most once per step, and counts it if so. */
+  boolean tryBegin() {
+    if (!hasStepped || credit < gap) {
+      return false;
+    }
+    hasStepped = false;
+    credit -= gap;
+    gap = 0.5 + random.nextDouble();
+    return true;
+  }
+
+  private void decide() {
+    NodeChoice choice = controller.decide(measured, measured.updates() * STEP_NS);
+    perStep = Math.min(maxPerStep, choice.exchangesPerSecond());
+  }
+}

@@ -1,0 +1,104 @@
+package dev.starling.learning.external;
+
+import dev.starling.learning.external.FragmentQueue.Field;
+import dev.starling.params.Kernels;
+import java.nio.FloatBuffer;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The trainer's side of a {@link SharedModel}, for parameters in a buffer of this JVM. Only {@link
+ * #serveSnapshot} may be called by another thread than the trainer's.
+ */
+public final class BufferTrainer {
+  private final SharedModel shared;
+  private final FloatBuffer parameters;
+  private final NanoClock clock;
+  private final Lock lock = new ReentrantLock();
+  private final float[] own = new float[SharedModel.BLOCK_LENGTH];
+  private final float[] received = new float[SharedModel.BLOCK_LENGTH];
+
+  /**
+   * @param parameters the trainer's parameters, from index 0 to the limit; at most as long as θ
+   * @param clock times the work on the queues
+   */
+  public BufferTrainer(SharedModel shared, FloatBuffer parameters, NanoClock clock) {
+    this.shared = shared;
+    this.parameters = parameters;
+    this.clock = clock;
+  }
+
+  /** Applies the inbox to the parameters, and returns whether it held anything. */
+  public boolean applyInbox() {
+    return serve(HeaderWord.INBOX_POSTED, HeaderWord.INBOX_DONE);
+  }
+
+  /** Copies the fragments that the node has asked for, and returns whether there were any. */
+  public boolean serveOutbox() {
+    return serve(HeaderWord.OUTBOX_POSTED, HeaderWord.OUTBOX_DONE);
+  }
+
+  /** Serves the outbox if the node needs the whole model, which must not wait for a step. */
+  public boolean serveSnapshot() {
+    return shared.get(HeaderWord.SNAPSHOT_WANTED) != 0 && serveOutbox();
+  }
+
+  private boolean serve(HeaderWord postedWord, HeaderWord doneWord) {
+    if (shared.get(postedWord) == shared.get(doneWord) || shared.isPaused()) {
+      return false;
+    }
+    lock.lock();
+    try {
+      long beganNs = clock.nanoTime();
+      long posted = shared.get(postedWord);
+      for (long record = shared.get(doneWord); record < posted; record++) {
+        if (doneWord == HeaderWord.INBOX_DONE) {
+          apply(record);
+        } else {
+          copy(record);
+        }
+        shared.set(doneWord, record + 1);
+      }
+      shared.add(HeaderWord.SERVING_NS, clock.nanoTime() - beganNs);
+    } finally {
+      lock.unlock();
+    }
+    return true;
+  }
+
+  private void apply(long record) {
+    FragmentQueue queue = shared.inbox();
+    int offset = queue.offset(record);
+    int length = lengthOf(queue, record);
+    for (int done = 0; done < length; done += own.length) {
+      int count = Math.min(own.length, length - done);
+      queue.values().copyTo(queue.position(record) + done, received, 0, count);
+      if (queue.get(record, Field.KIND) == FragmentQueue.ADD) {
+        parameters.get(offset + done, own, 0, count);
+        for (int i = 0; i < count; i++) {
+          received[i] += own[i];
+        }
+      }
+      parameters.put(offset + done, received, 0, count);
+    }
+  }
+
+  private void copy(long record) {
+    FragmentQueue queue = shared.outbox();
+    queue.set(record, Field.STEPS, shared.get(HeaderWord.STEPS));
+    queue.set(record, Field.APPLIED, shared.get(HeaderWord.INBOX_DONE));
+    int length = lengthOf(queue, record);
+    for (int done = 0; done < length; done += own.length) {
+      int count = Math.min(own.length, length - done);
+      parameters.get(queue.offset(record) + done, own, 0, count);
+      queue.values().copyFrom(queue.position(record) + done, own, 0, count);
+    }
+    Kernels.clear(queue.values(), queue.position(record) + length, queue.count(record) - length);
+  }
+
+  /** Returns the values of a record that are no padding. */
+  private int lengthOf(FragmentQueue queue, long record) {
+    return Math.max(0, Math.min(queue.count(record), parameters.limit() - queue.offset(record)));
+  }
+}

@@ -1,0 +1,47 @@
+package dev.starling.learning.external;
+
+/**
+ * The length of a member's θ, and the sizes of the buffers that follow from it. All counts are
+ * float32 values.
+ *
+ * @param mixedLength the values that members exchange, at the start of θ
+ * @param length those and the values that only a newcomer copies
+ */
+public record ModelShape(int mixedLength, int length) {
+  /** A model up to this size can be under way as a whole. */
+  private static final int WHOLE_WINDOW = 1 << 22;
+
+  /** A larger model needs this many round trips, and its buffers stay below its own size. */
+  private static final int WINDOWS_PER_MODEL = 8;
+
+  /** Room for the replies to the own request, and for the answers to two others. */
+  private static final int INBOX_WINDOWS = 3;
+
+  /** A small model affords more, which lets a slow member answer several requests per step. */
+  private static final int SMALL_INBOX_WINDOWS = 8;
+
+  private static final int OUTBOX_WINDOWS = 2;
+
+  /** Returns the length of θ in blocks of {@link SharedModel#BLOCK_LENGTH}. */
+  public int blocks() {
+    return (length - 1) / SharedModel.BLOCK_LENGTH + 1;
+  }
+
+  /** Returns the most values that a request may have under way. */
+  public int window() {
+    return windowOf(mixedLength);
+  }
+
+  public int inboxCapacity() {
+    int window = windowOf(length);
+    return Math.max(INBOX_WINDOWS * window, Math.min(WHOLE_WINDOW, SMALL_INBOX_WINDOWS * window));
+  }
+
+  public int outboxCapacity() {
+    return OUTBOX_WINDOWS * windowOf(length);
+  }
+
+  private static int windowOf(int values) {
+    return Math.min(values, Math.max(WHOLE_WINDOW, values / WINDOWS_PER_MODEL));
+  }
+}
