@@ -81,7 +81,7 @@ def memory(group: str, millions: int) -> None:
     members = []
     for model in models:
         start = time.monotonic()
-        members.append(starling.join(model, group=group))
+        members.append(starling.join(model, group=group, replace=False))
         print(json.dumps({"join_seconds": time.monotonic() - start}), flush=True)
     print(json.dumps({"equal_after_join": all(map(torch.equal, *models))}), flush=True)
     corners = [tensor.data[-1, -1].item() for tensor in models[1]]

@@ -4,10 +4,11 @@
     ...  # the training loop, unchanged
     gossip.finish()
 
-The package starts a Starling node beside the training process, and shares the parameters with it through memory.
+The package starts a Starling node beside the training process, and passes it parts of the model through memory.
 The network protocol and the algorithm are in the node. The manual is docs/pytorch.md.
 """
 from ._errors import StarlingError
-from ._member import Member, join
+from ._join import join
+from ._member import Member
 
 __all__ = ["Member", "StarlingError", "join"]

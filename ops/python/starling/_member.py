@@ -1,120 +1,126 @@
-"""Joining a group, and the handle of a member."""
+"""The handle of a member."""
 from __future__ import annotations
 
+import atexit
 import contextlib
 import math
 import os
-import sys
+import threading
 import time
 from typing import IO, Any, Iterator, Mapping, Sequence
 
 from . import _shared_file as header
+from ._adam_correction import gain
 from ._errors import StarlingError
-from ._node import HUNG_SECONDS, LOG, NodeProcess, Supervisor, command_line
+from ._log import LOG
+from ._node import HUNG_SECONDS, NodeProcess, Supervisor, command_line
 from ._parameters import Parameters
-from ._shared_file import SharedFile, create_file
+from ._queues import Queues
+from ._shared_file import Header, SharedFile, create_file
+from ._steps import Observer, OptimizerSteps
 
 # A node whose heartbeat has stood for this long no longer holds the trainer back.
 SILENT_SECONDS = 1.0
 SLEEP_SECONDS = 0.002
-
-
-def join(model: Any, optimizer: Any = None, *, group: str, nodes: Sequence[str] | None = None,
-         bind: str | None = None, buffers: bool = True, directory: str | os.PathLike[str] | None = None,
-         **options: Any) -> Member:
-    """Starts a node, joins a group, and mixes the peers' models into `model` before each optimizer step.
-
-    If the group already has members, `model` holds their parameters on return.
-
-    Args:
-        model: a `torch.nn.Module`, a NumPy array, or a dict of NumPy arrays. Arrays must be updated in place.
-        optimizer: the module's optimizer, or a list of its optimizers in the order in which they step.
-            Without one, wrap each update in `Member.step`.
-        group: the group's name. Its members must have the same tensors, and equal frozen parameters.
-        nodes: HOST[:PORT] of machines on which to look for members; by default this machine.
-        bind: HOST[:PORT] at which the others reach this member; by default 127.0.0.1.
-        buffers: whether the running statistics of BatchNorm layers are mixed too.
-        directory: where to create the shared file; by default in anonymous memory.
-        **options: further options of `starling member`, such as `min_members=4`, `max_lead=50`,
-            `transport="tcp"` or `web=8080`.
-
-    Raises:
-        StarlingError: if the node is not installed, cannot start, or refuses the model or an option.
-        TypeError: if the model or the optimizer is of an unsupported kind.
-    """
-    parameters = _parameters_of(model, buffers)
-    optimizers = [] if optimizer is None else list(optimizer) if isinstance(optimizer, (list, tuple)) else [optimizer]
-    for each in optimizers:
-        if not hasattr(each, "param_groups"):
-            raise TypeError(f"the optimizer is a {type(each).__name__}, but must be a torch.optim.Optimizer")
-    member = Member(parameters, directory, {"group": group, "nodes": nodes, "bind": bind, **options})
-    if optimizers:
-        from ._torch_parameters import hook_optimizer
-        if len(optimizers) == 1:
-            hook_optimizer(optimizers[0], member._before_step, member._after_step)
-        else:
-            hook_optimizer(optimizers[0], member._before_step, lambda: None)
-            hook_optimizer(optimizers[-1], lambda: None, member._after_step)
-    return member
-
-
-def _parameters_of(model: Any, buffers: bool) -> Parameters:
-    """Imports only the library that the model comes from."""
-    if "torch" in sys.modules and isinstance(model, sys.modules["torch"].nn.Module):
-        from ._torch_parameters import TorchParameters
-        return TorchParameters(model, buffers)
-    if "numpy" in sys.modules and isinstance(model, (Mapping, sys.modules["numpy"].ndarray)):
-        from ._numpy_parameters import NumpyParameters
-        return NumpyParameters(model if isinstance(model, Mapping) else {"parameters": model})
-    raise TypeError(
-        f"the model is a {type(model).__name__}, but must be a torch.nn.Module, a NumPy array or a dict of arrays")
+STATE_VERSION = 1
 
 
 class Member:
     """This process's membership of a group, as returned by `join`. Use it from the training thread.
 
-    As a context manager it leaves the group on exit. It also leaves when the process ends.
+    As a context manager it leaves the group on exit. It also leaves when the process ends. In a forked child, a
+    member behaves as after `leave`, and the parent's membership is untouched.
     """
 
-    def __init__(self, parameters: Parameters, directory: str | os.PathLike[str] | None,
-                 options: Mapping[str, Any]) -> None:
-        layout = parameters.layout()
+    def __init__(self, parameters: Parameters, observer: Observer, directory: str | os.PathLike[str] | None,
+                 progress: int, age: int, options: Mapping[str, Any]) -> None:
+        layout = {"version": header.VERSION, **parameters.layout()}
         if not layout["tensors"]:
             raise StarlingError("the model has no trainable parameters to share")
-        self._parameters = parameters
-        self._shared: SharedFile | None = None
-        self._pause_depth = 0
-        self._hook_seconds = 0.0
-        self._wait_seconds = 0.0
+        self._group: str = options["group"]
+        self._thread = threading.current_thread()
+        self._parameters: Parameters | None = parameters
+        self._observer = observer
+        self._queues: Queues | None = None
+        self._set_header(Header(memoryview(bytearray(header.HEADER_BYTES))))
+        self._reports_learning_rate = bool(options.get("equal_weight"))
+        self._steps = self._pause_depth = self._logged_size = 0
+        self._hook_seconds = self._wait_seconds = 0.0
+        self._beat = (0, time.monotonic(), 0)
         with contextlib.ExitStack() as cleanup:
+            _MEMBERS.add(self)
+            cleanup.callback(self._disconnect)
             file = cleanup.enter_context(create_file(directory))
-            cleanup.callback(self._unmap)
-            self._supervisor = self._start(file, layout, command_line(file, options))
+            self._supervisor = self._start(file, layout, command_line(file, options), progress, age)
             cleanup.callback(self._supervisor.stop)
-            self._mix_all()
+            if progress:
+                self._await_heartbeats()
+            self._log_join(age)
             self._cleanup = cleanup.pop_all()
-        self._beat = (self._words[header.HEARTBEAT], time.monotonic(), 0)
 
-    def _start(self, file: IO[bytes], layout: Mapping[str, Any], command: list[str]) -> Supervisor:
+    def _start(self, file: IO[bytes], layout: Mapping[str, Any], command: list[str], progress: int,
+               age: int) -> Supervisor:
+        assert self._parameters
         node = NodeProcess(command, file, layout)
         try:
-            self._shared = SharedFile(file, node.await_event("mapped"))
-            self._words, self._doubles = self._shared.words, self._shared.doubles
-            self._parameters.attach(self._shared)
+            mapped = node.await_event("mapped")
+            shared = SharedFile(file, mapped)
+            self._set_header(shared.header)
+            self._parameters.place(mapped["offsets"], mapped["length"])
+            self._queues = Queues(shared, self._parameters)
+            self._words[header.RESUMED_PROGRESS] = progress
+            self._words[header.RESUMED_AGE] = age
             self._words[header.LOADED] = 1
-            joined = node.await_event("joined", self._mix)
+            joined = node.await_event("joined", self._serve)
+            self._serve()
+            self._parameters.complete_join()
         except BaseException:
             node.stop()
             raise
-        return Supervisor(
-            node, joined, lambda: NodeProcess(command, file, layout), lambda: int(self._words[header.HEARTBEAT]))
+        return Supervisor(node, joined, lambda: NodeProcess(command, file, layout),
+                          lambda: self._words[header.HEARTBEAT], self._work_in_background)
 
-    def _unmap(self) -> None:
-        """Frees the file's memory, but keeps a copy of the header for `stats`."""
-        if self._shared:
-            self._parameters.detach()
-            copy = memoryview(bytearray(self._shared.memory[:header.HEADER_BYTES]))
-            self._shared, self._words, self._doubles = None, copy.cast("q"), copy.cast("d")
+    def _hook(self, optimizers: Sequence[Any], adam_correction: bool) -> None:
+        self._observer.review()
+        steps = OptimizerSteps(optimizers, self._before_step, self._after_step,
+                               (lambda: gain(self.size, self.progress())) if adam_correction else None)
+        steps.install(self._cleanup)
+
+    def _log_join(self, age: int) -> None:
+        joined, size = self._supervisor.joined, self.size
+        donor = joined.get("donor") or "a peer"
+        LOG.info("starling: joined the group '%s' at %s as rank %d of %d, %s", self._group, self.address, self.rank,
+                 size, f"and took the model of {donor}" if joined.get("adopted") else "with its own model")
+        if age and joined.get("adopted"):
+            LOG.warning("starling: the loaded weights, trained for %d steps, were replaced by the group's model from "
+                        "%s. To continue from them instead, join a new group", age, donor)
+        self._logged_size = max(size, 1)
+
+    def _work_in_background(self) -> bool:
+        """Runs on the supervisor's thread. Returns whether to call it again at once."""
+        size = self.size
+        if self._logged_size and size and size != self._logged_size:
+            change = abs(size - self._logged_size)
+            LOG.info("starling: %s %s the group '%s'; this member is now rank %d of %d",
+                     "a member" if change == 1 else f"{change} members",
+                     "joined" if size > self._logged_size else "left", self._group, self.rank, size)
+            self._logged_size = size
+        queues = self._queues
+        try:
+            return queues is not None and queues.serve_snapshot()
+        except Exception:
+            # The training thread may be converting the model. If the error lasts, that thread's next step raises it.
+            LOG.debug("starling: the model could not be read in the background", exc_info=True)
+            return False
+
+    def _set_header(self, new: Header) -> None:
+        self._header, self._words, self._doubles = new, new.words, new.doubles
+
+    def _disconnect(self) -> None:
+        """Drops all references to the file and the model, but keeps a copy of the header for `stats`."""
+        _MEMBERS.discard(self)
+        self._queues, self._parameters, self._observer = None, None, Observer()
+        self._set_header(self._header.copy())
 
     @property
     def rank(self) -> int:
@@ -139,15 +145,38 @@ class Member:
     def progress(self) -> float:
         """Returns the mean step count of the live members, for learning-rate schedules and for stopping.
 
-        While the node is down, this member's steps are added to the last known mean.
+        It continues from a loaded state. While the node is down, this member's steps are added to the last mean.
         """
-        unreported = self._words[header.STEPS] - self._beat[2] if self._silent_seconds() > SILENT_SECONDS else 0
+        unreported = self._steps - self._beat[2] if self._silent_seconds() > SILENT_SECONDS else 0
         return float(self._doubles[header.PROGRESS] + unreported)
+
+    def state_dict(self) -> dict[str, Any]:
+        """Returns what a checkpoint needs beside the model and the optimizer, as a dict of plain numbers."""
+        return {"version": STATE_VERSION, "progress": self.progress()}
+
+    def load_state_dict(self, state: Mapping[str, Any]) -> None:
+        """Continues `progress` from a result of `state_dict`.
+
+        Prefer `join(..., state=state)`, which also tells the group how far the loaded model has been trained.
+        """
+        progress = saved_progress(state)
+        if not self._queues:
+            raise StarlingError("load_state_dict() cannot be called after leave()")
+        self._words[header.RESUMED_PROGRESS] = max(0, progress - self._steps)
+        self._await_heartbeats()
+
+    def _await_heartbeats(self) -> None:
+        """Waits until the node has seen the header as it is now: the first beat may have been under way."""
+        deadline = time.monotonic() + 2 * SILENT_SECONDS
+        for _ in range(2):
+            beat = self._words[header.HEARTBEAT]
+            while self._words[header.HEARTBEAT] == beat and time.monotonic() < deadline:
+                time.sleep(SLEEP_SECONDS)
 
     def stats(self) -> dict[str, float]:
         """Returns this member's counters and gauges, which docs/pytorch.md lists."""
         return {
-            "steps": self._words[header.STEPS], "progress": self.progress(), "rank": self.rank, "size": self.size,
+            "steps": self._steps, "progress": self.progress(), "rank": self.rank, "size": self.size,
             **{name: self._words[index] for name, index in header.INTEGER_STATS.items()},
             **{name: self._doubles[index] for name, index in header.FLOAT_STATS.items()},
             "hook_seconds": self._hook_seconds, "wait_seconds": self._wait_seconds,
@@ -160,23 +189,22 @@ class Member:
     @contextlib.contextmanager
     def step(self) -> Iterator[None]:
         """Wraps one in-place update of a model that joined without an optimizer. Compute the gradient before."""
-        self._before_step()
+        self._before_step(None)
         yield
-        self._after_step()
+        self._after_step(True, None, self._steps + 1)
 
     @contextlib.contextmanager
     def paused(self) -> Iterator[None]:
         """Neither sends nor mixes inside the block, so that it may swap other weights in for evaluation."""
         self._pause_depth += 1
-        if self._pause_depth == 1:
-            self._words[header.PAUSES] += 1
         try:
+            if self._queues:
+                self._queues.set_paused(True)
             yield
         finally:
             self._pause_depth -= 1
-            if self._pause_depth == 0:
-                self._parameters.publish()
-                self._words[header.PAUSES] += 1
+            if self._queues:
+                self._queues.set_paused(self._pause_depth > 0)
 
     def finish(self, timeout: float | None = None) -> int:
         """Waits until all live members have called `finish`, and sets the model to the mean of their models.
@@ -187,9 +215,9 @@ class Member:
 
         The mean leaves out a model that has diverged, and replaces it. If all have diverged, the result is 0.
         """
-        if self._pause_depth or not self._shared:
+        if self._pause_depth or not self._queues:
             raise StarlingError("finish() cannot be called inside paused() or after leave()")
-        self._parameters.publish()
+        self._observer.conclude(self._steps)
         self._words[header.FINISH] += 1
         try:
             return self._await_consensus(timeout)
@@ -204,14 +232,15 @@ class Member:
                 LOG.warning("starling: no final consensus, because %s; this member is left out of it",
                             f"not all members finished within {timeout} s" if is_late else "the node is down")
                 return 0
-            self._mix()
+            self._serve()
             time.sleep(SLEEP_SECONDS)
-        self._mix_all()
+        self._serve()
         return int(self._words[header.CONSENSUS_SIZE])
 
     def leave(self) -> None:
-        """Stops the node and frees the shared memory. The model and the optimizer remain usable."""
-        self._cleanup.close()
+        """Stops the node, removes the hooks and frees the shared memory. The model and the optimizer remain usable."""
+        with self._cleanup:
+            self._observer.conclude(self._steps)
 
     def __enter__(self) -> Member:
         return self
@@ -219,51 +248,80 @@ class Member:
     def __exit__(self, *exception: object) -> None:
         self.leave()
 
-    def _before_step(self) -> None:
+    def _before_step(self, optimizer: int | None) -> None:
         """Mixes before the optimizer's update; mixing after it would shrink the update before any peer has seen it."""
-        if self._pause_depth or not self._shared:
+        if self._pause_depth or not self._queues:
             return
         start = time.perf_counter()
-        self._mix()
+        if optimizer is not None:
+            self._observer.before_step(optimizer)
+        self._queues.serve_inbox(optimizer)
         mixed = time.perf_counter()
         self._hook_seconds += mixed - start
         if self._must_wait():
             while self._must_wait():
                 time.sleep(SLEEP_SECONDS)
-                self._mix()
+                self._serve(optimizer)
             self._wait_seconds += time.perf_counter() - mixed
 
-    def _after_step(self) -> None:
+    def _after_step(self, counts: bool, optimizer: Any, optimizer_steps: int) -> None:
         start = time.perf_counter()
-        self._parameters.publish()
-        self._silent_seconds()
-        self._words[header.STEPS] += 1
+        if counts:
+            self._silent_seconds()
+            if self._reports_learning_rate and optimizer is not None:
+                self._doubles[header.LEARNING_RATE] = max(float(each.get("lr") or 0) for each in optimizer.param_groups)
+            self._words[header.STEPS] = self._steps = self._steps + 1
+        if self._queues:
+            self._queues.serve_outbox()
+        self._observer.after_step(optimizer, optimizer_steps)
         self._hook_seconds += time.perf_counter() - start
 
     def _must_wait(self) -> bool:
-        is_ahead = self._words[header.STEPS] >= self._words[header.STEP_LIMIT]
-        return is_ahead and self._silent_seconds() <= SILENT_SECONDS
+        return self._steps >= self._words[header.STEP_LIMIT] and self._silent_seconds() <= SILENT_SECONDS
 
     def _silent_seconds(self) -> float:
         """Returns the time since the heartbeat was last seen to change, and notes the step count at that time."""
         beat, now = self._words[header.HEARTBEAT], time.monotonic()
         if beat != self._beat[0]:
-            self._beat = (beat, now, self._words[header.STEPS])
+            self._beat = (beat, now, self._steps)
         return now - self._beat[1]
 
-    def _mix(self) -> None:
-        if self._shared:
-            self._shared.drain_inbox(self._parameters.mix)
+    def _serve(self, optimizer: int | None = None) -> None:
+        """Serves both queues while the trainer waits for the node."""
+        if queues := self._queues:
+            queues.serve_inbox(optimizer)
+            queues.serve_outbox()
 
-    def _mix_all(self) -> None:
-        """Applies both inboxes. It retries for a moment, because the node may hold the lock of one."""
-        deadline = time.monotonic() + SILENT_SECONDS
-        drained = 0
 
-        def mix(inbox: int) -> None:
-            nonlocal drained
-            self._parameters.mix(inbox)
-            drained += 1
+def saved_progress(state: Mapping[str, Any]) -> int:
+    """Returns the progress in a result of `Member.state_dict`, in whole steps."""
+    progress = state.get("progress") if isinstance(state, Mapping) else None
+    if not isinstance(progress, (int, float)) or not 0 <= progress < 2 ** 53:
+        raise ValueError("the state must be a result of Member.state_dict(), with a 'progress' of 0 or more")
+    if state.get("version", STATE_VERSION) != STATE_VERSION:
+        raise ValueError(f"the state has version {state['version']}, but this package reads version {STATE_VERSION}")
+    return round(progress)
 
-        while self._shared and self._shared.has_pushes() and drained < 2 and time.monotonic() < deadline:
-            self._shared.drain_inbox(mix)
+
+def members_of_this_thread(group: str) -> list[Member]:
+    return [each for each in list(_MEMBERS) if each._group == group and each._thread is threading.current_thread()]
+
+
+def _disown_members() -> None:
+    """A forked child shares the file with its parent, and must neither serve the queues nor stop the node."""
+    for member in list(_MEMBERS):
+        member._disconnect()
+        member._cleanup = contextlib.ExitStack()
+
+
+def _pause_members() -> None:
+    """A daemon thread that is inside PyTorch when the interpreter ends aborts the process."""
+    for member in list(_MEMBERS):
+        if queues := member._queues:
+            queues.set_paused(True)
+
+
+_MEMBERS: set[Member] = set()
+atexit.register(_pause_members)
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_disown_members)

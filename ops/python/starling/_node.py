@@ -3,7 +3,6 @@ from __future__ import annotations
 
 import contextlib
 import json
-import logging
 import os
 import re
 import select
@@ -15,9 +14,10 @@ from typing import IO, Any, Callable, Mapping
 
 from ._errors import StarlingError
 from ._launcher import find_launcher
+from ._log import LOG
 
-LOG = logging.getLogger("starling")
-POLL_SECONDS = 0.25
+POLL_SECONDS = 0.05
+BUSY_POLL_SECONDS = 0.001
 HUNG_SECONDS = 30.0
 # A starting node has no heartbeat yet. The limit doubles with each start that exceeds it, for very busy machines.
 START_SECONDS = 60.0
@@ -35,6 +35,8 @@ def command_line(file: IO[bytes], options: Mapping[str, Any]) -> list[str]:
     for name, value in options.items():
         if isinstance(value, (list, tuple)):
             value = ",".join(map(str, value)) or None
+        if isinstance(value, bool):
+            value = str(value).lower()
         if value is not None:
             command.append(f"--{name.replace('_', '-')}={value}")
     return command
@@ -109,14 +111,18 @@ class NodeProcess:
 
 
 class Supervisor:
-    """Restarts a node that has ended or hangs, from a daemon thread, so that the trainer never waits for it."""
+    """Restarts a node that has ended or hangs, from a daemon thread, so that the trainer never waits for it.
+
+    The thread also calls `meanwhile` at each poll, and polls faster while that returns True.
+    """
 
     def __init__(self, node: NodeProcess, joined: dict[str, Any], start: Callable[[], NodeProcess],
-                 heartbeat: Callable[[], int]) -> None:
+                 heartbeat: Callable[[], int], meanwhile: Callable[[], bool] = lambda: False) -> None:
         self.node = node
         self.joined = joined
         self._start = start
         self._heartbeat = heartbeat
+        self._meanwhile = meanwhile
         self._start_seconds = START_SECONDS
         self._stopping = threading.Event()
         self._thread = threading.Thread(target=self._supervise, name="starling-supervisor", daemon=True)
@@ -141,16 +147,15 @@ class Supervisor:
 
     def _watch(self) -> float | None:
         """Returns the node's uptime once it has ended, or None once the supervisor is stopped."""
-        # Polls are counted instead of clock time, so that a suspended machine does not look like a hung node.
-        polls = polls_at_beat = 0
+        # Waits are summed instead of reading a clock, so that a suspended machine does not look like a hung node.
+        uptime_seconds = silent_seconds = 0.0
         beat = self._heartbeat()
-        while not self._stopping.wait(POLL_SECONDS):
-            polls += 1
+        while not self._stopping.wait(seconds := BUSY_POLL_SECONDS if self._meanwhile() else POLL_SECONDS):
+            uptime_seconds += seconds
             if self.node.process.poll() is not None:
-                return polls * POLL_SECONDS
-            if beat != (beat := self._heartbeat()):
-                polls_at_beat = polls
-            elif (polls - polls_at_beat) * POLL_SECONDS >= HUNG_SECONDS:
+                return uptime_seconds
+            silent_seconds = 0.0 if beat != (beat := self._heartbeat()) else silent_seconds + seconds
+            if silent_seconds >= HUNG_SECONDS:
                 self.node.process.kill()
         return None
 
@@ -161,6 +166,7 @@ class Supervisor:
             nonlocal silent_polls, beat
             if self._stopping.is_set():
                 raise InterruptedError
+            self._meanwhile()
             silent_polls = 0 if beat != (beat := self._heartbeat()) else silent_polls + 1
             if silent_polls * READ_MILLISECONDS > 1000 * self._start_seconds:
                 self.node.process.kill()
@@ -185,4 +191,5 @@ def _close_inherited_inputs() -> None:
 
 
 _PROCESSES: weakref.WeakSet[NodeProcess] = weakref.WeakSet()
-os.register_at_fork(after_in_child=_close_inherited_inputs)
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_close_inherited_inputs)

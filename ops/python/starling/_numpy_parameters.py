@@ -1,54 +1,85 @@
 """NumPy arrays as a member's parameters."""
 from __future__ import annotations
 
-from typing import Any, Mapping
+from typing import Any, Iterator, Mapping, Sequence
 
 import numpy as np
 
-from ._shared_file import SharedFile
+from ._exclusion import Exclusion
+from ._parameters import boxes, overlapping
 
 
 class NumpyParameters:
-    """Mirrors the arrays in the shared file, because an array's memory cannot be replaced."""
+    """Reads and changes the arrays in place, in row-major order."""
 
-    def __init__(self, arrays: Mapping[str, Any]) -> None:
+    def __init__(self, arrays: Mapping[Any, Any], exclusion: Exclusion) -> None:
+        exclusion.require_matches([str(name) for name in arrays])
+        self._named: list[tuple[str, Any]] = []
         for name, array in arrays.items():
+            if exclusion.matches(str(name)):
+                continue
             if not isinstance(array, np.ndarray) or array.dtype.kind != "f" or not array.flags.writeable:
                 raise TypeError(f"'{name}' must be a writable NumPy array of floating-point numbers")
-        self._arrays = {name: array for name, array in arrays.items() if array.size}
-        self._mirrors: list[Any] = []
-        self._theta: Any = None
-        self._inboxes: list[tuple[Any, Any]] = []
+            if array.size:
+                self._named.append((str(name), array))
+        self._drop_aliases()
+        self._views = [np.asarray(a).reshape(-1) if a.flags.c_contiguous else np.asarray(a) for _, a in self._named]
+        self._bounds: list[int] = []
+
+    def _drop_aliases(self) -> None:
+        """Keeps one of several arrays with the same memory, which would otherwise get each move several times."""
+        kept: dict[int, list[tuple[str, Any]]] = {}
+        for name, array in sorted(self._named, key=lambda named: -named[1].size):
+            others = kept.setdefault(id(array if array.base is None else array.base), [])
+            shared = [(other_name, other) for other_name, other in others if np.shares_memory(array, other)]
+            if not shared:
+                others.append((name, array))
+            elif not np.isin(_addresses(array), _addresses(shared[0][1])).all():
+                raise TypeError(f"'{name}' and '{shared[0][0]}' overlap in part: pass the array that holds both")
+        names = {name for others in kept.values() for name, _ in others}
+        self._named = [(name, array) for name, array in self._named if name in names]
 
     def layout(self) -> dict[str, Any]:
-        tensors = [{"name": str(name), "shape": a.shape, "type": a.dtype.name} for name, a in self._arrays.items()]
-        return {"tensors": tensors, "frozen": []}
+        tensors = [{"name": name, "shape": array.shape, "type": array.dtype.name} for name, array in self._named]
+        return {"tensors": tensors, "copied": [], "frozen": []}
 
-    def attach(self, file: SharedFile) -> None:
-        def view(offset: int, *shape: int) -> Any:
-            return np.ndarray(shape, np.float32, file.memory, offset)
+    def place(self, offsets: Sequence[int], length: int) -> None:
+        self._bounds = [*offsets, length]
 
-        regions = file.regions
-        blocks, length = regions["blocks"], regions["blockLength"]
-        self._theta = view(regions["parameters"], blocks, length)
-        self._inboxes = [(view(mean, blocks, length), view(weights, blocks, 1))
-                         for mean, weights in zip(regions["inboxes"], regions["weights"])]
-        self._mirrors = [view(offset, *a.shape) for offset, a in zip(regions["tensors"], self._arrays.values())]
-        self.publish()
+    def open_for(self, optimizer: int | None) -> None:
+        """Does nothing, because any step may change all arrays."""
 
-    def publish(self) -> None:
-        for array, mirror in zip(self._arrays.values(), self._mirrors):
-            mirror[...] = array
+    def has_waiting_moves(self) -> bool:
+        return False
 
-    def mix(self, inbox: int) -> None:
-        self.publish()
-        mean, weights = self._inboxes[inbox]
-        if weights.max() == 1:
-            np.copyto(self._theta, mean, where=weights == 1)  # The sum would keep a NaN, because 0 * NaN is NaN.
-        # One assignment, because the node may be reading θ and must not see it scaled but not yet summed.
-        self._theta[...] = (1 - weights) * self._theta + weights * mean
-        for array, mirror in zip(self._arrays.values(), self._mirrors):
-            array[...] = mirror
+    def read(self, offset: int, values: memoryview) -> None:
+        np.frombuffer(values, np.float32).fill(0)
+        for box, part in self._parts(offset, values):
+            part[...] = box
 
-    def detach(self) -> None:
-        self._theta, self._inboxes, self._mirrors = None, [], []
+    def add(self, offset: int, values: memoryview) -> None:
+        for box, part in self._parts(offset, values):
+            box += part
+
+    def assign(self, offset: int, values: memoryview) -> None:
+        for box, part in self._parts(offset, values):
+            box[...] = part
+
+    def complete_join(self) -> None:
+        """Does nothing, because arrays are never only copied."""
+
+    def _parts(self, offset: int, values: memoryview) -> Iterator[tuple[Any, Any]]:
+        """Yields views of the arrays in a fragment, each with its part of `values`."""
+        floats = np.frombuffer(values, np.float32)
+        end = offset + len(floats)
+        for index in overlapping(self._bounds, offset, end):
+            view, first = self._views[index], self._bounds[index]
+            position = max(first - offset, 0)
+            for box in boxes(view, max(offset - first, 0), min(end - first, view.size)):
+                yield box, floats[position:position + box.size].reshape(box.shape)
+                position += box.size
+
+
+def _addresses(array: Any) -> Any:
+    steps = [np.arange(size) * stride for size, stride in zip(array.shape, array.strides)]
+    return array.ctypes.data + sum(np.ix_(*steps))

@@ -1,25 +1,64 @@
 """The interface between a member and the library that holds its parameters."""
 from __future__ import annotations
 
-from typing import Any, Protocol
-
-from ._shared_file import SharedFile
+from bisect import bisect_left, bisect_right
+from typing import Any, Iterator, Protocol, Sequence
 
 
 class Parameters(Protocol):
-    """A model's tensors, and their float32 image θ in the shared file."""
+    """A model's tensors as the float32 vector θ. The tensors stay in their own memory.
+
+    `values` holds the bytes of the float32 values of the fragment that begins at `offset`. The cost of a call must
+    follow the length of the fragment.
+    """
 
     def layout(self) -> dict[str, Any]:
-        """Describes the shared and the frozen tensors, which must be the same on all members."""
+        """Describes the mixed, the copied and the frozen tensors, which must be the same on all members."""
 
-    def attach(self, file: SharedFile) -> None:
-        """Places the tensors in θ, or mirrors them there."""
+    def place(self, offsets: Sequence[int], length: int) -> None:
+        """Notes where the mixed and the copied tensors begin in θ."""
 
-    def publish(self) -> None:
-        """Copies the mirrored tensors to θ."""
+    def open_for(self, optimizer: int | None) -> None:
+        """Lets writes change only the tensors of the optimizer with this index, or all for None.
 
-    def mix(self, inbox: int) -> None:
-        """Sets θ ← (1 − W)·θ + W·M with the inbox's mean M and per-block weights W, and updates mirrored tensors."""
+        Writes to other tensors wait, and are applied by the next call that opens those tensors.
+        """
 
-    def detach(self) -> None:
-        """Gives the tensors private memory again, and drops all references to the file."""
+    def has_waiting_moves(self) -> bool:
+        """Returns whether a write waits for `open_for`."""
+
+    def read(self, offset: int, values: memoryview) -> None:
+        """Copies a fragment to `values`."""
+
+    def add(self, offset: int, values: memoryview) -> None:
+        """Adds `values` to a fragment."""
+
+    def assign(self, offset: int, values: memoryview) -> None:
+        """Replaces a fragment with `values`."""
+
+    def complete_join(self) -> None:
+        """Adopts the copied tensors that have been assigned so far. Later assignments leave them alone."""
+
+
+def overlapping(bounds: Sequence[int], start: int, end: int) -> range:
+    """Returns the indices i of the intervals [bounds[i], bounds[i + 1]) that overlap [start, end)."""
+    return range(max(0, bisect_right(bounds, start) - 1), min(len(bounds) - 1, bisect_left(bounds, end)))
+
+
+def boxes(array: Any, start: int, end: int) -> Iterator[Any]:
+    """Yields views of an array or tensor with any strides that together hold its elements `start` to `end` − 1.
+
+    The elements are counted in row-major order. There are at most two views per dimension.
+    """
+    if array.ndim == 1:
+        yield array[start:end]
+        return
+    row_length = 1
+    for size in array.shape[1:]:
+        row_length *= size
+    while start < end:
+        row, column = divmod(start, row_length)
+        rows = 0 if column else (end - start) // row_length
+        count = rows * row_length or min(end - start, row_length - column)
+        yield from [array[row:row + rows]] if rows else boxes(array[row], column, column + count)
+        start += count

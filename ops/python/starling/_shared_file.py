@@ -3,18 +3,19 @@ from __future__ import annotations
 
 import mmap
 import os
+import struct
 import sys
 import tempfile
 import threading
-from typing import IO, Any, Callable
+from typing import IO, Any, Mapping
 
 from ._errors import StarlingError
 
-if sys.platform != "win32":
-    import fcntl
-
-VERSION = 1
+VERSION = 2
 HEADER_BYTES = 4096
+RECORD_BYTES = 64
+# The kind of an inbox record that is added to the model. Any other kind replaces its fragment.
+MOVE = 0
 
 # Indices of the header's 64-bit words.
 LOADED = 8
@@ -22,15 +23,22 @@ STEPS = 9
 LOSS = 10
 PAUSES = 11
 FINISH = 12
-ACTIVE = 13
 WITHDRAWN = 14
-FILLED = 16
+LEARNING_RATE = 15
+INBOX_DONE = 18
+OUTBOX_DONE = 19
+SERVING_NS = 20
+RESUMED_PROGRESS = 21
+RESUMED_AGE = 22
 HEARTBEAT = 24
 STEP_LIMIT = 25
 FINISHED = 26
 RANK_SIZE = 27
 PROGRESS = 28
 CONSENSUS_SIZE = 29
+INBOX_POSTED = 30
+OUTBOX_POSTED = 31
+SNAPSHOT_WANTED = 45
 INTEGER_STATS = {
     "pushes_sent": 32, "pushes_received": 33, "pushes_applied": 34, "pushes_rejected": 35,
     "bytes_sent": 36, "bytes_received": 37, "bits": 38, "node_starts": 42}
@@ -70,7 +78,7 @@ class OrderedWords:
     """The header's integers, which are loaded and stored in program order, as Java's volatile fields are.
 
     ARM reorders plain accesses. The node could then see FINISH before the last STEPS, which cancels the request,
-    or see STEPS, PAUSES, LOADED and FILLED out of order with the writes to θ that they announce.
+    or see OUTBOX_DONE before the values that it announces.
     """
 
     def __init__(self, words: Any) -> None:
@@ -87,42 +95,55 @@ class OrderedWords:
         fence()
 
 
+class Queue:
+    """The records and the values of the inbox or the outbox."""
+
+    _REQUEST = struct.Struct("<4q")
+    _ANSWER = struct.Struct("<2q")
+
+    def __init__(self, memory: memoryview, region: Mapping[str, int]) -> None:
+        self._records = memory[region["records"]:]
+        self._slots = region["slots"]
+        self._values = memory[region["values"]:region["values"] + 4 * region["capacity"]]
+
+    def record(self, number: int) -> tuple[int, memoryview, int]:
+        """Returns a record's offset in θ, the bytes of its float32 values, and its kind."""
+        offset, count, position, kind = self._REQUEST.unpack_from(self._records, self._start(number))
+        return offset, self._values[4 * position:4 * (position + count)], kind
+
+    def answer(self, number: int, steps: int, inbox_done: int) -> None:
+        """Notes in a record of the outbox which steps and moves its values contain."""
+        self._ANSWER.pack_into(self._records, self._start(number) + 3 * 8, steps, inbox_done)
+
+    def _start(self, number: int) -> int:
+        return RECORD_BYTES * (number % self._slots)
+
+
+class Header:
+    """The header's words as integers and as floating-point numbers."""
+
+    def __init__(self, memory: memoryview) -> None:
+        self._memory = memory[:HEADER_BYTES]
+        self.words = OrderedWords(self._memory.cast("q"))
+        self.doubles: Any = self._memory.cast("d")
+
+    def copy(self) -> Header:
+        """Returns a header in private memory, which the node does not see."""
+        return Header(memoryview(bytearray(self._memory)))
+
+
 class SharedFile:
-    """A mapping of the file, which the node has sized and described in its `mapped` event."""
+    """A mapping of the file, which the node has sized and described in its `mapped` event.
 
-    def __init__(self, file: IO[bytes], regions: dict[str, Any]) -> None:
-        if regions["version"] != VERSION:
+    The file is unmapped when the last reference to this object or one of its parts is dropped.
+    """
+
+    def __init__(self, file: IO[bytes], mapped: Mapping[str, Any]) -> None:
+        if mapped["version"] != VERSION:
             raise StarlingError(
-                f"the node's shared file has version {regions['version']}, but this package reads version {VERSION}: "
+                f"the node's shared file has version {mapped['version']}, but this package reads version {VERSION}: "
                 "install the package that came with the node")
-        self._file = file
-        self.regions = regions
-        self.memory = mmap.mmap(file.fileno(), regions["bytes"])
-        header = memoryview(self.memory)[:HEADER_BYTES]
-        self.words: Any = OrderedWords(header.cast("q"))
-        self.doubles: Any = header.cast("d")
-
-    def drain_inbox(self, mix: Callable[[int], None]) -> None:
-        """Calls `mix` with the index of an inbox that holds pushes, if there is one. Never waits.
-
-        The node fills the active inbox while the trainer reads the other. Byte i of the file is the lock of
-        inbox i; the lock is also the memory fence, and the kernel releases it if its holder dies.
-        """
-        words = self.words
-        if words[FILLED + words[ACTIVE]] and not words[FILLED + 1 - words[ACTIVE]]:
-            words[ACTIVE] ^= 1
-        inbox = 1 - words[ACTIVE]
-        if not words[FILLED + inbox]:
-            return
-        try:
-            fcntl.lockf(self._file, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, inbox)
-        except (BlockingIOError, PermissionError):
-            return
-        try:
-            mix(inbox)
-            words[FILLED + inbox] = 0
-        finally:
-            fcntl.lockf(self._file, fcntl.LOCK_UN, 1, inbox)
-
-    def has_pushes(self) -> bool:
-        return bool(self.words[FILLED] or self.words[FILLED + 1])
+        memory = memoryview(mmap.mmap(file.fileno(), mapped["bytes"]))
+        self.header = Header(memory)
+        self.inbox = Queue(memory, mapped["inbox"])
+        self.outbox = Queue(memory, mapped["outbox"])

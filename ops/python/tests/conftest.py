@@ -1,10 +1,14 @@
 """Fixtures. The nodes are real: build Starling first, or set STARLING_HOME."""
+import contextlib
 import os
 import socket
 import uuid
 
 import pytest
 import torch
+from fake_node import FakeNode
+
+import starling
 
 torch.set_num_threads(1)
 # The nodes of the tests are short-lived, and start faster without the optimizing compiler.
@@ -22,3 +26,22 @@ def new_group():
 @pytest.fixture
 def group():
     return new_group()
+
+
+@pytest.fixture
+def fake(monkeypatch):
+    """Returns a `join` whose node is a FakeNode, and which returns the member and that node."""
+    monkeypatch.setattr("starling._node.find_launcher", lambda: "starling")
+    monkeypatch.setattr("starling._member.SILENT_SECONDS", 0.05)
+    with contextlib.ExitStack() as cleanup:
+        def join(*arguments, donor=None, refusal=None, **keywords):
+            def start(*node_arguments):
+                join.nodes.append(FakeNode(*node_arguments, donor, refusal))
+                return join.nodes[-1]
+
+            monkeypatch.setattr("starling._member.NodeProcess", start)
+            member = starling.join(*arguments, **{"group": f"g{len(join.nodes)}", **keywords})
+            return cleanup.enter_context(member), join.nodes[-1]
+
+        join.nodes = []
+        yield join

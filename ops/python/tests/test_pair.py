@@ -12,7 +12,7 @@ from support import TIMEOUT_SECONDS, Trainer, differing, until
 
 import starling
 
-# An integer buffer, which each member keeps for itself.
+# An integer buffer, which is copied at join and then counts each member's own batches.
 LOCAL = {"norm.num_batches_tracked"}
 
 
@@ -22,7 +22,8 @@ class Pair:
         self.first, self.second = Trainer(seed=1), Trainer(seed=2)
         self.members = []
         for trainer in (self.first, self.second):
-            self.members.append(cleanup.enter_context(starling.join(trainer.model, trainer.optimizer, **self.group)))
+            member = starling.join(trainer.model, trainer.optimizer, replace=False, **self.group)
+            self.members.append(cleanup.enter_context(member))
             if trainer is self.first:
                 for _ in range(10):
                     trainer.step()
@@ -46,7 +47,7 @@ def pair():
 
 
 def test_a_late_joiner_starts_from_its_peers_model(pair):
-    assert pair.differing_after_join == LOCAL
+    assert pair.differing_after_join == set()
 
 
 def test_ranks_are_distinct_and_progress_is_shared(pair):
@@ -128,7 +129,7 @@ def test_a_member_with_other_frozen_parameters_is_refused_and_keeps_its_model(pa
     for trainer in (other, untouched):
         trainer.model.frozen.bias.data[0] += 1
     with pytest.raises(starling.StarlingError, match="frozen.bias"):
-        starling.join(other.model, other.optimizer, **pair.group)
+        starling.join(other.model, other.optimizer, replace=False, **pair.group)
     other.step()
     untouched.step()
     assert differing(other.model, untouched.model) == set()

@@ -1,0 +1,76 @@
+"""Finds the optimizer inside wrappers, reads its state, and hooks its step."""
+from __future__ import annotations
+
+import contextlib
+import functools
+import types
+from typing import Any, Callable, Iterator
+
+# The attributes in which Accelerate, Lightning and Opacus keep the optimizer that they wrap.
+INNER_ATTRIBUTES = ("optimizer", "_optimizer", "original_optimizer")
+
+
+def unwrapped_optimizers(given: Any) -> list[Any]:
+    """Returns the distinct innermost optimizers of one optimizer, a list of them, or None.
+
+    Only the innermost step changes the parameters: a wrapper skips it while gradients accumulate or overflow.
+    """
+    found = {}
+    for optimizer in [] if given is None else given if isinstance(given, (list, tuple)) else [given]:
+        if not hasattr(optimizer, "param_groups"):
+            raise TypeError(f"the optimizer is a {type(optimizer).__name__}, but must be a torch.optim.Optimizer")
+        while inner := [each for name in INNER_ATTRIBUTES
+                        if hasattr(each := vars(optimizer).get(name), "param_groups") and each is not optimizer]:
+            optimizer = inner[0]
+        found[id(optimizer)] = optimizer
+    return list(found.values())
+
+
+def steps_in_state(optimizer: Any) -> int:
+    """Returns the steps that the optimizer's state counts, or 1 for a state without a count, such as momentum."""
+    states = [state for state in getattr(optimizer, "state", {}).values() if isinstance(state, dict) and state]
+    return max((int(state.get("step", 1)) for state in states), default=0)
+
+
+@contextlib.contextmanager
+def hooked(optimizer: Any, before: Callable[[], None], after: Callable[[], None]) -> Iterator[None]:
+    """Calls `before` and `after` around each `optimizer.step()` within the block."""
+    if hasattr(optimizer, "_optimizer_step_pre_hooks"):
+        with optimizer.register_step_pre_hook(lambda *_: before()), \
+                optimizer.register_step_post_hook(lambda *_: after()):
+            yield
+        return
+
+    # PyTorch 1.13 has no step hooks.
+    def around(step: Callable[[], Any]) -> Any:
+        before()
+        result = step()
+        after()
+        return result
+
+    with wrapped_step(optimizer, around):
+        yield
+
+
+@contextlib.contextmanager
+def wrapped_step(optimizer: Any, around: Callable[[Callable[[], Any]], Any]) -> Iterator[None]:
+    """Passes each `optimizer.step()` within the block to `around`, which must call it."""
+    original, was_replaced = optimizer.step, "step" in vars(optimizer)
+    active = [around]
+
+    # Schedulers need `step` to be a bound method with the original's attributes.
+    @functools.wraps(original)
+    def step(_: Any, *args: Any, **kwargs: Any) -> Any:
+        return active[0](lambda: original(*args, **kwargs)) if active else original(*args, **kwargs)
+
+    optimizer.step = method = types.MethodType(step, optimizer)
+    try:
+        yield
+    finally:
+        # A scheduler may have wrapped the method since. It then stays in place, and only calls the original.
+        active.clear()
+        if vars(optimizer).get("step") is method:
+            if was_replaced:
+                optimizer.step = original
+            else:
+                del optimizer.step

@@ -1,0 +1,79 @@
+"""Turns the steps of optimizers into the steps of a member."""
+from __future__ import annotations
+
+import contextlib
+import sys
+from typing import Any, Callable, Sequence
+
+from ._adam_correction import AdamCorrection
+from ._optimizers import hooked, wrapped_step
+
+
+class Observer:
+    """Watches the training for mistakes. This base class, for NumPy, knows of none."""
+
+    def review(self) -> None:
+        """Looks at the model and the optimizers, once the member has joined."""
+
+    def before_step(self, optimizer: int) -> None:
+        """Runs before each step of the optimizer with this index."""
+
+    def after_step(self, optimizer: Any, steps: int) -> None:
+        """Runs after each step. `steps` counts those of this optimizer, which is None for `Member.step`."""
+
+    def conclude(self, steps: int) -> None:
+        """Runs when the member finishes or leaves after so many steps."""
+
+
+class OptimizerSteps:
+    """Hooks the optimizers. Those that take turns make one step of the member per round.
+
+    A new round begins when an optimizer steps for the second time in a round, so any pattern of steps counts.
+    """
+
+    def __init__(self, optimizers: Sequence[Any], before: Callable[[int], None],
+                 after: Callable[[bool, Any, int], None], adam_gain: Callable[[], float] | None) -> None:
+        """`before` gets the optimizer's index; `after` whether a round has begun, the optimizer, and its steps."""
+        self._optimizers = optimizers
+        self._before_step, self._after_step = before, after
+        self._adam_gain = adam_gain
+        self._corrections = [AdamCorrection(optimizer) for optimizer in optimizers] if adam_gain else []
+        self._steps = [0] * len(optimizers)
+        self._is_stepping = [False] * len(optimizers)
+        self._round = set(range(len(optimizers)))
+
+    def install(self, cleanup: contextlib.ExitStack) -> None:
+        """Adds the hooks, which `cleanup` removes."""
+        for index, optimizer in enumerate(self._optimizers):
+            cleanup.enter_context(hooked(optimizer, _eager(self._before, index), _eager(self._after, index)))
+            if self._corrections:
+                cleanup.enter_context(wrapped_step(optimizer, self._corrections[index].restoring))
+
+    def _before(self, index: int) -> None:
+        self._is_stepping[index] = True
+        self._before_step(index)
+        if self._adam_gain:
+            self._corrections[index].apply(self._adam_gain())
+
+    def _after(self, index: int) -> None:
+        # An optimizer that calls the step of its base class runs the hooks twice.
+        if not self._is_stepping[index]:
+            return
+        self._is_stepping[index] = False
+        if self._corrections:
+            self._corrections[index].restore()
+        begins_round = index in self._round
+        if begins_round:
+            self._round.clear()
+        self._round.add(index)
+        self._steps[index] += 1
+        self._after_step(begins_round, self._optimizers[index], self._steps[index])
+
+
+def _eager(hook: Callable[[int], None], index: int) -> Callable[[], None]:
+    """Keeps `torch.compile` from tracing the hook as part of a compiled step."""
+    def call() -> None:
+        hook(index)
+
+    compiler = getattr(sys.modules.get("torch"), "compiler", None)
+    return compiler.disable(call) if compiler else call

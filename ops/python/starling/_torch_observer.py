@@ -1,0 +1,52 @@
+"""Decides when the training of a PyTorch module is audited."""
+from __future__ import annotations
+
+from typing import Any, Sequence
+
+import torch
+
+from ._errors import StarlingError
+from ._steps import Observer
+from ._torch_audit import Audit
+from ._torch_parameters import TorchParameters
+from ._torch_selection import Selection
+
+AUDIT_PERIOD_STEPS = 32
+
+
+class TorchObserver(Observer):
+    """Audits at `join`, at the first step and every 32nd, when a parameter group is added, and at the end."""
+
+    def __init__(self, selection: Selection, parameters: TorchParameters, optimizers: Sequence[Any]) -> None:
+        self._parameters = parameters
+        self._optimizers = optimizers
+        self._audit = Audit(selection, optimizers)
+        self._group_counts = [0] * len(optimizers)
+
+    def review(self) -> None:
+        self._group_counts = [len(optimizer.param_groups) for optimizer in self._optimizers]
+        if self._audit.has_changed():
+            self._audit.check()
+            if len(self._optimizers) > 1:
+                self._parameters.set_owners(self._audit.owners())
+
+    def before_step(self, optimizer: int) -> None:
+        if torch.cuda.is_initialized() and torch.cuda.is_current_stream_capturing():
+            raise StarlingError("optimizer.step() cannot be captured in a CUDA graph, because a replay would not "
+                                "gossip: capture only the forward and the backward pass")
+        if len(self._optimizers[optimizer].param_groups) != self._group_counts[optimizer]:
+            self.review()
+
+    def after_step(self, optimizer: Any, steps: int) -> None:
+        if steps == 1 or steps % AUDIT_PERIOD_STEPS == 0:
+            self._audit.check_ddp()
+            self._audit.note_gradients(optimizer, steps)
+            self.review()
+
+    def conclude(self, steps: int) -> None:
+        self._audit.check()
+        self._audit.check_hooks(steps)
+        if steps:
+            for optimizer in self._optimizers:
+                self._audit.note_gradients(optimizer, 0)
+            self._audit.report_unused(self._optimizers)
