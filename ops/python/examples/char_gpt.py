@@ -55,7 +55,7 @@ class Gpt(nn.Module):
     def forward(self, windows: Tensor) -> Tensor:
         """Returns the next-character loss of windows of shape (batch, CONTEXT + 1)."""
         x = self.tokens(windows[:, :-1]) + self.positions.weight
-        mask = torch.full((CONTEXT, CONTEXT), -math.inf, device=x.device).triu(1)
+        mask = torch.full((CONTEXT, CONTEXT), -math.inf, dtype=x.dtype, device=x.device).triu(1)
         for layer in self.layers:
             x = layer(x, mask)
         return F.cross_entropy(self.output(self.norm(x)).flatten(0, 1), windows[:, 1:].flatten())

@@ -1,20 +1,18 @@
-"""Compares Starling with DDP, DDP with PowerSGD, post-local SGD and DiLoCo on the GPT of char_gpt.py.
+"""Compares Starling with DDP, DDP with PowerSGD, post-local SGD and DiLoCo on the workloads of workloads.py.
 
     python compare.py --members 4 --steps 1500 --seeds 1,2,3 ddp,lr=0.02 diloco,lr=0.01,period=20 starling,lr=0.02
 
 Each member is a process with one thread. The method large-batch computes DDP's updates in a single process, which
-takes less CPU time. Prints one JSON line per run.
+takes less CPU time, and under the method alone the members never communicate. Prints one JSON line per run.
 Times exclude start-up and evaluation.
 """
 import argparse
 import contextlib
-import copy
 import ctypes
 import json
 import multiprocessing
 import os
 import socket
-import statistics
 import subprocess
 import tempfile
 import time
@@ -30,9 +28,10 @@ from torch.distributed.algorithms.model_averaging.utils import average_parameter
 from torch.nn.utils import parameters_to_vector, vector_to_parameters
 
 import starling
-from char_gpt import Gpt, Text, create_optimizer, train_step
+from char_gpt import create_optimizer, train_step
+from workloads import NAMES, Workload, create_workload
 
-METHODS = ("ddp", "large-batch", "powersgd", "post-local", "diloco", "starling")
+METHODS = ("ddp", "large-batch", "powersgd", "post-local", "diloco", "alone", "starling")
 
 
 @dataclass(frozen=True)
@@ -46,8 +45,11 @@ class Run:
     outer_lr: float = 0.7  # DiLoCo's Nesterov optimizer, with the defaults of Douillard et al. (2023)
     outer_momentum: float = 0.9
     power_rank: int = 4  # rank of PowerSGD's approximation
-    pushes: float = 0  # Starling's pushes per step; 0 keeps the default
+    staleness: float = 0  # Starling's staleness target; 0 keeps the default
+    pushes: float = 0  # Starling's most pushes per step; 0 keeps the default
     bits: int = 0  # Starling's bits per parameter; 0 keeps the default
+    adam: int = 0  # 1 for Starling's adam_correction
+    equal: int = 0  # 1 for Starling's equal_weight
 
 
 @dataclass(frozen=True)
@@ -92,7 +94,8 @@ def network(members: int, rate: Optional[str]) -> Iterator[list[Host]]:
             execute(f"ip -n {name} address add {host.address}/24 dev eth0")
             execute(f"ip -n {name} link set eth0 up")
             execute(f"ip -n {name} link set lo up")
-            execute(f"tc -n {name} qdisc add dev eth0 root tbf rate {rate} burst 128kb latency 50ms")
+            if rate != "unlimited":
+                execute(f"tc -n {name} qdisc add dev eth0 root tbf rate {rate} burst 128kb latency 50ms")
         yield hosts
 
 
@@ -130,6 +133,8 @@ def post_local(wrapped: Any, run: Run) -> Callable[[int], None]:
 
 def synchronize(model: nn.Module, run: Run) -> tuple[nn.Module, Callable[[int], None]]:
     """Returns the module to train under a synchronous method, and the function to call after each step."""
+    if run.method == "alone":
+        return model, lambda steps: None
     if run.method == "diloco":
         return model, diloco(model, run)
     # One bucket: with several, PowerSGD's chained all-reduce calls can interleave under gloo.
@@ -142,14 +147,14 @@ def synchronize(model: nn.Module, run: Run) -> tuple[nn.Module, Callable[[int], 
     return wrapped, lambda steps: None
 
 
-def train(rank: int, hosts: list[Host], run: Run, seed: int, text: Text, options: argparse.Namespace,
+def train(rank: int, hosts: list[Host], run: Run, seed: int, workload: Workload, options: argparse.Namespace,
           folder: Path, barrier: Any) -> None:
     """Runs one member, and writes its result into the folder."""
     host = hosts[rank]
     if host.namespace:
         enter(host.namespace)
     torch.manual_seed(seed)
-    model = Gpt(text.vocabulary, options.width)
+    model = workload.create_model()
     optimizer = create_optimizer(model)
     shards = range(options.members) if run.method == "large-batch" else [rank]
     generators = [torch.Generator().manual_seed(1000 * seed + shard) for shard in shards]
@@ -157,28 +162,30 @@ def train(rank: int, hosts: list[Host], run: Run, seed: int, text: Text, options
 
     def step(module: nn.Module, progress: float) -> None:
         start = time.thread_time()
-        batch = torch.cat([text.sample(generator) for generator in generators])
+        batch = torch.cat([workload.sample(generator, shard) for shard, generator in zip(shards, generators)])
         train_step(module, optimizer, batch, run.lr, progress / run.steps)
-        if slowdown > 1:
-            time.sleep((slowdown - 1) * (time.thread_time() - start))
+        spent = time.thread_time() - start
+        if (rest := slowdown * max(spent, options.step_ms / 1000) - spent) > 0:
+            time.sleep(rest)
 
     steps = 0
     if run.method == "starling":
         with starling.join(model, optimizer, group=folder.name, nodes=[each.address for each in hosts],
                            bind=host.address, min_members=len(hosts), pushes_per_step=run.pushes or None,
-                           bits=run.bits or None) as gossip:
+                           bits=run.bits or None, staleness_target=run.staleness or None,
+                           adam_correction=bool(run.adam), equal_weight=bool(run.equal)) as gossip:
             barrier.wait()
-            start = time.monotonic()
+            start, bytes_before = time.monotonic(), gossip.stats()["bytes_sent"]
             # The members share the steps, so the group reads as many tokens as under the other methods.
             while gossip.progress() < run.steps:
                 step(model, gossip.progress())
                 steps += 1
-            trained_seconds, stats, own = time.monotonic() - start, gossip.stats(), copy.deepcopy(model)
+            trained_seconds, stats = time.monotonic() - start, gossip.stats()
             gossip.finish()
             seconds = time.monotonic() - start
-        result = {
-            "seconds": seconds, "loss": text.validation_loss(model) if rank == 0 else None,
-            "seconds_before_finish": trained_seconds, "loss_before_finish": text.validation_loss(own), **stats}
+        parameters = sum(each.numel() for each in model.parameters() if each.requires_grad)
+        result = {"seconds": seconds, "seconds_before_finish": trained_seconds, **stats,
+                  "sent_bits_per_parameter": 8 * (stats["bytes_sent"] - bytes_before) / parameters}
     else:
         os.environ["GLOO_SOCKET_IFNAME"] = "eth0" if host.namespace else "lo"
         dist.init_process_group("gloo", f"file://{folder}/store", rank=rank, world_size=len(hosts))
@@ -189,16 +196,17 @@ def train(rank: int, hosts: list[Host], run: Run, seed: int, text: Text, options
             step(module, steps)
             steps += 1
             after_step(steps)
-        result = {"seconds": time.monotonic() - start, "loss": text.validation_loss(model) if rank == 0 else None}
+        result = {"seconds": time.monotonic() - start}
         barrier.wait()
-    (folder / f"{rank}.json").write_text(json.dumps({"steps": steps, **result}))
+    scores = workload.evaluate(model) if rank == 0 else {}
+    (folder / f"{rank}.json").write_text(json.dumps({"steps": steps, "scores": scores, **result}))
 
 
-def measure(run: Run, seed: int, text: Text, options: argparse.Namespace) -> dict[str, Any]:
+def measure(run: Run, seed: int, workload: Workload, options: argparse.Namespace) -> dict[str, Any]:
     context = multiprocessing.get_context("fork")
     processes = 1 if run.method == "large-batch" else options.members
     with tempfile.TemporaryDirectory() as folder, network(processes, options.rate) as hosts:
-        shared = (hosts, run, seed, text, options, Path(folder), context.Barrier(len(hosts)))
+        shared = (hosts, run, seed, workload, options, Path(folder), context.Barrier(len(hosts)))
         members = [context.Process(target=train, args=(rank, *shared), daemon=True) for rank in range(len(hosts))]
         for member in members:
             member.start()
@@ -207,21 +215,25 @@ def measure(run: Run, seed: int, text: Text, options: argparse.Namespace) -> dic
         if any(member.exitcode for member in members):
             raise SystemExit(f"a member of {run} failed")
         results = [json.loads(Path(folder, f"{rank}.json").read_text()) for rank in range(len(hosts))]
-    return {
-        "loss": round(statistics.mean(result["loss"] for result in results if result["loss"] is not None), 4),
-        "seconds": round(max(result["seconds"] for result in results), 1),
-        "members": results}
+    scores = [result.pop("scores") for result in results][0]
+    summary = {**scores, "loss": round(scores["loss"], 4), "seconds": round(max(r["seconds"] for r in results), 1)}
+    if run.method == "starling":
+        sent_bits = sum(result["sent_bits_per_parameter"] for result in results)
+        summary["bits_per_parameter_and_step"] = round(sent_bits / sum(result["steps"] for result in results), 2)
+    return {**summary, "members": results}
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("runs", nargs="+", metavar="METHOD[,NAME=VALUE...]", help=f"a method: {', '.join(METHODS)}")
+    parser.add_argument("--workload", choices=NAMES, default="gpt")
     parser.add_argument("--members", type=int, default=2)
     parser.add_argument("--steps", type=int, default=500, help="steps per member")
     parser.add_argument("--width", type=int, default=48, help="48 gives 0.12 M parameters, 384 gives 7.1 M")
     parser.add_argument("--seeds", type=lambda text: [int(seed) for seed in text.split(",")], default=[1])
     parser.add_argument("--straggler", type=float, default=1, help="makes the last member this many times slower")
-    parser.add_argument("--rate", help="rate of each member's link, such as 100mbit; needs root and iproute2")
+    parser.add_argument("--step-ms", type=float, default=0, help="stretches shorter steps to this length by sleeping")
+    parser.add_argument("--rate", help="rate of each link, such as 100mbit or unlimited; needs root and iproute2")
     parser.add_argument("--text", type=Path, help="text file to train on")
     options = parser.parse_args()
     try:
@@ -229,11 +241,11 @@ def main() -> None:
     except (ValueError, argparse.ArgumentTypeError) as error:
         parser.error(str(error))
     torch.set_num_threads(1)
-    text = Text(options.text)
+    workload = create_workload(options.workload, options.text, options.width, options.members, options.steps)
     create_optimizer(nn.Linear(1, 1)).step()  # PyTorch imports much on the first step: once here, not in each member.
     for seed in options.seeds:
         for name, run in zip(options.runs, runs):
-            result = measure(replace(run, steps=run.steps or options.steps), seed, text, options)
+            result = measure(replace(run, steps=run.steps or options.steps), seed, workload, options)
             print(json.dumps({"run": name, "seed": seed, **result}), flush=True)
 
 

@@ -1,19 +1,24 @@
-"""Measures what failures and large models cost, with two members on this machine. Prints JSON lines.
+"""Measures what the hook, failures and large models cost, with all members on this machine. Prints JSON lines.
 
+    python limits.py overhead
+    python limits.py staleness --members 8
     python limits.py failures
     python limits.py memory --millions 124
 """
 import argparse
 import contextlib
 import json
+import multiprocessing
 import os
 import signal
+import statistics
 import subprocess
 import sys
 import time
 from pathlib import Path
 from typing import Any, Callable, Iterator
 
+import numpy as np
 import torch
 from torch import nn
 
@@ -70,6 +75,82 @@ def failures(group: str) -> None:
     gossip.leave()
 
 
+def in_processes(count: int, work: Callable[[int, Any], dict[str, float]]) -> dict[str, float]:
+    """Runs work(rank, barrier) in forked processes, and returns the means of their results."""
+    context = multiprocessing.get_context("fork")
+    barrier, results = context.Barrier(count), context.Queue()
+    for rank in range(count):
+        context.Process(target=lambda rank=rank: results.put(work(rank, barrier)), daemon=True).start()
+    all_results = [results.get(timeout=600) for _ in range(count)]
+    return {key: round(statistics.mean(result[key] for result in all_results), 4) for key in all_results[0]}
+
+
+def create_trainer(kind: str, seed: int) -> tuple[nn.Module, torch.optim.Optimizer, Callable[[], object]]:
+    """Returns the small GPT in a floating-point type, or a sparse embedding of 500,000 × 32, and its step."""
+    generator = torch.Generator().manual_seed(seed)
+    if kind != "sparse":
+        text = Text(None)
+        gpt = Gpt(text.vocabulary, width=48).to(getattr(torch, kind))
+        adam = create_optimizer(gpt)
+        return gpt, adam, lambda: train_step(gpt, adam, text.sample(generator), 0.005, 0.5)
+    table = nn.Embedding(500_000, 32, sparse=True)
+    optimizer = torch.optim.SparseAdam(list(table.parameters()))
+
+    def step() -> None:
+        optimizer.zero_grad()
+        table(torch.randint(500_000, (256,), generator=generator)).square().mean().backward()
+        optimizer.step()
+    return table, optimizer, step
+
+
+def overhead(group: str, members: int, seconds: float) -> None:
+    """Times steps without Starling, and then in a group."""
+    def repeat(step: Callable[[], object], barrier: Any, duration: float) -> tuple[int, float]:
+        barrier.wait()
+        steps, start = 0, time.monotonic()
+        while (elapsed := time.monotonic() - start) < duration:
+            step()
+            steps += 1
+        return steps, elapsed
+
+    def work(rank: int, barrier: Any) -> dict[str, float]:
+        model, optimizer, step = create_trainer(kind, rank)
+        repeat(step, barrier, seconds / 10)
+        bare_steps, bare_seconds = repeat(step, barrier, seconds / 3)
+        with starling.join(model, optimizer, group=f"{group}-{kind}", min_members=members) as gossip:
+            repeat(step, barrier, seconds / 3)  # The node's compiler warms up.
+            before = gossip.stats()
+            steps, elapsed = repeat(step, barrier, seconds)
+            after = gossip.stats()
+            barrier.wait()
+        return {"bare_step_ms": 1000 * bare_seconds / bare_steps, "step_ms": 1000 * elapsed / steps,
+                "hook_percent": 100 * (after["hook_seconds"] - before["hook_seconds"]) / elapsed,
+                "pushes_per_step": (after["pushes_sent"] - before["pushes_sent"]) / steps}
+
+    for kind in ("float32", "bfloat16", "sparse"):
+        print(json.dumps({"model": kind, **in_processes(members, work)}), flush=True)
+
+
+def staleness(group: str, members: int, target: float, seconds: float) -> None:
+    """Averages the reported staleness of NumPy members with steps of 50 ms, over the last two thirds of the time."""
+    def work(rank: int, barrier: Any) -> dict[str, float]:
+        weights, random, samples = np.zeros(10_000, "float32"), np.random.default_rng(rank), []
+        with starling.join(weights, group=group, min_members=members, staleness_target=target) as gossip:
+            barrier.wait()
+            start = time.monotonic()
+            while time.monotonic() < start + seconds:
+                time.sleep(random.uniform(0.04, 0.06))
+                with gossip.step():
+                    weights -= 0.05 * (weights - rank)
+                samples.append(gossip.stats())
+            barrier.wait()
+        kept = samples[len(samples) // 3:]
+        return {"staleness_steps": statistics.mean(sample["staleness_steps"] for sample in kept),
+                "pushes_per_step": (kept[-1]["pushes_sent"] - kept[0]["pushes_sent"]) / len(kept)}
+
+    print(json.dumps({"target": target, **in_processes(members, work)}), flush=True)
+
+
 def resident_megabytes(pid: float) -> dict[str, int]:
     lines = Path(f"/proc/{int(pid)}/status").read_text().splitlines()
     return {line.split(":")[0]: int(line.split()[1]) * 1024 // 10 ** 6 for line in lines if line.startswith("Rss")}
@@ -101,13 +182,21 @@ def memory(group: str, millions: int) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("measurement", choices=["failures", "memory", "peer"], help="failures starts peer itself")
+    parser.add_argument("measurement", choices=["overhead", "staleness", "failures", "memory", "peer"],
+                        help="failures starts peer itself")
+    parser.add_argument("--members", type=int, default=2, help="members of `overhead` and `staleness`")
+    parser.add_argument("--seconds", type=float, default=15, help="duration of `overhead` and `staleness`")
+    parser.add_argument("--target", type=float, default=4, help="target of `staleness`, in steps")
     parser.add_argument("--millions", type=int, default=124, help="parameters of the model of `memory`")
     parser.add_argument("--group", default=f"limits-{os.getpid()}")
     options = parser.parse_args()
     torch.set_num_threads(1)
     if options.measurement == "memory":
         memory(options.group, options.millions)
+    elif options.measurement == "overhead":
+        overhead(options.group, options.members, options.seconds)
+    elif options.measurement == "staleness":
+        staleness(options.group, options.members, options.target, options.seconds)
     else:
         (failures if options.measurement == "failures" else peer)(options.group)
 

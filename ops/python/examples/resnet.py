@@ -17,15 +17,15 @@ import starling
 CLASSES = 10
 
 
-def stripes(count: int, seed: int) -> tuple[Tensor, Tensor]:
+def stripes(count: int, seed: int, classes: int = CLASSES, noise: float = 1.5) -> tuple[Tensor, Tensor]:
     """Returns images of shape (count, 1, 16, 16) and their labels."""
     generator = torch.Generator().manual_seed(seed)
-    labels = torch.randint(CLASSES, (count,), generator=generator)
-    angle = (math.pi / CLASSES * labels).view(-1, 1, 1, 1)
+    labels = torch.randint(classes, (count,), generator=generator)
+    angle = (math.pi / classes * labels).view(-1, 1, 1, 1)
     phase = 2 * math.pi * torch.rand(angle.shape, generator=generator)
     axis = torch.arange(16.0)
     waves = torch.sin(angle.cos() * axis + angle.sin() * axis[:, None] + phase)
-    return waves + 1.5 * torch.randn(waves.shape, generator=generator), labels
+    return waves + noise * torch.randn(waves.shape, generator=generator), labels
 
 
 def convolution(inputs: int, outputs: int, stride: int = 1) -> nn.Module:
@@ -41,6 +41,13 @@ class ResidualBlock(nn.Module):
         return F.relu(x + self.branch(x))
 
 
+def create_resnet(classes: int) -> nn.Module:
+    return nn.Sequential(
+        convolution(1, 16, stride=2), nn.ReLU(), ResidualBlock(16),
+        convolution(16, 32, stride=2), nn.ReLU(), ResidualBlock(32),
+        nn.AdaptiveAvgPool2d(1), nn.Flatten(), nn.Linear(32, classes))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--bind", help="this machine's address")
@@ -52,10 +59,7 @@ def main() -> None:
     torch.manual_seed(0)
     images, labels = stripes(4096, seed=1)
     test_images, test_labels = stripes(512, seed=2)
-    model = nn.Sequential(
-        convolution(1, 16, stride=2), nn.ReLU(), ResidualBlock(16),
-        convolution(16, 32, stride=2), nn.ReLU(), ResidualBlock(32),
-        nn.AdaptiveAvgPool2d(1), nn.Flatten(), nn.Linear(32, CLASSES))
+    model = create_resnet(CLASSES)
     optimizer = torch.optim.SGD(model.parameters(), lr=0.05, momentum=0.9)
 
     with starling.join(model, optimizer, group="resnet", nodes=options.nodes, bind=options.bind,
