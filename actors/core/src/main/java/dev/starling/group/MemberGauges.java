@@ -55,15 +55,21 @@ final class MemberGauges {
 
   /** Writes the rank, the size, the progress and the step limit. */
   void writePosition(PeerTable peers) {
-    long before = shared.get(HeaderWord.STEPS_BEFORE);
+    long before = shared.stepsBefore();
     long others = others(peers);
     long sum = before + shared.get(HeaderWord.STEPS);
+    int counted = 1;
     long limit = Long.MAX_VALUE;
     for (long rest = others; rest != 0; rest &= rest - 1) {
       int slot = Long.numberOfTrailingZeros(rest);
       Peer peer = peers.at(slot);
+      if (peer.state().checkpointAge() != shared.get(HeaderWord.CHECKPOINT_AGE)) {
+        // One of the two is about to take the other's model and progress.
+        continue;
+      }
       long progress = Math.max(peer.progress(), peer.state().stepsBefore() + learner.stepsOf(slot));
       sum += progress;
+      counted++;
       if (maxLead > 0 && holdsBack(peer)) {
         limit = Math.min(limit, progress + maxLead - before);
       }
@@ -71,7 +77,9 @@ final class MemberGauges {
     long size = Long.bitCount(others) + 1L;
     long rank = Long.bitCount(others & ((1L << learner.id()) - 1));
     shared.set(HeaderWord.RANK_SIZE, rank << Integer.SIZE | size);
-    shared.setDouble(HeaderWord.PROGRESS, (double) sum / (double) size);
+    // The peers may restore their progress a moment later than this member.
+    double resumed = (double) shared.get(HeaderWord.RESUMED_PROGRESS);
+    shared.setDouble(HeaderWord.PROGRESS, Math.max(resumed, (double) sum / counted));
     shared.set(HeaderWord.STEP_LIMIT, limit);
   }
 

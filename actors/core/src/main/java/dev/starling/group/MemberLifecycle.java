@@ -16,10 +16,12 @@ import org.slf4j.LoggerFactory;
  * Takes one member through its {@link Phase}s, from its own view of the group alone.
  *
  * <p>A member claims a slot that it sees vacant. If two claim the same, as when parts of a group
- * meet again, the junior moves. A new member copies the most advanced model; if there is none, the
- * senior of those that start together keeps its own. A member that has been absent, such as for an
- * evaluation, copies a model too: averaging would undo half of what its partner has learned
- * meanwhile. Used by one thread.
+ * meet again, the junior moves. A new member copies the most advanced model, unless its own, from a
+ * checkpoint, is more advanced; on a tie, the senior of those that start together keeps its own. A
+ * member that has been absent, such as for an evaluation, copies a model too: averaging would undo
+ * half of what its partner has learned meanwhile. For the same reason, of two members whose models
+ * descend from different checkpoints, or one from none, the less advanced copies the other's model
+ * and progress. Used by one thread.
  */
 final class MemberLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
@@ -92,8 +94,15 @@ final class MemberLifecycle {
     finishAtStart = shared.get(HeaderWord.FINISH);
     if (shared.get(HeaderWord.JOINED) == 0) {
       // This node copies a model again, and no other newcomer may wait for it as a donor.
-      shared.set(HeaderWord.INHERITED_AGE, 0);
+      resetAge();
     }
+  }
+
+  /** Takes the age that the trainer has declared. */
+  private void resetAge() {
+    long age = Math.max(0, shared.get(HeaderWord.RESUMED_AGE));
+    shared.set(HeaderWord.INHERITED_AGE, age);
+    shared.set(HeaderWord.CHECKPOINT_AGE, age);
   }
 
   MemberState state() {
@@ -103,7 +112,8 @@ final class MemberLifecycle {
         incarnation,
         isDiverged,
         isExchanging,
-        shared.get(HeaderWord.STEPS_BEFORE),
+        shared.stepsBefore(),
+        shared.get(HeaderWord.CHECKPOINT_AGE),
         fetch.request(),
         consensus == null ? Mean.NONE : consensus.offered(),
         shared.get(HeaderWord.MEAN_TAKEN));
@@ -172,7 +182,7 @@ final class MemberLifecycle {
       case CATCHING_UP -> catchUp(view, nowNs);
       case FINISHING -> finish(view, nowNs);
     }
-    isExchanging = !isDiverged && mayExchange(view);
+    isExchanging = !isDiverged && !isSuperseded(view) && mayExchange(view);
   }
 
   /** A member that waits for a consensus follows those that still train. */
@@ -189,7 +199,11 @@ final class MemberLifecycle {
   }
 
   private void search(GroupView view, long nowNs) {
-    if (view.isSearchOver() && shared.get(HeaderWord.LOADED) != 0) {
+    boolean isLoaded = shared.get(HeaderWord.LOADED) != 0;
+    if (shared.get(HeaderWord.JOINED) == 0) {
+      resetAge();
+    }
+    if (view.isSearchOver() && isLoaded) {
       claimSlot(view);
       if (shared.get(HeaderWord.JOINED) != 0) {
         beginTraining();
@@ -209,9 +223,7 @@ final class MemberLifecycle {
     ModelFetch.Status status = fetch.poll(view, nowNs);
     if (status == ModelFetch.Status.APPLIED) {
       donorAddress = donor.identity().address();
-      double progress = view.members().stream().mapToLong(Peer::progress).average().orElse(0);
-      shared.set(HeaderWord.STEPS_BEFORE, Math.round(progress));
-      shared.set(HeaderWord.INHERITED_AGE, donor.heartbeat().modelAge());
+      inherit(view);
       shared.set(HeaderWord.MEAN_TAKEN, donor.state().meanTaken());
       beginTraining();
     } else if (status == ModelFetch.Status.IDLE
@@ -220,17 +232,62 @@ final class MemberLifecycle {
     }
   }
 
+  /** Takes the age of the model that has been copied, and the progress of those that train it. */
+  private void inherit(GroupView view) {
+    long steps = shared.get(HeaderWord.STEPS);
+    long checkpointAge = donor.state().checkpointAge();
+    if (phase == Phase.JOINING || checkpointAge != shared.get(HeaderWord.CHECKPOINT_AGE)) {
+      double progress =
+          view.members().stream()
+              .filter(peer -> peer.state().checkpointAge() == checkpointAge)
+              .mapToLong(Peer::progress)
+              .average()
+              .orElse((double) donor.progress());
+      shared.set(HeaderWord.STEPS_BEFORE, Math.max(0, Math.round(progress) - steps));
+    }
+    shared.add(
+        HeaderWord.INHERITED_AGE, Math.max(0, donor.heartbeat().modelAge() - shared.modelAge()));
+    shared.set(HeaderWord.CHECKPOINT_AGE, checkpointAge);
+  }
+
   private void chooseModel(GroupView view, long nowNs) {
-    List<Peer> candidates = view.peers().stream().filter(DonorChoice::isDonor).toList();
+    List<Peer> candidates = view.peers().stream().filter(this::precedes).toList();
     if (!candidates.isEmpty()) {
       donor = donors.next(candidates).orElse(null);
       if (donor != null) {
         fetch.copy(donor, 0, nowNs);
       }
-    } else if (view.peers().stream()
-        .allMatch(peer -> peer.hasModel() || self.isSeniorTo(peer.identity()))) {
+    } else {
       beginTraining();
     }
+  }
+
+  /** Whether a new member must take this peer's model rather than keep its own. */
+  private boolean precedes(Peer peer) {
+    long lead = peer.heartbeat().modelAge() - shared.modelAge();
+    return !peer.state().isDiverged()
+        && (lead == 0 ? peer.hasModel() || peer.identity().isSeniorTo(self) : lead > 0);
+  }
+
+  private boolean isOfOtherCheckpoint(Peer peer) {
+    return peer.state().checkpointAge() != shared.get(HeaderWord.CHECKPOINT_AGE);
+  }
+
+  /** Whether a peer has a more advanced model that does not share this member's past. */
+  private boolean supersedes(Peer peer) {
+    return isOfOtherCheckpoint(peer)
+        && !peer.state().isDiverged()
+        && peer.heartbeat().modelAge() > shared.modelAge();
+  }
+
+  /** Counts peers that are still joining, whose first request may overtake their heartbeat. */
+  private boolean isSuperseded(GroupView view) {
+    for (Peer peer : view.peers()) {
+      if (supersedes(peer)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -238,15 +295,22 @@ final class MemberLifecycle {
    * of one. A peer that began together with this member does not count for its first steps.
    */
   private boolean hasFoundTrainedGroup(GroupView view) {
-    if (shared.get(HeaderWord.JOINED) != 0 || shared.modelAge() > 0) {
+    if (shared.get(HeaderWord.JOINED) != 0) {
+      return false;
+    }
+    if (isSuperseded(view)) {
+      return true;
+    }
+    if (shared.modelAge() > shared.get(HeaderWord.CHECKPOINT_AGE)) {
       return false;
     }
     boolean hasFound = false;
     for (Peer peer : view.peers()) {
-      if (peer.heartbeat().modelAge() == 0) {
+      if (peer.heartbeat().modelAge() <= shared.modelAge()) {
         seenUntrained.add(peer.id());
       } else if (DonorChoice.isDonor(peer)) {
-        hasFound |= !seenUntrained.contains(peer.id()) || peer.state().stepsBefore() > 0;
+        hasFound |=
+            !seenUntrained.contains(peer.id()) || peer.state().stepsBefore() > shared.stepsBefore();
       }
     }
     return hasFound;
@@ -260,7 +324,7 @@ final class MemberLifecycle {
     if (finishSnapshot == 0 && !isDiverged && !modelsFarAhead(view).isEmpty()) {
       idleAtSteps = shared.get(HeaderWord.STEPS);
       phase = Phase.CATCHING_UP;
-    } else if (shared.get(HeaderWord.FINISH) != finishSeen) {
+    } else if (shared.get(HeaderWord.FINISH) != finishSeen && (isDiverged || !isSuperseded(view))) {
       finishSeen = shared.get(HeaderWord.FINISH);
       stepsAtFinish = shared.get(HeaderWord.STEPS);
       finishSnapshot = learner.mirror().beginSnapshot();
@@ -277,7 +341,8 @@ final class MemberLifecycle {
   /** Returns the peers that have trained far without this member, and can send their model. */
   private List<Peer> modelsFarAhead(GroupView view) {
     return view.peers().stream()
-        .filter(peer -> speeds.isFarBehind(peer) && peer.hasModel() && DonorChoice.isDonor(peer))
+        .filter(peer -> isOfOtherCheckpoint(peer) ? supersedes(peer) : speeds.isFarBehind(peer))
+        .filter(peer -> peer.hasModel() && DonorChoice.isDonor(peer))
         .filter(peer -> peer.state().phase() != Phase.CATCHING_UP)
         .toList();
   }
@@ -288,12 +353,26 @@ final class MemberLifecycle {
     if (status == ModelFetch.Status.RUNNING) {
       return;
     }
+    if (status == ModelFetch.Status.APPLIED) {
+      if (isOfOtherCheckpoint(donor)) {
+        LOG.warn(
+            "Member {} of group {} has replaced its model, which {} steps had trained, with the"
+                + " more advanced model of member {} ({} steps)",
+            self.address(),
+            self.group(),
+            shared.modelAge(),
+            donor.identity().address(),
+            donor.heartbeat().modelAge());
+      }
+      inherit(view);
+    }
     List<Peer> ahead = modelsFarAhead(view);
     if (status == ModelFetch.Status.APPLIED || ahead.isEmpty()) {
       idleAtSteps = -1;
       beginTraining();
     } else if (!isIdle() || shared.get(HeaderWord.FINISH) != finishSeen) {
-      fetch.copy(ahead.get(random.nextInt(ahead.size())), 0, nowNs);
+      donor = ahead.get(random.nextInt(ahead.size()));
+      fetch.copy(donor, 0, nowNs);
     }
   }
 
@@ -309,6 +388,12 @@ final class MemberLifecycle {
     if (!isTrainerWaiting()) {
       beginTraining();
       phase = hasStepped() ? Phase.TRAINING : Phase.WITHDRAWN;
+      return;
+    }
+    if (!consensus.hasBegun() && !isDiverged && isSuperseded(view)) {
+      // The request is taken up again after the copy.
+      finishSeen = shared.get(HeaderWord.FINISHED);
+      beginTraining();
       return;
     }
     if (hasMissedConsensus(view)) {

@@ -7,6 +7,7 @@ package dev.starling.group;
  * @param incarnation the random tag of this claim of the slot
  * @param isExchanging whether the member answers requests for an exchange
  * @param stepsBefore the group's mean progress when the member joined
+ * @param checkpointAge the age of the checkpoint from which the model descends; 0 for none
  * @param mean the consensus that this member holds, and offers to the others
  * @param meanTaken the id of the last consensus that this member has taken
  */
@@ -17,6 +18,7 @@ public record MemberState(
     boolean isDiverged,
     boolean isExchanging,
     long stepsBefore,
+    long checkpointAge,
     ModelRequest request,
     Mean mean,
     long meanTaken) {}

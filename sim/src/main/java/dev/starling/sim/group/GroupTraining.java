@@ -164,8 +164,7 @@ public final class GroupTraining {
       task.initialise(theta, RandomStream.named(run.seed(), "model", id));
       parameters = theta.toArray();
       gradient = new float[parameters.length];
-      member =
-          group.start(new VirtualMember.Options(id, plan.settings(), other -> true, 0), parameters);
+      member = group.start(new VirtualMember.Options(id, plan.settings()), parameters);
     }
 
     void begin() {
@@ -176,7 +175,7 @@ public final class GroupTraining {
     }
 
     double progress() {
-      return member.shared().getDouble(HeaderWord.PROGRESS);
+      return member.progress();
     }
 
     private void next() {

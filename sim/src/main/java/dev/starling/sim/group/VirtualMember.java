@@ -50,9 +50,19 @@ public final class VirtualMember {
    *
    * @param isListed tells on which machines the member looks for peers
    * @param clockErrorMs by how much the machine's wall clock is ahead
+   * @param resumedSteps the age and the progress of the checkpoint from which it starts, or 0
    */
   public record Options(
-      int machine, MemberSettings settings, IntPredicate isListed, long clockErrorMs) {}
+      int machine,
+      MemberSettings settings,
+      IntPredicate isListed,
+      long clockErrorMs,
+      long resumedSteps) {
+    /** Describes a member with a fresh model and a right clock, which looks on all machines. */
+    public Options(int machine, MemberSettings settings) {
+      this(machine, settings, other -> true, 0, 0);
+    }
+  }
 
   VirtualMember(VirtualGroup group, Options options, float[] parameters, RandomStream random) {
     this.group = group;
@@ -63,6 +73,8 @@ public final class VirtualMember {
     startedMs = group.nowNs() / 1_000_000 + options.clockErrorMs();
     shared = SharedModel.allocate(TensorLayout.ofVector(parameters.length));
     trainer = new BufferTrainer(shared, FloatBuffer.wrap(parameters), group::nowNs);
+    shared.set(HeaderWord.RESUMED_AGE, options.resumedSteps());
+    shared.set(HeaderWord.RESUMED_PROGRESS, options.resumedSteps());
     shared.set(HeaderWord.LOADED, 1);
     startNode();
   }
@@ -203,6 +215,11 @@ public final class VirtualMember {
 
   public long id() {
     return id;
+  }
+
+  /** Returns the group's progress in steps, as this member sees it. */
+  public double progress() {
+    return shared.getDouble(HeaderWord.PROGRESS);
   }
 
   public long steps() {

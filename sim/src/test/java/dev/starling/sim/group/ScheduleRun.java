@@ -117,7 +117,8 @@ final class ScheduleRun {
             machine,
             schedule.settings(),
             other -> contact == null || other == contact.machine,
-            random.nextInt(4_000));
+            random.nextInt(4_000),
+            0);
     RandomStream own = RandomStream.named(schedule.seed(), "trainer", trainers.size());
     ScriptedTrainer trainer = new ScriptedTrainer(group, schedule, options, own);
     trainers.add(trainer);

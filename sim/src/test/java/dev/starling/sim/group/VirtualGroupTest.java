@@ -149,7 +149,7 @@ class VirtualGroupTest {
 
   private VirtualMember start(int machine, int minMembers, IntPredicate isListed) {
     MemberSettings settings = new MemberSettings(minMembers, 4, 2, Float.SIZE, 0, false);
-    return group.start(new VirtualMember.Options(machine, settings, isListed, 0), new float[1]);
+    return group.start(new VirtualMember.Options(machine, settings, isListed, 0, 0), new float[1]);
   }
 
   private VirtualMember joined(int machine, int minMembers, IntPredicate isListed) {

@@ -18,6 +18,8 @@ public enum HeaderWord {
   STARTED_MS(4),
   /** The group's mean progress when the member joined, in steps. */
   STEPS_BEFORE(5),
+  /** The {@link #RESUMED_AGE} of the member, this or another, from whose start θ descends. */
+  CHECKPOINT_AGE(6),
 
   /** Trainer: 1 once it serves the queues. */
   LOADED(8),
@@ -40,6 +42,10 @@ public enum HeaderWord {
   OUTBOX_DONE(19),
   /** Trainer: the time that it has spent on records. */
   SERVING_NS(20),
+  /** Trainer: the progress at {@link #STEPS} = 0 of a resumed job; may be set after the join. */
+  RESUMED_PROGRESS(21),
+  /** Trainer: the steps that had trained θ before this member started; set before it is loaded. */
+  RESUMED_AGE(22),
 
   /** Rises while the node runs. */
   HEARTBEAT(24),

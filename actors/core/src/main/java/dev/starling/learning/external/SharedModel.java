@@ -74,6 +74,11 @@ public record SharedModel(
     return (get(HeaderWord.PAUSES) & 1) != 0;
   }
 
+  /** Returns the group's progress at this member's step 0, as found at the join or as resumed. */
+  public long stepsBefore() {
+    return Math.max(get(HeaderWord.STEPS_BEFORE), get(HeaderWord.RESUMED_PROGRESS));
+  }
+
   /** Returns the length of the longest chain of steps, of any members, that has led to θ. */
   public long modelAge() {
     return get(HeaderWord.INHERITED_AGE) + get(HeaderWord.STEPS);
