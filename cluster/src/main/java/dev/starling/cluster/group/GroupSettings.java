@@ -10,14 +10,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The configuration of one member of a group.
  *
  * @param group name that all members share
- * @param bind address of this machine, and the first of the {@value #PORTS} ports to try
- * @param nodes machines on which to look for members, each with the first of its {@value #PORTS}
- *     ports; the member's own machine is always searched
+ * @param bind address of this machine, and the first of its {@link #ports}
+ * @param nodes machines on which to look for members, each with the first of its {@link #ports};
+ *     the member's own machine is always searched
  * @param transport the protocols that may carry frames to and from other machines
  * @param mtuBytes largest payload of a packet to another machine; empty for what fits the interface
  * @param tls credentials for the control plane, with which frames are also encrypted
@@ -34,12 +35,16 @@ public record GroupSettings(
     Path aeronDirectory) {
   public static final int DEFAULT_PORT = 25_600;
 
-  /** Number of consecutive ports of a machine, and so the most members on it. */
+  /** Number of consecutive ports that a firewall must open for up to so many members. */
   public static final int PORTS = 16;
+
+  /** The most members on one machine: a whole group. */
+  public static final int MAX_PORTS = 64;
 
   public static final int DEFAULT_JOIN_SECONDS = 300;
 
-  private static final int MAX_FIRST_PORT = 65_536 - PORTS;
+  private static final int MAX_PORT = 65_535;
+  private static final int MAX_FIRST_PORT = MAX_PORT + 1 - PORTS;
 
   public GroupSettings {
     nodes = List.copyOf(nodes);
@@ -54,6 +59,17 @@ public record GroupSettings(
         "join-timeout must be above 0 seconds",
         joinTimeout.toSeconds());
     mtuBytes.ifPresent(bytes -> UdpMtu.require("mtu", bytes));
+  }
+
+  /**
+   * Returns the ports of a machine in the order in which members take them. The 50 ports that
+   * follow the first 50 are left out, because they are the TCP data ports of those.
+   */
+  static int[] ports(int first) {
+    return IntStream.range(0, MAX_PORTS)
+        .map(index -> first + index + index / TcpPort.OFFSET * TcpPort.OFFSET)
+        .filter(port -> port <= MAX_PORT)
+        .toArray();
   }
 
   /** Returns the port ranges that must be open between the members' machines, as a phrase. */

@@ -26,9 +26,9 @@ record MemberPort(HostPort address, DatagramSocket reservation) implements AutoC
    */
   static MemberPort reserve(GroupSettings settings) {
     InetAddress host = resolve(settings);
-    int first = settings.bind().port();
+    int[] ports = GroupSettings.ports(settings.bind().port());
     IOException last = null;
-    for (int port = first; port < first + GroupSettings.PORTS; port++) {
+    for (int port : ports) {
       DatagramSocket udp = null;
       try (ServerSocket tcp = new ServerSocket()) {
         udp = new DatagramSocket(port, host);
@@ -41,10 +41,14 @@ record MemberPort(HostPort address, DatagramSocket reservation) implements AutoC
       }
     }
     throw new NodeException(
-        ("no port from %d to %d of %s can be bound (%s): bind must be an address of this machine"
-                + " with a free port")
+        ("no port from %d to %d of %s can be bound (%s): bind must be an address of this machine,"
+                + " which has ports for %d members; give another group other ports with HOST:PORT")
             .formatted(
-                first, first + GroupSettings.PORTS - 1, settings.bind().host(), last.getMessage()),
+                ports[0],
+                ports[ports.length - 1],
+                settings.bind().host(),
+                last.getMessage(),
+                ports.length),
         last);
   }
 

@@ -11,6 +11,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -38,6 +39,15 @@ final class PeerFinder implements AutoCloseable {
   private static final int CONNECT_MILLIS = 1_000;
   private static final int MAX_REMEMBERED = 1_024;
 
+  /**
+   * The first search and every tenth try all ports of a machine. The others try the first {@value
+   * GroupSettings#PORTS}, since few machines have more members.
+   */
+  private static final int FULL_SEARCH_PERIOD = 10;
+
+  /** Bounds the file descriptors of a search. */
+  private static final int MAX_CONNECTIONS = 1_024;
+
   /** A node that is starting on a busy machine is silent for a while too. */
   private static final int MAX_SILENCES = 3;
 
@@ -48,6 +58,7 @@ final class PeerFinder implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(PeerFinder::daemon);
   private volatile Set<String> connected;
+  private long searches;
 
   /**
    * @param own this member's address
@@ -63,7 +74,7 @@ final class PeerFinder implements AutoCloseable {
   @SuppressWarnings("FutureReturnValueIgnored") // The task ends with the executor.
   void start(Consumer<List<String>> found) {
     thread.scheduleWithFixedDelay(
-        () -> found.accept(open(candidates())), 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        () -> found.accept(search()), 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Sets the addresses that need no search now, but will once they are missing from this list. */
@@ -79,7 +90,7 @@ final class PeerFinder implements AutoCloseable {
     thread.execute(
         () -> {
           HostPort node = HostPort.parse(address, 0);
-          if (!warned.contains(address) && !open(Set.of(node)).isEmpty()) {
+          if (!warned.contains(address) && !open(List.of(node)).isEmpty()) {
             try {
               JoinProbe.require(node, settings.tls(), CONNECT_MILLIS);
               if (silences.merge(address, 1, Integer::sum) < MAX_SILENCES) {
@@ -98,21 +109,34 @@ final class PeerFinder implements AutoCloseable {
         });
   }
 
-  private Set<HostPort> candidates() {
+  /** Returns the open addresses that are not connected. */
+  List<String> search() {
+    boolean isFull = searches++ % FULL_SEARCH_PERIOD == 0;
+    List<HostPort> candidates =
+        List.copyOf(candidates(isFull ? GroupSettings.MAX_PORTS : GroupSettings.PORTS));
+    List<String> open = new ArrayList<>();
+    for (int from = 0; from < candidates.size(); from += MAX_CONNECTIONS) {
+      open.addAll(
+          open(candidates.subList(from, Math.min(from + MAX_CONNECTIONS, candidates.size()))));
+    }
+    return open;
+  }
+
+  private Set<HostPort> candidates(int portsPerMachine) {
     Set<HostPort> candidates = new LinkedHashSet<>();
-    addPorts(settings.bind(), candidates);
-    settings.nodes().forEach(node -> addPorts(node, candidates));
+    addPorts(settings.bind(), portsPerMachine, candidates);
+    settings.nodes().forEach(node -> addPorts(node, portsPerMachine, candidates));
     remembered.forEach(address -> candidates.add(HostPort.parse(address, 0)));
     candidates.removeIf(candidate -> connected.contains(candidate.toString()));
     return candidates;
   }
 
-  private void addPorts(HostPort first, Set<HostPort> candidates) {
+  private void addPorts(HostPort first, int count, Set<HostPort> candidates) {
     try {
       String host = InetAddress.getByName(first.host()).getHostAddress();
-      for (int i = 0; i < GroupSettings.PORTS; i++) {
-        candidates.add(new HostPort(host, first.port() + i));
-      }
+      Arrays.stream(GroupSettings.ports(first.port()))
+          .limit(count)
+          .forEach(port -> candidates.add(new HostPort(host, port)));
     } catch (UnknownHostException unknown) {
       if (warned.add(first.host())) {
         LOG.warn("The host {} is unknown; the search for members continues", first.host());
@@ -121,7 +145,7 @@ final class PeerFinder implements AutoCloseable {
   }
 
   /** Connects to all candidates at once, and returns those that accept. */
-  private static List<String> open(Set<HostPort> candidates) {
+  private static List<String> open(List<HostPort> candidates) {
     List<String> open = new ArrayList<>();
     List<SocketChannel> channels = new ArrayList<>();
     try (Selector selector = Selector.open()) {

@@ -85,7 +85,7 @@ public final class MemberCommand implements Callable<Integer> {
       defaultValue = "127.0.0.1:" + GroupSettings.DEFAULT_PORT,
       description =
           "Address of this machine. The node takes the first free one of "
-              + GroupSettings.PORTS
+              + GroupSettings.MAX_PORTS
               + " ports, for TCP and UDP, and the TCP port "
               + TcpPort.OFFSET
               + " higher for models. Default: ${DEFAULT-VALUE}.")
