@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -61,32 +62,62 @@ class StartScriptTest {
   @Test
   @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void shouldStartAMemberWithoutWaitingForTheClassDataArchive() throws Exception {
-    // This Java writes the archive only once the test has created the file 'go'.
+    // This Java writes an archive only once the test has created the file 'go'.
     Files.writeString(
         folder.resolve("java/bin/java"),
         """
         #!/bin/sh
         for each; do
-          case $each in -XX:ArchiveClassesAtExit=*)
-            while [ -e "$0" ] && [ ! -e "$JAVA_HOME/go" ]; do sleep 0.1; done
-            echo classes >"${each#*=}"
+          case $each in
+            -XX:DumpLoadedClassList=*) echo dev/starling/cluster/group/PeerFinder >"${each#*=}" ;;
+            -Xshare:dump) dumps=yes ;;
+            -XX:SharedArchiveFile=*) [ -z "$dumps" ] || {
+              while [ -e "$0" ] && [ ! -e "$JAVA_HOME/go" ]; do sleep 0.1; done
+              echo classes >"${each#*=}"
+            }
           esac
         done
         echo "$@"
         """);
+    Path library = Files.createFile(folder.resolve("lib/agrona-1.jar"));
+    Files.createFile(folder.resolve("lib/akka-cluster_2.13-1.jar"));
     assertThat(start(Map.of(), "member").lines())
         .singleElement()
         .asString()
         .endsWith("Starling member")
-        .doesNotContain("SharedArchiveFile");
+        .contains(library.toString())
+        .doesNotContain("SharedArchiveFile", "akka-cluster");
 
     Files.createFile(folder.resolve("java/go"));
+    awaitCache(names -> names.size() == 1 && names.get(0).endsWith(".node"));
+    assertThat(start(Map.of(), "member")).contains(" -XX:SharedArchiveFile");
+
+    List<String> outdated = cache();
+    Files.writeString(library, "upgraded");
+    assertThat(start(Map.of(), "member")).doesNotContain("SharedArchiveFile");
+    awaitCache(
+        names -> names.size() == 1 && names.get(0).endsWith(".node") && !names.equals(outdated));
+  }
+
+  @Test
+  void shouldStartAMemberWithoutACacheFolder() throws Exception {
+    assertThat(start(Map.of("XDG_CACHE_HOME", folder + "/java/release"), "member"))
+        .hasLineCount(1)
+        .endsWith("Starling member\n")
+        .doesNotContain("ClassList");
+  }
+
+  private void awaitCache(Predicate<List<String>> condition) throws IOException {
     IdleStrategy idle = new SleepingMillisIdleStrategy(10);
-    while (!Files.exists(folder.resolve("lib/starling-17.jsa"))) {
+    while (!condition.test(cache())) {
       idle.idle();
     }
+  }
 
-    assertThat(start(Map.of(), "member")).contains("SharedArchiveFile");
+  private List<String> cache() throws IOException {
+    try (Stream<Path> files = Files.list(folder.resolve("cache/starling"))) {
+      return files.map(Path::toString).toList();
+    }
   }
 
   @Test
@@ -164,6 +195,7 @@ class StartScriptTest {
     ProcessBuilder starling = new ProcessBuilder(command).redirectErrorStream(true);
     starling.environment().keySet().removeIf(name -> name.matches(".*(JAVA|COLOR).*"));
     starling.environment().put("JAVA_HOME", folder.resolve("java").toString());
+    starling.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
     starling.environment().putAll(environment);
     Process process = starling.start();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

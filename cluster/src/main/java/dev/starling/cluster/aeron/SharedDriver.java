@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -40,6 +41,9 @@ public final class SharedDriver extends NodeDriver {
    * use it. The JVM installs no handler for a signal that is ignored at its start.
    */
   private static final String DEAF_TO_THE_TERMINAL = "trap '' INT HUP; exec \"$@\"";
+
+  /** The property with which the start script names the class data archive of the driver's JVM. */
+  private static final String JAVA_OPTION = "starling.driver.option";
 
   private final Path parent;
   private final String cluster;
@@ -279,8 +283,9 @@ public final class SharedDriver extends NodeDriver {
     List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", DEAF_TO_THE_TERMINAL, "sh"));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(argument -> argument.startsWith("--"))
+        .filter(argument -> argument.startsWith("--") || argument.startsWith("-XX:Tier4"))
         .forEach(command::add);
+    Optional.ofNullable(System.getProperty(JAVA_OPTION)).ifPresent(command::add);
     command.addAll(List.of("-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
     command.add(DriverProcess.class.getName());
     command.add(directory());

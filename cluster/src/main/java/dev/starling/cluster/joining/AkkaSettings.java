@@ -24,7 +24,10 @@ public final class AkkaSettings {
   /** Returns the configuration of a client that is not a member; port 0 picks a free port. */
   public static Config ofClient(
       String host, int port, Optional<TlsSettings> tls, Config overrides) {
-    return of(host, port, Map.of("akka.actor.provider", "remote"), tls, overrides);
+    // Registering Akka's Flight Recorder events takes a tenth of a client's start.
+    Map<String, Object> own =
+        Map.of("akka.actor.provider", "remote", "akka.java-flight-recorder.enabled", false);
+    return of(host, port, own, tls, overrides);
   }
 
   /**

@@ -37,6 +37,15 @@ public record Build(Map<String, String> parts) {
 
   /** Returns the build of the running program. */
   public static Build current() {
+    return Current.BUILD;
+  }
+
+  /** Computed once, because the fingerprint reflects on every message type. */
+  private static final class Current {
+    static final Build BUILD = compute();
+  }
+
+  private static Build compute() {
     String version = Build.class.getPackage().getImplementationVersion();
     return new Build(
         Map.of(

@@ -100,7 +100,9 @@ public final class Starling implements Runnable {
   }
 
   static int run(String[] args, Console console, Interruption interruption) {
-    return commandLine(console, interruption, new HashSet<>(Arrays.asList(args))).execute(args);
+    boolean isMember = args.length > 0 && args[0].equals(Subcommands.MEMBER);
+    Set<String> words = isMember ? Set.of(Subcommands.MEMBER) : new HashSet<>(Arrays.asList(args));
+    return commandLine(console, interruption, words).execute(args);
   }
 
   static CommandLine commandLine(Console console, Interruption interruption, Set<String> words) {

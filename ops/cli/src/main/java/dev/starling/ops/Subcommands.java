@@ -40,6 +40,9 @@ import picocli.CommandLine.Model.CommandSpec;
  * outline): only a name and a header, for the help's command list and for suggestions.
  */
 final class Subcommands {
+  /** Runs without the libraries of the other commands, which must therefore stay stubs. */
+  static final String MEMBER = "member";
+
   /** Prefix of an argument file, which has not been read yet and may name any command. */
   private static final String WORDS_OF_FILE = "@";
 
@@ -124,7 +127,7 @@ final class Subcommands {
   String optionNear(String typed, CommandLine command) {
     String bare = bare(typed.split("=", 2)[0]);
     String own = nearest(bare, command);
-    if (!own.isEmpty()) {
+    if (!own.isEmpty() || command.getCommandName().equals(MEMBER)) {
       return own;
     }
     return all.stream()
