@@ -1,5 +1,6 @@
-"""Trains a character-level GPT with Starling. Start one copy on each machine:
+"""Trains a character-level GPT with Starling. Start two members on this machine, or one copy on each machine:
 
+    starling-run --nproc 2 char_gpt.py
     python char_gpt.py --bind 10.0.0.1 --nodes 10.0.0.1 10.0.0.2
 
 The default text is the language reference that ships with Python.
@@ -100,7 +101,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--bind", help="this machine's address")
     parser.add_argument("--nodes", nargs="+", help="the addresses of all machines")
-    parser.add_argument("--members", type=int, default=1, help="members to wait for before the first step")
+    parser.add_argument("--members", type=int, help="members to wait for before the first step")
     parser.add_argument("--steps", type=int, default=1500, help="mean number of steps per member")
     parser.add_argument("--text", type=Path, help="text file to train on")
     options = parser.parse_args()

@@ -1,9 +1,11 @@
-"""Finds the `starling` command."""
+"""Finds Starling's start script, and is the wheel's `starling` command."""
 from __future__ import annotations
 
 import json
 import os
 import shutil
+import signal
+import sys
 from importlib import metadata
 from pathlib import Path
 from typing import Iterator
@@ -11,23 +13,57 @@ from urllib.parse import unquote, urlparse
 
 from ._errors import StarlingError
 
+BUNDLE = Path(__file__).resolve().parent / "_bundle"
+BUNDLED_COMMANDS = ("member", "status", "certificate")
+INSTALL_ARCHIVE = (
+    "install Java 17 or later, unpack starling-VERSION-linux-ARCH.tar.gz (`mvn -DskipTests package` builds it in "
+    "ops/target), and set STARLING_HOME to the unpacked folder or put its bin folder on the PATH")
+
 
 def find_launcher() -> str:
-    """Looks in STARLING_HOME, else beside the package's source folder, else on the PATH."""
+    """Looks in STARLING_HOME, else in the package, else beside the package's source folder, else on the PATH."""
+    if launcher := _find([BUNDLE]):
+        return launcher
+    raise StarlingError(
+        "the starling command was not found. This is the thin package, which needs it to start a node. Install the "
+        f"wheel for this platform, which pip builds where a JDK and Maven are installed. Or {INSTALL_ARCHIVE}")
+
+
+def main() -> None:
+    """Runs a command with the package's own node, or with a full installation if the node lacks that command."""
+    command = next((word for word in sys.argv[1:] if not word.startswith("-") and word != "help"), None)
+    try:
+        launcher = find_launcher() if command is None or command in BUNDLED_COMMANDS else _find([])
+        if not launcher:
+            raise StarlingError(
+                f"the Python package has only the commands {', '.join(BUNDLED_COMMANDS)}. For '{command}', "
+                + INSTALL_ARCHIVE)
+    except StarlingError as error:
+        print(f"starling: {error}", file=sys.stderr)
+        sys.exit(4)
+    signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # Python ignores it, and the command would inherit that.
+    os.execv(launcher, [launcher, *sys.argv[1:]])
+
+
+def _find(preferred: list[Path]) -> str | None:
     home = os.environ.get("STARLING_HOME")
-    folders = [Path(home), Path(home, "ops")] if home else [folder.parent for folder in _source_folders()]
+    folders = [Path(home), Path(home, "ops")] if home else [*preferred, *(path.parent for path in _source_folders())]
     for folder in folders:
         if launcher := shutil.which(str(folder.absolute() / "bin" / "starling")):
             return launcher
     if home:
         raise StarlingError(
             f"STARLING_HOME is {home}, which has no bin/starling: set it to the unpacked archive or the source tree")
-    if launcher := shutil.which("starling"):
-        return launcher
-    raise StarlingError(
-        "the starling command was not found. This package needs it to start a node: install Java 17 or later, unpack "
-        "starling-VERSION-linux-ARCH.tar.gz (`mvn -DskipTests package` builds it in ops/target), and set "
-        "STARLING_HOME to the unpacked folder or put its bin folder on the PATH")
+    for entry in os.get_exec_path():
+        if (launcher := shutil.which("starling", path=entry)) and not _is_wheel_command(launcher):
+            return launcher
+    return None
+
+
+def _is_wheel_command(program: str) -> bool:
+    """Whether the program is pip's script for `main`, which would search in turn, without end."""
+    with open(program, "rb") as file:
+        return b"starling._launcher" in file.read(4096)
 
 
 def _source_folders() -> Iterator[Path]:

@@ -51,7 +51,8 @@
       <outputDirectory>python</outputDirectory>
       <includes>
         <include>pyproject.toml</include>
-        <include>starling/*.py</include>
+        <include>backend/*.py</include>
+        <include>starling/**/*.py</include>
         <include>starling/py.typed</include>
         <include>examples/*.py</include>
       </includes>

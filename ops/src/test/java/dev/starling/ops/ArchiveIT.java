@@ -49,6 +49,7 @@ class ArchiveIT {
             "docs/accuracy.svg",
             "experiments/staleness-law.conf",
             "python/pyproject.toml",
+            "python/backend/starling_build.py",
             "python/starling/__init__.py",
             "python/examples/char_gpt.py",
             "systemd/starling.service",

@@ -1,0 +1,135 @@
+"""Supervises the processes of `starling-run`."""
+from __future__ import annotations
+
+import ctypes
+import math
+import os
+import signal
+import subprocess
+import sys
+import time
+from dataclasses import dataclass
+from typing import Mapping
+
+MAX_BACKOFF_SECONDS = 30
+PR_SET_PDEATHSIG = 1
+
+
+@dataclass
+class Worker:
+    """One member's process. It is running, waiting for `start_at`, or has ended for good."""
+
+    local_rank: int
+    restarts: int = 0
+    start_at: float | None = 0.0
+    process: subprocess.Popen[bytes] | None = None
+
+
+class Job:
+    """Runs in the main thread, which blocks the signals and takes them one at a time."""
+
+    def __init__(self, command: list[str], environment: Mapping[str, str], size: int, max_restarts: int,
+                 stop_seconds: float) -> None:
+        self._command = command
+        self._environment = environment
+        self._max_restarts = max_restarts
+        self._stop_seconds = stop_seconds
+        self._workers = [Worker(local_rank) for local_rank in range(size)]
+        self._failure = 0
+        self._stop_signal = 0
+        self._kill_at = math.inf
+        # Slurm announces a time limit with the user signals, on which a script may save and continue.
+        self._passed = {signal.SIGUSR1, signal.SIGUSR2}
+        # A signal that is ignored, as under nohup, stays ignored.
+        stopping = {signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT}
+        self._awaited = {signal.SIGCHLD, *self._passed,
+                         *(number for number in stopping if signal.getsignal(number) != signal.SIG_IGN)}
+
+    def run(self) -> int:
+        """Returns the exit code once every member has ended for good."""
+        signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+        signal.pthread_sigmask(signal.SIG_BLOCK, self._awaited)
+        while True:
+            now = time.monotonic()
+            for worker in self._workers:
+                if worker.process and (code := worker.process.poll()) is not None:
+                    self._on_exit(worker, code, now)
+            for worker in self._workers:
+                if worker.start_at is not None and worker.start_at <= now:
+                    self._start(worker)
+            if now >= self._kill_at:
+                _tell("killing the members that are still running")
+                self._send(signal.SIGKILL)
+                self._kill_at = math.inf
+            starts = [worker.start_at for worker in self._workers if worker.start_at is not None]
+            if not starts and not any(worker.process for worker in self._workers):
+                return 128 + self._stop_signal if self._stop_signal else self._failure
+            wake_at = min([*starts, self._kill_at, now + MAX_BACKOFF_SECONDS])
+            received = signal.sigtimedwait(self._awaited, max(0.0, wake_at - time.monotonic()))
+            # After Ctrl-Z and `fg`, older versions of Python return a number that is no signal.
+            if received and received.si_signo in self._awaited - {signal.SIGCHLD}:
+                self._on_signal(received.si_signo, time.monotonic())
+
+    def _start(self, worker: Worker) -> None:
+        own = {"STARLING_LOCAL_RANK": str(worker.local_rank), "STARLING_RESTARTS": str(worker.restarts)}
+        if worker.restarts:
+            # The running members may finish at any moment. Only those that are about to restart too are sure to come.
+            own["STARLING_MIN_MEMBERS"] = str(sum(other.start_at is not None for other in self._workers))
+        parent = os.getpid()
+        prctl = ctypes.CDLL(None).prctl
+
+        def prepare() -> None:
+            # In its own process group, the member gets a Ctrl-C once, from the job. It also ends if the job is killed.
+            os.setpgid(0, 0)
+            prctl(PR_SET_PDEATHSIG, ctypes.c_ulong(signal.SIGTERM))
+            if os.getppid() != parent:
+                os._exit(1)
+            signal.pthread_sigmask(signal.SIG_UNBLOCK, self._awaited)
+
+        worker.start_at = None
+        try:
+            worker.process = subprocess.Popen(
+                self._command, env={**self._environment, **own}, stdin=subprocess.DEVNULL, preexec_fn=prepare)
+        except OSError as error:
+            _tell(f"cannot start member {worker.local_rank}: {error}")
+            self._on_exit(worker, 126, time.monotonic())
+
+    def _on_exit(self, worker: Worker, code: int, now: float) -> None:
+        worker.process = None
+        if code == 0 or self._stop_signal:
+            return
+        ending = f"member {worker.local_rank} " + (
+            f"ended with exit code {code}" if code > 0 else f"was ended by signal {-code} ({signal.strsignal(-code)})")
+        if worker.restarts == self._max_restarts:
+            _tell(f"{ending}, and has no restart left (--max-restarts {self._max_restarts})")
+            self._failure = self._failure or (code if code > 0 else 128 - code)
+            return
+        backoff_seconds = min(2 ** worker.restarts, MAX_BACKOFF_SECONDS)
+        worker.restarts += 1
+        worker.start_at = now + backoff_seconds
+        _tell(f"{ending}; restart {worker.restarts} of {self._max_restarts} in {backoff_seconds} s")
+
+    def _on_signal(self, number: int, now: float) -> None:
+        if number in self._passed:
+            self._send(number)
+        elif not self._stop_signal:
+            self._stop_signal = number
+            self._kill_at = now + self._stop_seconds
+            for worker in self._workers:
+                worker.start_at = None
+            self._send(number)
+        elif number == signal.SIGINT:
+            # Only a second Ctrl-C cuts the time short: `timeout` and schedulers may deliver one SIGTERM twice.
+            self._kill_at = now
+
+    def _send(self, number: int) -> None:
+        for worker in self._workers:
+            if worker.process:
+                worker.process.send_signal(number)
+
+
+def _tell(message: str) -> None:
+    try:
+        print(f"starling-run: {message}", file=sys.stderr, flush=True)
+    except OSError:
+        pass  # The terminal has gone, and the members still need their supervisor.

@@ -1,0 +1,77 @@
+"""Starts several members on this machine, and restarts one that dies while the others continue.
+
+The script's `starling.join` takes its defaults from the options. The exit code is 0 if every member has ended with 0,
+else that of the first member that failed for good, or 128 plus the number of the signal that stopped the job.
+"""
+from __future__ import annotations
+
+import argparse
+import os
+import sys
+from typing import Mapping, Sequence
+
+from ._job import Job
+
+MAX_MEMBERS = 64
+
+
+def main(arguments: Sequence[str] | None = None) -> None:
+    options = parse(arguments)
+    command = [sys.executable, "-u", *(["-m"] if options.module else []), *options.script]
+    environment = member_environment(options, os.environ, len(os.sched_getaffinity(0)))
+    sys.exit(Job(command, environment, options.nproc, options.max_restarts, options.stop_timeout).run())
+
+
+def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(
+        prog="starling-run", description=__doc__, usage="%(prog)s [options] SCRIPT [ARGUMENT ...]", allow_abbrev=False,
+        epilog="Example: starling-run --nproc 2 -m starling.examples.char_gpt")
+    parser.add_argument("--nproc", "--nproc-per-node", "--nproc_per_node", type=int, default=1, metavar="N",
+                        help="members on this machine (default: 1)")
+    parser.add_argument("--nodes", type=lambda text: [node.strip() for node in text.split(",")], metavar="HOST,...",
+                        help="the group's machines, separated by commas, each as HOST or HOST:PORT")
+    parser.add_argument("--bind", metavar="HOST[:PORT]",
+                        help="this machine's address (default: the one that leads to --nodes, else 127.0.0.1)")
+    parser.add_argument("--min-members", type=int, metavar="N",
+                        help="members of all machines to wait for before the first step (default: --nproc)")
+    parser.add_argument("--threads", type=int, metavar="N",
+                        help="OMP_NUM_THREADS of each member (default: as set, or an equal share of the cores)")
+    parser.add_argument("--max-restarts", type=int, default=3, metavar="N", help="restarts per member (default: 3)")
+    parser.add_argument("--stop-timeout", type=int, default=30, metavar="SECONDS",
+                        help="time that members get to end after a signal, before they are killed (default: 30)")
+    parser.add_argument("-m", "--module", action="store_true", help="SCRIPT is a module, as for python -m")
+    parser.add_argument("script", nargs=argparse.REMAINDER, metavar="SCRIPT", help="the script and its arguments")
+    options = parser.parse_args(arguments)
+    if options.script[:1] == ["--"]:
+        del options.script[0]
+    if sys.platform != "linux":
+        parser.error("members run only on Linux")
+    if not options.script:
+        parser.error("name the script to run")
+    if not options.module and not os.path.exists(options.script[0]):
+        hint = "; separate the machines of --nodes by commas" if options.nodes else ""
+        parser.error(f"the script {options.script[0]} does not exist{hint}")
+    for name, least, most in [("nproc", 1, MAX_MEMBERS), ("min_members", 1, MAX_MEMBERS), ("threads", 1, None),
+                              ("max_restarts", 0, None), ("stop_timeout", 0, None)]:
+        value = getattr(options, name)
+        if value is not None and not least <= value <= (most or value):
+            bounds = f"from {least} to {most}" if most else f"at least {least}"
+            parser.error(f"--{name.replace('_', '-')} must be {bounds}, was {value}")
+    if options.nodes and not all(options.nodes):
+        parser.error(f"--nodes has an empty entry in '{','.join(options.nodes)}'")
+    if not options.bind and not all(node.startswith(("127.", "localhost")) for node in options.nodes or []):
+        options.bind = "auto"
+    return options
+
+
+def member_environment(options: argparse.Namespace, inherited: Mapping[str, str], cores: int) -> dict[str, str]:
+    """Sets none of torchrun's variables, such as LOCAL_RANK, which would make Lightning or Transformers start DDP."""
+    threads = options.threads or inherited.get("OMP_NUM_THREADS") or max(1, cores // options.nproc)
+    own = {"STARLING_NODES": ",".join(options.nodes or []), "STARLING_BIND": options.bind,
+           "STARLING_MIN_MEMBERS": options.min_members or options.nproc, "STARLING_LOCAL_SIZE": options.nproc,
+           "OMP_NUM_THREADS": threads}
+    return {**inherited, **{name: str(value) for name, value in own.items() if value}}
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,128 @@
+"""`starling-run`, with scripts that start no node."""
+import json
+import os
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from support import TIMEOUT_SECONDS, has_ended, until
+
+from starling._run import member_environment, parse
+
+PRELUDE = """
+import json, os, pathlib, signal, sys, time
+rank, restarts = int(os.environ["STARLING_LOCAL_RANK"]), int(os.environ["STARLING_RESTARTS"])
+def say(*words):
+    os.write(1, json.dumps([rank, restarts, *words]).encode() + b"\\n")
+"""
+
+
+@pytest.fixture
+def launch(tmp_path):
+    jobs = []
+
+    def start(body, *options, arguments=()):
+        (tmp_path / "script.py").write_text(PRELUDE + body)
+        jobs.append(subprocess.Popen(
+            [sys.executable, "-m", "starling._run", *options, "script.py", *arguments], cwd=tmp_path, text=True,
+            env={**os.environ, "PYTHONPATH": str(Path(__file__).parents[1])},
+            stdout=subprocess.PIPE, stderr=subprocess.PIPE))
+        return jobs[-1]
+    yield start
+    for job in jobs:
+        job.kill()
+        job.communicate()
+
+
+def ending(job):
+    output, errors = job.communicate(timeout=TIMEOUT_SECONDS)
+    return job.returncode, sorted(map(json.loads, output.splitlines())), errors
+
+
+def test_a_killed_member_is_restarted_without_waiting_for_peers_and_the_other_is_left_alone(launch):
+    job = launch("""
+say(os.environ["STARLING_MIN_MEMBERS"], sys.argv[1:])
+if rank == 1 and restarts == 0:
+    os.kill(os.getpid(), signal.SIGKILL)
+if rank == 1:
+    pathlib.Path("back").touch()
+while not os.path.exists("back"):
+    time.sleep(0.01)
+""", "--nproc", "2", arguments=["--nproc", "a b"])
+
+    code, said, errors = ending(job)
+
+    assert code == 0
+    assert said == [[0, 0, "2", ["--nproc", "a b"]], [1, 0, "2", ["--nproc", "a b"]], [1, 1, "1", ["--nproc", "a b"]]]
+    assert "member 1 was ended by signal 9 (Killed); restart 1 of 3 in 1 s" in errors
+
+
+def test_a_member_that_keeps_failing_gives_the_exit_code_after_longer_and_longer_pauses(launch):
+    code, said, errors = ending(launch("say(); sys.exit(7 * rank)", "--nproc", "2", "--max-restarts", "2"))
+
+    assert (code, said) == (7, [[0, 0], [1, 0], [1, 1], [1, 2]])
+    assert "in 1 s" in errors and "in 2 s" in errors and "no restart left" in errors
+
+
+@pytest.mark.parametrize("stop", [signal.SIGINT, signal.SIGTERM])
+def test_signals_reach_every_member_and_one_that_does_not_stop_is_killed(launch, stop):
+    job = launch("""
+awaited = {signal.SIGINT, signal.SIGTERM, signal.SIGUSR1}
+signal.pthread_sigmask(signal.SIG_BLOCK, awaited)
+say()
+while True:
+    say(number := signal.sigwait(awaited))
+    if number != signal.SIGUSR1 and rank == 0:
+        sys.exit(1)
+""", "--nproc", "2", "--stop-timeout", "3")
+
+    def both():
+        return sorted(json.loads(job.stdout.readline()) for _ in range(2))
+
+    both()
+    for number in (signal.SIGUSR1, stop):
+        job.send_signal(number)
+        assert both() == [[0, 0, number], [1, 0, number]]
+    code, said, errors = ending(job)
+
+    assert (code, said) == (128 + stop, [])
+    assert "killing" in errors and "restart" not in errors
+
+
+def test_members_end_when_the_launcher_is_killed(launch):
+    job = launch("say(os.getpid()); signal.pause()")
+    *_, pid = json.loads(job.stdout.readline())
+
+    job.kill()
+
+    until(lambda: has_ended(pid))
+
+
+@pytest.mark.parametrize("options, inherited, expected", [
+    ("", {}, {"OMP_NUM_THREADS": "4"}),
+    ("", {"OMP_NUM_THREADS": "3"}, {"OMP_NUM_THREADS": "3"}),
+    ("--threads 1 --min-members 4", {"OMP_NUM_THREADS": "3"}, {"OMP_NUM_THREADS": "1", "STARLING_MIN_MEMBERS": "4"}),
+    ("--nodes a,b:7", {}, {"STARLING_NODES": "a,b:7", "STARLING_BIND": "auto"}),
+    ("--nodes a --bind b", {}, {"STARLING_NODES": "a", "STARLING_BIND": "b"}),
+    ("--nodes 127.0.0.2", {}, {"STARLING_NODES": "127.0.0.2"}),
+])
+def test_the_options_become_variables_of_which_none_starts_ddp(options, inherited, expected):
+    environment = member_environment(parse(["--nproc", "2", *options.split(), __file__]), inherited, cores=9)
+
+    assert environment == {"OMP_NUM_THREADS": "4", "STARLING_MIN_MEMBERS": "2", "STARLING_LOCAL_SIZE": "2", **expected}
+
+
+@pytest.mark.parametrize("arguments, message", [
+    ([], "name the script"),
+    (["--nproc", "0", __file__], "--nproc must be from 1 to 64, was 0"),
+    (["--nproc", "65", __file__], "--nproc must be from 1 to 64, was 65"),
+    (["--max-restarts", "-1", __file__], "--max-restarts must be at least 0, was -1"),
+    (["--nodes", "a,", __file__], "empty entry"),
+    (["--nodes", "a", "b", __file__], "the script b does not exist; separate the machines of --nodes by commas"),
+])
+def test_a_wrong_command_line_is_explained(arguments, message, capsys):
+    with pytest.raises(SystemExit, match="2"):
+        parse(arguments)
+    assert message in capsys.readouterr().err
