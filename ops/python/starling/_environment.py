@@ -1,4 +1,4 @@
-"""Defaults of `join` from the variables of torchrun and Slurm."""
+"""Defaults of `join` from the variables of starling-run, torchrun and Slurm."""
 from __future__ import annotations
 
 import itertools
@@ -80,6 +80,19 @@ def _expand_numbers(text: str) -> list[str]:
 def _count(variables: Mapping[str, str], name: str) -> int | None:
     text = variables.get(name, "")
     return int(text) if text.isdecimal() else None
+
+
+def with_run_defaults(variables: Mapping[str, str], nodes: Sequence[str] | None, bind: str | None,
+                      min_members: int | None) -> tuple[Sequence[str] | None, str | None, int | None]:
+    """Fills in what `starling-run` has set. After a restart its count also caps the script's: peers may have ended."""
+    if nodes is None and variables.get("STARLING_NODES"):
+        nodes = variables["STARLING_NODES"].split(",")
+    if bind is None:
+        bind = variables.get("STARLING_BIND") or None
+    expected = _count(variables, "STARLING_MIN_MEMBERS")
+    if expected and (min_members is None or (_count(variables, "STARLING_RESTARTS") and expected < min_members)):
+        min_members = expected
+    return nodes, bind, min_members
 
 
 def with_job_defaults(job: Job | None, group: str | None, nodes: Sequence[str] | None, bind: str | None,

@@ -6,7 +6,7 @@ import sys
 from typing import Any, Iterable, Literal, Mapping, Sequence
 
 from ._adam_correction import require_adam
-from ._environment import find_job, with_job_defaults
+from ._environment import find_job, with_job_defaults, with_run_defaults
 from ._exclusion import Exclusion
 from ._log import LOG
 from ._member import Member, members_of_this_thread, saved_progress
@@ -94,6 +94,7 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
 
 def _with_defaults(group: str | None, nodes: Sequence[str] | None, bind: str | None,
                    min_members: int | None) -> tuple[str, Sequence[str] | None, str | None, int | None]:
+    nodes, bind, min_members = with_run_defaults(os.environ, nodes, bind, min_members)
     job = find_job(os.environ)
     filled = with_job_defaults(job, group, [nodes] if isinstance(nodes, str) else nodes, bind, min_members)
     if job and bind is None and job.processes != (job.local_processes or 1):

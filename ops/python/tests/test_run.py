@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from support import TIMEOUT_SECONDS, has_ended, until
 
+from starling._environment import with_run_defaults
 from starling._run import member_environment, parse
 
 PRELUDE = """
@@ -112,6 +113,15 @@ def test_the_options_become_variables_of_which_none_starts_ddp(options, inherite
     environment = member_environment(parse(["--nproc", "2", *options.split(), __file__]), inherited, cores=9)
 
     assert environment == {"OMP_NUM_THREADS": "4", "STARLING_MIN_MEMBERS": "2", "STARLING_LOCAL_SIZE": "2", **expected}
+
+
+def test_the_script_overrides_the_options_except_that_a_restarted_member_waits_for_fewer():
+    variables = member_environment(parse(["--nproc", "2", "--nodes", "a,b", __file__]), {}, cores=1)
+
+    assert with_run_defaults({}, None, None, None) == (None, None, None)
+    assert with_run_defaults(variables, None, None, None) == (["a", "b"], "auto", 2)
+    assert with_run_defaults({**variables, "STARLING_RESTARTS": "0"}, ["c"], "d", 4) == (["c"], "d", 4)
+    assert with_run_defaults({**variables, "STARLING_RESTARTS": "1"}, ["c"], "d", 4) == (["c"], "d", 2)
 
 
 @pytest.mark.parametrize("arguments, message", [
