@@ -52,7 +52,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--bind", help="this machine's address")
     parser.add_argument("--nodes", nargs="+", help="the addresses of all machines")
-    parser.add_argument("--members", type=int, default=1, help="members to wait for before the first step")
+    parser.add_argument("--members", type=int, help="members to wait for before the first step")
     parser.add_argument("--epochs", type=int, default=4)
     options = parser.parse_args()
     torch.set_num_threads(1)

@@ -31,7 +31,7 @@ class MemberPortTest {
           BIND,
           List.of(),
           Duration.ofMinutes(1),
-          new MemberSettings(1, 1, MemberSettings.AUTO_BITS, 0),
+          new MemberSettings(1, 4, 1, MemberSettings.AUTO_BITS, 0, false),
           TransportChoice.AUTO,
           Optional.empty(),
           Optional.empty(),
