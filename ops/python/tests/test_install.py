@@ -16,10 +16,10 @@ JOIN = "import numpy, starling; starling.join(numpy.zeros(1), group='g')"
 
 # Joins with certificates and the live page, and asks the `starling` command for the status.
 WATCH = """
-import subprocess, sys, urllib.request, numpy, starling
+import subprocess, sys, urllib.parse, urllib.request, numpy, starling
 with starling.join(numpy.zeros(1), group="g", bind=sys.argv[1], tls="tls", web=0) as gossip:
     for path in ("", "metrics"):
-        print(urllib.request.urlopen(gossip.web.rstrip("/") + "/" + path).read().decode())
+        print(urllib.request.urlopen(urllib.parse.urljoin(gossip.web, path)).read().decode())
     subprocess.run(["starling", "status", "--cluster", sys.argv[1], "--tls", "tls"], check=True)
 """
 
@@ -70,7 +70,8 @@ def without_java(tmp_path):
         if not name.startswith(("j", "mvn", "starling")):
             (tools / name).symlink_to(program)
     kept = {name: value for name, value in os.environ.items() if not re.search("JAVA|STARLING|PYTHONPATH", name)}
-    return {**kept, "PATH": str(tools), "XDG_CACHE_HOME": str(tmp_path / "cache")}
+    # No cache folder, so that no class data archive is written after the test has ended.
+    return {**kept, "PATH": str(tools), "XDG_CACHE_HOME": os.devnull}
 
 
 @pytest.mark.parametrize("origin", ["folder", "archive", "git"])
@@ -135,6 +136,7 @@ def test_the_wheel_from_a_git_url_trains_in_a_fresh_environment_without_java(tre
     assert "<html" in output and "starling_staleness_updates" in output and group["bind"] in output
     assert "Exception" not in output and "WARN" not in output
 
+    assert "unknown option" in run("starling", "status", "--json", "--cluster", "node", code=2, **user)
     assert "has only the commands member, status" in run("starling", "train", code=4, **user)
     write_script(tmp_path / "home" / "bin" / "starling", "exit 42")
     user["env"]["STARLING_HOME"] = str(tmp_path / "home")

@@ -50,8 +50,13 @@ class ManualWordsTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void shouldNameOptionsThatExist(ManualPage page) {
-    Set<String> options = options();
+  void shouldNameOptionsThatExist(ManualPage page) throws IOException {
+    Set<String> options = new HashSet<>(options());
+    // starling-run is a Python program.
+    OPTION
+        .matcher(Files.readString(Path.of("python/starling/_run.py")))
+        .results()
+        .forEach(option -> options.add(option.group()));
     page.spans().stream()
         .filter(span -> !span.startsWith("mvn "))
         .flatMap(span -> OPTION.matcher(span).results())

@@ -100,8 +100,10 @@ public final class Starling implements Runnable {
   }
 
   static int run(String[] args, Console console, Interruption interruption) {
-    boolean isMember = args.length > 0 && args[0].equals(Subcommands.MEMBER);
-    Set<String> words = isMember ? Set.of(Subcommands.MEMBER) : new HashSet<>(Arrays.asList(args));
+    Set<String> words =
+        args.length > 0 && Subcommands.STANDALONE.contains(args[0])
+            ? Set.of(args[0])
+            : new HashSet<>(Arrays.asList(args));
     return commandLine(console, interruption, words).execute(args);
   }
 

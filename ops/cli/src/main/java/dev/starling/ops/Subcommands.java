@@ -40,8 +40,11 @@ import picocli.CommandLine.Model.CommandSpec;
  * outline): only a name and a header, for the help's command list and for suggestions.
  */
 final class Subcommands {
-  /** Runs without the libraries of the other commands, which must therefore stay stubs. */
-  static final String MEMBER = "member";
+  /**
+   * The commands of the Python wheel. They run without the libraries of the others, which must stay
+   * stubs even if an argument is spelled like one of them.
+   */
+  static final Set<String> STANDALONE = Set.of("member", "status", "certificate");
 
   /** Prefix of an argument file, which has not been read yet and may name any command. */
   private static final String WORDS_OF_FILE = "@";
@@ -127,15 +130,23 @@ final class Subcommands {
   String optionNear(String typed, CommandLine command) {
     String bare = bare(typed.split("=", 2)[0]);
     String own = nearest(bare, command);
-    if (!own.isEmpty() || command.getCommandName().equals(MEMBER)) {
+    if (!own.isEmpty()) {
       return own;
     }
     return all.stream()
-        .map(each -> Map.entry(each.name(), nearest(bare, each.whole())))
+        .map(each -> Map.entry(each.name(), nearestIfInstalled(bare, each)))
         .filter(found -> !found.getValue().isEmpty())
         .findFirst()
         .map(found -> found.getValue() + " of 'starling " + found.getKey() + "'")
         .orElse("");
+  }
+
+  private static String nearestIfInstalled(String bare, Subcommand command) {
+    try {
+      return nearest(bare, command.whole());
+    } catch (LinkageError lacksLibraries) {
+      return "";
+    }
   }
 
   private static String nearest(String bare, CommandLine command) {
