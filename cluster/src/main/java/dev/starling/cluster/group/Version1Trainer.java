@@ -127,14 +127,14 @@ final class Version1Trainer implements Runnable {
       int at = queue.offset(record) + done;
       int block = at / BLOCK;
       int count = Math.min(BLOCK - at % BLOCK, queue.count(record) - done);
-      view.wrap(theta, block * BLOCK, BLOCK);
       if (weight.get(block) == 0) {
-        mean.copyFrom(block * BLOCK, view);
-        weight.set(block, MOVE_WEIGHT);
-      }
-      if (!isMove && weight.get(block) < 1) {
+        mean.copyFrom(block * BLOCK, view.wrap(theta, block * BLOCK, BLOCK));
+        eraseNonFinite(mean, block);
+        weight.set(block, isMove ? MOVE_WEIGHT : 1);
+      } else if (!isMove && weight.get(block) < 1) {
         // The rest of the block keeps its values, with the moves so far.
-        Kernels.mix(mean, block * BLOCK, view, 1 - weight.get(block));
+        Kernels.mix(mean, block * BLOCK, view.wrap(theta, block * BLOCK, BLOCK), 1 - MOVE_WEIGHT);
+        eraseNonFinite(mean, block);
         weight.set(block, 1);
       }
       view.wrap(queue.values(), queue.position(record) + done, count);
@@ -144,6 +144,15 @@ final class Version1Trainer implements Runnable {
         mean.copyFrom(at, view);
       }
       done += count;
+    }
+  }
+
+  /** A NaN that stays in an inbox would return to θ, because the client computes 0·M too. */
+  private void eraseNonFinite(ParameterVector mean, int block) {
+    if (!Kernels.isSane(view.wrap(mean, block * BLOCK, BLOCK), Float.MAX_VALUE)) {
+      for (int i = block * BLOCK; i < (block + 1) * BLOCK; i++) {
+        mean.set(i, Float.isFinite(mean.get(i)) ? mean.get(i) : 0);
+      }
     }
   }
 
