@@ -47,14 +47,14 @@ final class PeerSpeeds {
    * @param partners the slots that exchange, as a bit mask that includes {@code ownSlot}
    */
   void update(PeerTable peers, long partners, int ownSlot, long ownSteps) {
-    if (partners != countedSlots) {
-      countedSlots = partners;
-      Arrays.fill(recentSteps, 0);
-    }
     recentSteps[ownSlot] += (double) (ownSteps - countedOwnSteps);
     countedOwnSteps = ownSteps;
     for (Peer peer : peers.view().members()) {
       recentSteps[peer.slot()] += (double) advance(peer, ownSteps);
+    }
+    if (partners != countedSlots) {
+      countedSlots = partners;
+      Arrays.fill(recentSteps, 0);
     }
     if (slots().allMatch(slot -> recentSteps[slot] >= MEMORY_STEPS)) {
       slots().forEach(slot -> recentSteps[slot] /= 2);

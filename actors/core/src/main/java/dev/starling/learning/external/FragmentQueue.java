@@ -26,7 +26,6 @@ public record FragmentQueue(AtomicBuffer records, ParameterVector values) {
   private static final int VALUES_PER_SLOT = 256;
 
   private static final int MIN_SLOTS = 64;
-  private static final int MAX_SLOTS = 1 << 14;
 
   /** The 64-bit words of a record. */
   public enum Field {
@@ -51,7 +50,7 @@ public record FragmentQueue(AtomicBuffer records, ParameterVector values) {
 
   /** Returns the number of records of a queue with room for {@code capacity} values. */
   public static int slotsFor(int capacity) {
-    return Math.max(MIN_SLOTS, Math.min(MAX_SLOTS, capacity / VALUES_PER_SLOT));
+    return Math.max(MIN_SLOTS, capacity / VALUES_PER_SLOT);
   }
 
   /** Allocates a queue for a trainer in this JVM. */

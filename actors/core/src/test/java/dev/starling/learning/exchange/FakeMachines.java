@@ -3,6 +3,7 @@ package dev.starling.learning.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.AdamOptimizer;
+import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeMeasurements;
 import dev.starling.gossiprate.Placement;
@@ -19,6 +20,7 @@ import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +49,12 @@ final class FakeMachines implements AutoCloseable {
   /** Probability that a frame arrives twice. */
   double duplication;
 
+  /** The most values that a request may have under way. */
+  int window;
+
+  /** By learner id: the weight of its model in the sum that is conserved. */
+  final double[] weights;
+
   private final long seed;
   private final RandomStream random;
   private final Placement placement;
@@ -68,11 +76,14 @@ final class FakeMachines implements AutoCloseable {
     maxDelayTicks = random.nextInt(6);
     backPressure = 0.3 * random.nextInt(3);
     arriving = ParameterVector.allocate(parameters + 2);
+    window = parameters;
     int[] machineOf =
         IntStream.range(0, 2 + random.nextInt(8))
             .flatMap(machine -> IntStream.generate(() -> machine).limit(1 + random.nextInt(4)))
             .toArray();
     random.shuffle(machineOf);
+    weights = new double[machineOf.length];
+    Arrays.fill(weights, 1);
     placement = new Placement(machineOf, IntStream.of(machineOf).asLongStream().toArray());
     for (int id = 0; id < machineOf.length; id++) {
       members.add(new Member(id, machineOf.length));
@@ -139,14 +150,25 @@ final class FakeMachines implements AutoCloseable {
     place();
   }
 
-  /** Returns the mean over the live learners, by parameter. */
+  /** Gives the learners of each machine a weight from 1 to 16. */
+  void weighMachines() {
+    for (Member delegate : delegates()) {
+      double weight = 1 + 15 * random.nextDouble();
+      for (int learner : placement.learnersOn(placement.machineOf(delegate.id))) {
+        weights[learner] = weight;
+      }
+    }
+  }
+
+  /** Returns the weighted mean over the live learners, by parameter. */
   double[] mean() {
     double[] mean = new double[parameters];
     List<Member> live = live();
+    double total = live.stream().mapToDouble(member -> weights[member.id]).sum();
     for (Member member : live) {
       float[] values = member.theta.toArray();
       for (int i = 0; i < parameters; i++) {
-        mean[i] += (double) values[i] / live.size();
+        mean[i] += weights[member.id] * values[i] / total;
       }
     }
     return mean;
@@ -180,7 +202,8 @@ final class FakeMachines implements AutoCloseable {
   }
 
   private void place() {
-    delegates = new Delegates(placement, members.size(), id -> members.get(id).isLive);
+    delegates =
+        new Delegates(placement, members.size(), id -> members.get(id).isLive).weighted(weights);
     NodeChoice none = NodeChoice.NONE;
     NodeChoice choice =
         new NodeChoice(none.plan(), bits, rate, none.demand(), none.bottleneck(), false, 1, 1);
@@ -201,9 +224,20 @@ final class FakeMachines implements AutoCloseable {
     final ParameterVector theta = ParameterVector.allocate(parameters);
     MachineExchange exchange;
     boolean needsModel;
+    boolean mayBegin = true;
+    int valueFramesSent;
 
     /** Exchanges that this learner began and that were answered completely. */
     int completed;
+
+    /** By parameter: the own version that the exchange sees; null while it sees the latest. */
+    private long[] readVersions;
+
+    /** The values that have been asked for, and will be read at a later tick. */
+    private final BitSet wanted = new BitSet();
+
+    /** Whether a model that is read on demand leaves all reads waiting. */
+    boolean isStalled;
 
     private final VersionVector versions;
     private final LearnerCounters counters = new LearnerCounters();
@@ -238,13 +272,53 @@ final class FakeMachines implements AutoCloseable {
     }
 
     private boolean isIdle() {
-      return inbox.isEmpty() && !exchange.isBlocked();
+      return inbox.isEmpty() && !exchange.isBlocked() && wanted.isEmpty();
+    }
+
+    /** Hides the model from the exchange, except for the values that it asks for. */
+    void readOnDemand() {
+      readVersions = new long[parameters];
+      Arrays.fill(readVersions, Version.NONE);
+    }
+
+    /** Makes a step that changes no value, and then reads what has been asked for. */
+    private void serveReads() {
+      versions.advanceOwn();
+      wanted.stream().forEach(i -> readVersions[i] = versions.own());
+      wanted.clear();
+    }
+
+    @Override
+    public void prefetch(int offset, int count, long version) {
+      for (int i = offset; readVersions != null && i < offset + count; i++) {
+        wanted.set(i, wanted.get(i) || readVersions[i] < version);
+      }
+    }
+
+    @Override
+    public long versionAt(int offset, int count) {
+      return readVersions == null
+          ? versions.own()
+          : Arrays.stream(readVersions, offset, offset + count).min().orElse(versions.own());
+    }
+
+    @Override
+    public boolean tryBeginRequest() {
+      return mayBegin;
+    }
+
+    @Override
+    public int maxWindow() {
+      return window;
     }
 
     private void tick() {
       if (!isLive) {
         inbox.clear();
         return;
+      }
+      if (readVersions != null && !isStalled && happens(0.5)) {
+        serveReads();
       }
       while (!inbox.isEmpty() && inbox.peek().dueNs <= nowNs) {
         Flight flight = inbox.poll();
@@ -275,10 +349,17 @@ final class FakeMachines implements AutoCloseable {
       if (bytes <= 0 || bytes > offeredBytes) {
         throw new AssertionError(bytes + " bytes of " + offeredBytes + ", " + FakeMachines.this);
       }
+      if (readVersions != null && !frame.carriesVersions()) {
+        assertThat(versionAt(frame.offset(), SliceQuantizer.count(frame.parameters())))
+            .as("the version of the values in a frame, %s", FakeMachines.this)
+            .isGreaterThan(Version.NONE)
+            .isGreaterThanOrEqualTo(frame.sourceVersion());
+      }
       offeredBytes = FULL;
       if (happens(backPressure / 4)) {
         return false;
       }
+      valueFramesSent += frame.carriesVersions() ? 0 : 1;
       Flight flight =
           new Flight(frame, generation, nowNs + TICK_NS * random.nextInt(maxDelayTicks + 1));
       int copies = happens(loss) ? 0 : happens(duplication) ? 2 : 1;
