@@ -202,7 +202,8 @@ final class GroupProtocol implements HeartbeatPort {
             .map(tensor -> "has another model: " + tensor)
             .orElse(
                 sender.build().equals(self.build())
-                    ? "differs in --equal-weight, on which all members must agree"
+                    ? "has equal weight %s, unlike this member: all members must agree"
+                        .formatted(sender.isEqualWeight() ? "on" : "off")
                     : "runs another build of Starling: install the same one on all machines");
     String problem =
         "the member of group %s at %s %s".formatted(self.group(), sender.address(), difference);

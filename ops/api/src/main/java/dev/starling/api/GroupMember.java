@@ -34,9 +34,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The parameters are written only inside this class's methods, on the calling thread, and a step
  * touches only the fragments that are exchanged. Another thread reads the parameters when a
- * newcomer needs them, so do not swap other weights into them. A member takes about twice the
- * parameters' memory, off the heap. If its threads fail, the error is logged and training goes on
- * alone. Not thread-safe.
+ * newcomer needs them, so do not swap other weights into them. A member takes one copy of the
+ * parameters and some buffers, off the heap; see docs/embed.md. If its threads fail, the error is
+ * logged and training goes on alone. Not thread-safe.
  *
  * <p>The JVM must be started with {@code --add-opens java.base/jdk.internal.misc=ALL-UNNAMED}.
  */

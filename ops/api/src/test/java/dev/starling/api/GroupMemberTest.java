@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
@@ -74,18 +75,20 @@ class GroupMemberTest {
         .isThrownBy(() -> join(new float[9_999], here))
         .withMessageContaining(
             "tensor 0 is 'parameters [9999]' here and 'parameters [10000]' there");
-
-    Arrays.fill(second, 3);
-    step(b);
-    await(() -> applied(a) == 1);
-    assertThat(first).containsOnly(2);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> join(new float[10_000], here.equalWeight(true)))
+        .withMessageContaining("has equal weight off, unlike this member: all members must agree");
     assertThat(a.statistics().pushesSent())
         .as("the first model, and no push without a step")
         .isOne();
 
+    Arrays.fill(second, 3);
+    stepBothUntil(a, b, () -> isAllNear(first, 2, 1e-4f) && isAllNear(second, 2, 1e-4f));
+    await(() -> applied(a) > 0 && applied(b) > 1);
+
     CompletableFuture<Integer> led = async(() -> stepTimes(b, 4));
-    await(() -> b.progress() >= 1);
     await(() -> stepTimes(a, 1) > 0 && led.isDone());
+    await(() -> b.progress() >= 4);
 
     try (ClusterClient client =
         ClusterClient.connect(
@@ -200,11 +203,8 @@ class GroupMemberTest {
 
     second.assign(3);
     await(() -> a.size() == 2 && b.size() == 2);
-    step(b);
-    await(() -> b.statistics().pushesSent() > 0);
-    await(() -> applied(a) > 0);
+    stepBothUntil(a, b, () -> isAllNear(first, 2, 0.05f) && b.statistics().pushesSent() > 0);
 
-    assertThat(first[49_999]).isBetween(1.95f, 3.05f);
     assertThat(b.statistics().bytesSent())
         .isLessThan(100_000 * b.statistics().pushesSent() + 100_000);
   }
@@ -236,6 +236,7 @@ class GroupMemberTest {
         .isThrownBy(() -> GroupMember.join(FloatBuffer.allocate(1), here.bind("0.0.0.0")))
         .withMessageContaining("other machines cannot reach 0.0.0.0");
     assertThatIllegalArgumentException().isThrownBy(() -> here.bits(4));
+    assertThatIllegalArgumentException().isThrownBy(() -> here.stalenessTarget(0));
     assertThatIllegalArgumentException().isThrownBy(() -> here.pushesPerStep(Double.NaN));
     assertThatIllegalArgumentException().isThrownBy(() -> GroupOptions.of("two words"));
     assertThatIllegalArgumentException()
@@ -258,6 +259,19 @@ class GroupMemberTest {
   private static void step(GroupMember member) {
     member.beforeStep();
     member.afterStep();
+  }
+
+  private static void stepBothUntil(GroupMember a, GroupMember b, BooleanSupplier isDone) {
+    await(
+        () -> {
+          step(a);
+          step(b);
+          return isDone.getAsBoolean();
+        });
+  }
+
+  private static boolean isAllNear(float[] values, float target, float distance) {
+    return IntStream.range(0, values.length).allMatch(i -> Math.abs(values[i] - target) < distance);
   }
 
   private static int stepTimes(GroupMember member, int steps) {

@@ -58,12 +58,14 @@ public record LayoutJson(int version, TensorLayout layout) {
     return new LayoutJson(
         version.asInt(1),
         new TensorLayout(
-            tensors(root.path("tensors")),
-            tensors(root.path("copied")),
-            tensors(root.path("frozen"))));
+            tensors(root, "tensors"), tensors(root, "copied"), tensors(root, "frozen")));
   }
 
-  private static List<Tensor> tensors(JsonNode array) {
+  private static List<Tensor> tensors(JsonNode root, String key) {
+    JsonNode array = root.path(key);
+    if (root.hasNonNull(key) && !array.isArray()) {
+      throw invalid("must have an array as \"" + key + "\"");
+    }
     List<Tensor> tensors = new ArrayList<>();
     for (JsonNode tensor : array) {
       if (!tensor.path("name").isTextual() || !tensor.path("shape").isArray()) {
