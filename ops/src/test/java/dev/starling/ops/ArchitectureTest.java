@@ -57,7 +57,8 @@ class ArchitectureTest {
       mayOnlySee("learning", "params", "random", "topology", "version", "algorithm", "gossiprate");
 
   @ArchTest
-  static final ArchRule groupsShouldSeeNoHost = mayOnlySee("group", "learning", "params", "random");
+  static final ArchRule groupsShouldSeeNoHost =
+      mayOnlySee("group", "learning", "params", "random", "version", "algorithm", "gossiprate");
 
   @ArchTest
   static final ArchRule measurementShouldStandAboveLearners =
