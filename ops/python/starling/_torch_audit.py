@@ -25,13 +25,17 @@ class Audit:
         self._known = {id(each): each for each in selection.model.parameters() if each.requires_grad}
         self._unused = dict(self._shared)
         self._reported: set[tuple[str, str]] = set()
+        self._modules = list(selection.model.modules())
         self._signature: list[int] = []
         self._has_looked_for_ddp = False
 
     def has_changed(self) -> bool:
         """Returns whether other tensors are trained than at the last call. It is much cheaper than `check`."""
-        tensors = [each for optimizer in self._optimizers for each in _parameters_of(optimizer)]
-        signature = [id(each) * each.requires_grad for each in tensors or self._selection.model.parameters()]
+        signature = [id(each) * each.requires_grad for module in self._modules
+                     for each in module._parameters.values() if each is not None]
+        signature += [len(module._modules) for module in self._modules]
+        for optimizer in self._optimizers:
+            signature += map(id, _parameters_of(optimizer))
         signature, self._signature = self._signature, signature
         return signature != self._signature
 

@@ -74,3 +74,7 @@ def has_ended(pid):
             return stat.read().rpartition(")")[2].split()[0] == "Z"
     except (FileNotFoundError, ProcessLookupError):
         return True
+
+
+def warnings_in(caplog):
+    return "\n".join(record.getMessage() for record in caplog.records if record.levelname == "WARNING")
