@@ -37,7 +37,7 @@ class Parameters(Protocol):
         """Replaces a fragment with `values`."""
 
     def complete_join(self) -> None:
-        """Adopts the copied tensors that have been assigned so far. Later assignments leave them alone."""
+        """Notes that the member has joined, so that a later assignment may be a consensus instead of a copy."""
 
 
 def overlapping(bounds: Sequence[int], start: int, end: int) -> range:

@@ -27,7 +27,8 @@ class TorchParameters:
         self._selection = selection
         self._mixed = [*selection.trained, *selection.statistics]
         self._copied = [CopiedTensor(entry) for entry in selection.copied]
-        self._is_joining = True
+        self._has_joined = False
+        self._replaced: list[str] = []
         self._stepping: int | None = None
         self._pending: dict[frozenset[int], PendingMoves] = defaultdict(PendingMoves)
 
@@ -52,7 +53,7 @@ class TorchParameters:
 
     def open_for(self, optimizer: int | None) -> None:
         self._stepping = optimizer
-        for owners in [owners for owners in self._pending if self._may_change(owners)]:
+        for owners in list(filter(self._may_change, self._pending)):
             for offset, move in self._pending.pop(owners).take():
                 self._vector.add(offset, move)
 
@@ -62,13 +63,17 @@ class TorchParameters:
     def read(self, offset: int, values: memoryview) -> None:
         floats = torch.frombuffer(values, dtype=torch.float32)
         self._read_mixed(offset, floats)
-        if offset + floats.numel() > self._bounds[-1]:
+        if offset + len(values) // 4 > self._bounds[-1]:
             floats[max(self._bounds[-1] - offset, 0):].zero_()
             for index, start, part in _parts(self._copied_bounds, offset, floats):
                 self._copied[index].read(start - self._copied_bounds[index], part)
 
     def add(self, offset: int, values: memoryview) -> None:
-        for index, start, part in _parts(self._owner_bounds, offset, torch.frombuffer(values, dtype=torch.float32)):
+        floats = torch.frombuffer(values, dtype=torch.float32)
+        if len(self._owners) == 1 and self._may_change(self._owners[0]):
+            self._vector.add(offset, floats)
+            return
+        for index, start, part in _parts(self._owner_bounds, offset, floats):
             if self._may_change(self._owners[index]):
                 self._vector.add(start, part)
             else:
@@ -83,15 +88,15 @@ class TorchParameters:
                 current = torch.empty_like(part)
                 self._read_mixed(start, current)
                 self._pending[self._owners[index]].add(start, part - current)
-        if self._is_joining:
-            for index, start, part in _parts(self._copied_bounds, offset, floats):
-                self._copied[index].receive(start - self._copied_bounds[index], part)
+        changed = [self._copied[index].entry for index, start, part in _parts(self._copied_bounds, offset, floats)
+                   if self._copied[index].receive(start - self._copied_bounds[index], part, self._has_joined)]
+        self._replaced += [entry.name for entry in changed if entry.parameter is not None and not self._has_joined]
 
     def complete_join(self) -> None:
-        self._is_joining = False
-        changed = [tensor.entry for tensor in self._copied if tensor.adopt()]
-        if frozen := [entry.name for entry in changed if entry.parameter is not None]:
-            LOG.info("starling: the frozen parameters %s differed from the group's, and were replaced", listed(frozen))
+        self._has_joined = True
+        if self._replaced:
+            LOG.info("starling: the frozen parameters %s differed from the group's, and were replaced",
+                     listed(list(dict.fromkeys(self._replaced))))
 
     def _read_mixed(self, offset: int, floats: Tensor) -> None:
         self._vector.read(offset, floats)

@@ -40,6 +40,7 @@ class TorchVector:
         self._targets: list[Tensor] = []
         self._piece_bounds: list[int] = []
         self._run_starts: list[int] = []
+        self._run_kinds: list[tuple[bool, bool]] = []
         with torch.inference_mode(False):
             for index, tensor in enumerate(self._tensors):
                 if tensor.shape != self._shapes[index]:
@@ -61,16 +62,17 @@ class TorchVector:
         last = self._sources[-1] if self._sources else None
         if last is None or (last.dtype, last.device, last.ndim, source.ndim) != (source.dtype, source.device, 1, 1):
             self._run_starts.append(len(self._sources))
+            self._run_kinds.append((source.ndim == 1, source.dtype == torch.float32 and source.device.type == "cpu"))
         self._sources.append(source)
         self._targets.append(target)
         self._piece_bounds.append(offset)
 
     def read(self, offset: int, values: Tensor) -> None:
         self._revalidate(offset, offset + values.numel())
-        for pieces, _, part in self._runs(self._sources, offset, values):
+        for pieces, _, part, is_native in self._runs(self._sources, offset, values):
             if len(pieces) == 1:
                 part.copy_(pieces[0])
-            elif pieces[0].dtype == part.dtype and pieces[0].device == part.device:
+            elif is_native:
                 torch.cat(pieces, out=part)
             else:
                 part.copy_(torch.cat(pieces))
@@ -78,20 +80,19 @@ class TorchVector:
     def add(self, offset: int, values: Tensor) -> None:
         """Adds in float32 or wider, so that a narrower tensor is rounded once."""
         tensors = self._revalidate(offset, offset + values.numel())
-        for pieces, sizes, part in self._runs(self._targets, offset, values):
-            part = part.to(pieces[0].device)
+        for pieces, sizes, part, is_native in self._runs(self._targets, offset, values):
             if len(pieces) == 1:
-                pieces[0].add_(part)
-            elif pieces[0].dtype == part.dtype:
+                pieces[0].add_(part if is_native else part.to(pieces[0].device))
+            elif is_native:
                 torch._foreach_add_(pieces, part.split_with_sizes(sizes))
             else:
                 # One conversion of the whole run is faster than one for each piece.
-                torch.split_with_sizes_copy(torch.cat(pieces).add_(part), sizes, out=pieces)
+                torch.split_with_sizes_copy(torch.cat(pieces).add_(part.to(pieces[0].device)), sizes, out=pieces)
         self._clamp_variances(tensors)
 
     def assign(self, offset: int, values: Tensor) -> None:
         tensors = self._revalidate(offset, offset + values.numel())
-        for pieces, sizes, part in self._runs(self._targets, offset, values):
+        for pieces, sizes, part, _ in self._runs(self._targets, offset, values):
             for piece, new in zip(pieces, part.split_with_sizes(sizes) if len(pieces) > 1 else [part]):
                 piece.copy_(new)
         self._clamp_variances(tensors)
@@ -116,19 +117,24 @@ class TorchVector:
         return tensors
 
     def _runs(self, pieces: list[Tensor], offset: int,
-              values: Tensor) -> Iterator[tuple[list[Tensor], list[int], Tensor]]:
-        """Yields the pieces of each run in a fragment, cut to the fragment, their sizes, and their part of `values`."""
+              values: Tensor) -> Iterator[tuple[list[Tensor], list[int], Tensor, bool]]:
+        """Yields the pieces of each run in a fragment, cut to the fragment, their sizes, and their part of `values`.
+
+        The last item says whether the run is native: float32 on the CPU, like `values`.
+        """
         bounds, length = self._piece_bounds, values.numel()
         indices = overlapping(bounds, offset, offset + length)
         first = indices.start
         while first < indices.stop:
-            stop = min(indices.stop, self._run_starts[bisect_right(self._run_starts, first)])
+            next_run = bisect_right(self._run_starts, first)
+            stop = min(indices.stop, self._run_starts[next_run])
+            is_flat, is_native = self._run_kinds[next_run - 1]
             start, end = max(offset, bounds[first]), min(offset + length, bounds[stop])
             run, sizes = pieces[first:stop], self._sizes[first:stop]
-            if run[0].ndim > 1:
+            if not is_flat:
                 position = start - offset
                 for box in boxes(run[0], start - bounds[first], end - bounds[first]):
-                    yield [box], [box.numel()], values[position:position + box.numel()].view(box.shape)
+                    yield [box], [box.numel()], values[position:position + box.numel()].view(box.shape), is_native
                     position += box.numel()
             else:
                 if cut := bounds[stop] - end:
@@ -137,7 +143,7 @@ class TorchVector:
                 if cut := start - bounds[first]:
                     run[0] = run[0][cut:]
                     sizes[0] -= cut
-                yield run, sizes, values if end - start == length else values[start - offset:end - offset]
+                yield run, sizes, values if end - start == length else values[start - offset:end - offset], is_native
             first = stop
 
 

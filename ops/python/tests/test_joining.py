@@ -40,7 +40,7 @@ def texts(model):
     return {name: str(tensor.tolist()) for name, tensor in [*model.named_parameters(), *model.named_buffers()]}
 
 
-def test_buffers_of_every_type_are_copied_exactly_at_join_and_never_again(fake):
+def test_buffers_of_every_type_are_copied_exactly_with_a_peers_model_but_not_with_a_mean(fake):
     veteran, newcomer = with_buffers(1), with_buffers(2)
     member, node = fake(veteran)
     theta = np.concatenate([node.read(member, start, min(5, node.length - start))
@@ -48,8 +48,15 @@ def test_buffers_of_every_type_are_copied_exactly_at_join_and_never_again(fake):
     assert np.isfinite(theta).all()
     member, node = fake(newcomer, donor=theta)
     assert texts(newcomer) == texts(veteran)
-    node.assign(node.mixed_length, np.ones(node.length - node.mixed_length))
+
+    other = with_buffers(3)
+    other_member, other_node = fake(other)
+    other_theta = other_node.read(other_member)
+    node.assign(node.mixed_length, (theta + other_theta)[node.mixed_length:] / 2)
     assert node.read(member).tolist() == theta.tolist()
+    node.assign(0, other_theta)
+    node.read(member)
+    assert texts(newcomer) == texts(other)
 
 
 def test_a_newcomer_keeps_its_own_buffer_if_the_donors_has_changed_its_shape(fake):
@@ -159,7 +166,7 @@ def test_a_line_is_printed_once_whether_or_not_logging_is_configured(fake, monke
 
 
 def has_hooks(optimizer):
-    return any(vars(optimizer).get(name) for name in ("step", "_optimizer_step_pre_hooks", "_optimizer_step_post_hooks"))
+    return any(map(vars(optimizer).get, ("step", "_optimizer_step_pre_hooks", "_optimizer_step_post_hooks")))
 
 
 def test_a_second_join_a_failed_join_and_leave_leave_no_node_and_no_hook(fake, caplog):
