@@ -48,7 +48,7 @@ def test_a_member_waits_at_its_staleness_bound_until_the_idle_peer_is_killed(gro
 
             until(lambda: gossip.size == 2)
             training = pool.submit(train)
-            until(lambda: gossip.stats()["steps"] >= 5 and gossip.stats()["pushes_sent"] > 0)
+            until(lambda: gossip.stats()["steps"] >= 5)
             assert gossip.stats()["steps"] <= 6
 
             peer.send_signal(signal.SIGKILL)

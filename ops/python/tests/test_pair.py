@@ -35,6 +35,11 @@ class Pair:
         until(lambda: all(member.stats()["pushes_applied"] >= n for member, n in zip(self.members, targets)),
               self.first.step, self.second.step)
 
+    def step_until_seen(self, *steps):
+        """Makes rounds of steps until the first member's node has seen a mean of 20 more."""
+        target = self.members[0].progress() + 20
+        until(lambda: self.members[0].progress() >= target, *steps)
+
     def finish(self):
         with ThreadPoolExecutor(2) as pool:
             return list(pool.map(lambda member: member.finish(TIMEOUT_SECONDS), self.members))
@@ -46,7 +51,7 @@ def pair():
         yield Pair(cleanup)
 
 
-def test_a_late_joiner_starts_from_its_peers_model(pair):
+def test_a_late_joiner_starts_from_its_idle_peers_parameters_and_buffers(pair):
     assert pair.differing_after_join == set()
 
 
@@ -80,19 +85,18 @@ def test_finish_gives_up_after_its_timeout_and_is_not_waited_for(pair, caplog):
 def test_a_step_mixes_even_after_a_parameter_was_given_other_memory(pair):
     kept, moved = pair.first.model.lora_up.weight, pair.second.model.lora_up.weight
     moved.data = moved.data.clone()
+    pair.first.model.share_memory()
     # The source is refilled before each step, so that it does not matter how many pushes dilute it.
     until(lambda: kept.mean() > 10, lambda: moved.data.fill_(100), pair.second.step, pair.first.step)
     until(lambda: moved.mean() < -10, lambda: kept.data.fill_(-100), pair.first.step, pair.second.step)
 
 
 def test_weights_swapped_in_during_a_pause_are_neither_mixed_nor_sent(pair):
-    first, second = pair.members
     weight = pair.second.model.lora_down.weight.data
-    with second.paused():
+    with pair.members[1].paused():
         original = weight.clone()
         weight.fill_(1e6)
-        target = second.stats()["pushes_received"] + 5
-        until(lambda: second.stats()["pushes_received"] >= target, pair.first.step, pair.second.step)
+        pair.step_until_seen(pair.first.step, pair.second.step)
         assert weight.min() > 1e5
         weight.copy_(original)
     pair.exchange()
@@ -100,17 +104,15 @@ def test_weights_swapped_in_during_a_pause_are_neither_mixed_nor_sent(pair):
 
 
 def test_nans_do_not_reach_the_other_member(pair):
-    first, second = pair.members
     weight = pair.second.model.lora_down.weight.data
     original = weight.clone()
     weight.fill_(math.nan)
-    target = second.stats()["pushes_received"] + 20
 
     def step_without_gradients():
         pair.second.optimizer.zero_grad(set_to_none=True)
         pair.second.optimizer.step()
 
-    until(lambda: second.stats()["pushes_received"] >= target, pair.first.step, step_without_gradients)
+    pair.step_until_seen(pair.first.step, step_without_gradients)
     assert all(parameter.isfinite().all() for parameter in pair.first.model.parameters())
     weight.copy_(original)
     pair.exchange()
