@@ -33,7 +33,7 @@ class Audit:
         """Returns whether other tensors are trained than at the last call. It is much cheaper than `check`."""
         signature = [id(each) * each.requires_grad for module in self._modules
                      for each in module._parameters.values() if each is not None]
-        signature += [len(module._modules) for module in self._modules]
+        signature += [len(module._modules.items()) for module in self._modules]
         for optimizer in self._optimizers:
             signature += map(id, _parameters_of(optimizer))
         signature, self._signature = self._signature, signature
@@ -69,19 +69,17 @@ class Audit:
                     if not entry.tensor.requires_grad or (self._optimizers and key not in optimized)))
 
     def note_gradients(self, optimizer: Any, steps: int) -> None:
-        """Notes which parameters are in use, after the optimizer has made `steps` steps."""
+        """Notes which parameters are in use, after each of the optimizer's steps. Soon none is left to look at."""
         if self._unused and optimizer is not None:
-            state = getattr(optimizer, "state", {})
-            self._unused = {key: entry for key, entry in self._unused.items()
-                            if entry.tensor.grad is None and not state.get(entry.tensor)}
+            self._unused = {key: entry for key, entry in self._unused.items() if entry.tensor.grad is None}
             if steps == UNUSED_AFTER_STEPS:
                 self.report_unused([optimizer])
 
     def report_unused(self, optimizers: Sequence[Any]) -> None:
+        unused = [self._unused.pop(id(each)) for optimizer in optimizers for each in _parameters_of(optimizer)
+                  if id(each) in self._unused]
         self._warn("are shared but never trained, because no step has seen a gradient for them: if they are unused, "
-                   "freeze them before join",
-                   (self._unused[id(each)].name for optimizer in optimizers for each in _parameters_of(optimizer)
-                    if id(each) in self._unused and each.requires_grad))
+                   "freeze them before join", (entry.name for entry in unused if entry.tensor.requires_grad))
 
     def check_hooks(self, steps: int) -> None:
         """Reports a model that was trained by steps that the member did not see."""

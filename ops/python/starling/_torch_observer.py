@@ -38,15 +38,13 @@ class TorchObserver(Observer):
             self.review()
 
     def after_step(self, optimizer: Any, steps: int) -> None:
+        self._audit.note_gradients(optimizer, steps)
         if steps == 1 or steps % AUDIT_PERIOD_STEPS == 0:
             self._audit.check_ddp()
-            self._audit.note_gradients(optimizer, steps)
             self.review()
 
     def conclude(self, steps: int) -> None:
         self._audit.check()
         self._audit.check_hooks(steps)
         if steps:
-            for optimizer in self._optimizers:
-                self._audit.note_gradients(optimizer, 0)
             self._audit.report_unused(self._optimizers)

@@ -64,8 +64,8 @@ def unwrapped(module: nn.Module) -> nn.Module:
     opacus = getattr(sys.modules.get("opacus"), "GradSampleModule", None)
     if isinstance(module, (nn.DataParallel, nn.parallel.DistributedDataParallel)):
         return unwrapped(module.module)
-    inner = module._modules.get("_module" if opacus and isinstance(module, opacus) else "_orig_mod")
-    return module if inner is None else unwrapped(inner)
+    inner = "_module" if opacus and isinstance(module, opacus) else "_orig_mod"
+    return unwrapped(getattr(module, inner)) if inner in module._modules else module
 
 
 def named_modules(module: nn.Module, prefix: str = "", path: tuple[int, ...] = ()) -> Iterator[tuple[str, nn.Module]]:

@@ -4,7 +4,7 @@ import os
 import numpy as np
 import pytest
 import torch
-from support import Trainer, differing, until
+from support import Trainer, differing, until, warnings_in
 from torch import nn
 
 from starling import _shared_file as header
@@ -172,3 +172,20 @@ def test_a_forked_child_touches_neither_the_file_nor_the_weights_nor_the_node(fa
             os._exit(2)
     assert os.waitpid(child, 0)[1] == 0
     assert (node.words.tolist(), model.weight.tolist()) == (words, weights)
+
+
+@pytest.mark.filterwarnings("ignore:.*torch.jit")
+@pytest.mark.parametrize("transform", [
+    torch.jit.script, lambda model: nn.Sequential(nn.utils.spectral_norm(model[0]), model[1]),
+    lambda model: nn.Sequential(nn.utils.parametrizations.orthogonal(model[0]), model[1])])
+def test_scripted_and_reparametrized_modules_are_mixed_without_a_warning(fake, caplog, transform):
+    model = transform(nn.Sequential(nn.Linear(2, 2), nn.BatchNorm1d(2)))
+    optimizer = torch.optim.SGD(model.parameters(), 0)
+    member, node = fake(model, optimizer)
+    model(torch.randn(3, 2)).sum().backward()
+    node.assign(0, np.full(node.mixed_length, 3))
+    node.request()
+    optimizer.step()
+    member.leave()
+    assert {value for each in model.parameters() for value in each.flatten().tolist()} == {3}
+    assert warnings_in(caplog) == ""
