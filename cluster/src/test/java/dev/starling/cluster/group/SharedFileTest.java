@@ -62,7 +62,9 @@ class SharedFileTest {
     }
 
     ByteBuffer bytes = contents();
-    assertThat(bytes.array()).hasSize(55 * PAGE).startsWith('S', 'T', 'R', 'G', 'R', 'P', 0, 2);
+    assertThat(Files.readAllBytes(path))
+        .hasSize(55 * PAGE)
+        .startsWith('S', 'T', 'R', 'G', 'R', 'P', 0, 2);
     assertThat(words(bytes, 8, 1)).as("LAYOUT").containsExactly(LAYOUT.hash());
     assertThat(words(bytes, 18 * 8, 2)).as("records done").containsExactly(2, 1);
     assertThat(words(bytes, 30 * 8, 2)).as("records posted").containsExactly(2, 1);
@@ -92,7 +94,7 @@ class SharedFileTest {
     }
 
     ByteBuffer bytes = contents();
-    assertThat(bytes.array())
+    assertThat(Files.readAllBytes(path))
         .hasSize(3 * PAGE + 3 * 32_768)
         .startsWith('S', 'T', 'R', 'G', 'R', 'P', 0, 1);
     assertThat(bytes.getLong(9 * 8)).isEqualTo(7);
