@@ -41,12 +41,16 @@ final class Consensus {
   private final Map<Long, Long> withdrawnSinceNs = new HashMap<>();
 
   private boolean isGathering;
+  private boolean hasLostMean;
 
   /** The id of the peer whose model is being mixed in; null if there is none. */
   private Long donor;
 
   private Mean offered = Mean.NONE;
   private Mean copying = Mean.NONE;
+
+  /** The holder of {@link #copying}; null unless the mean comes from a peer. */
+  private Peer source;
 
   /**
    * @param meanTaken id of this member's previous consensus, which peers may still offer
@@ -61,6 +65,27 @@ final class Consensus {
   /** Whether θ may hold anything but the member's own model. */
   boolean hasBegun() {
     return isGathering || !copying.equals(Mean.NONE) || !offered.equals(Mean.NONE);
+  }
+
+  /**
+   * Whether the member may leave this consensus to copy a better model. Members leave in the order
+   * in which they would lead, so that none is left out of a mean that another has begun.
+   */
+  boolean mayLeave(GroupView view) {
+    return offered.equals(Mean.NONE)
+        && view.members().stream()
+            .filter(peer -> isFinishing(peer) && !peer.state().isDiverged())
+            .noneMatch(peer -> peer.slot() < learner.id() || offersBetterMean(peer, false));
+  }
+
+  /** Whether the copy of a mean has failed, and no member offers that mean any more. */
+  boolean hasLostMean() {
+    return hasLostMean;
+  }
+
+  /** Returns the peer from which the mean was copied. */
+  Optional<Peer> source() {
+    return Optional.ofNullable(source);
   }
 
   /** Returns the mean that θ holds. */
@@ -95,6 +120,7 @@ final class Consensus {
         || (members.stream().allMatch(this::isReady) && leads(members, isDiverged))) {
       gather(members, isDiverged, nowNs);
     }
+    hasLostMean = holder.isEmpty() && !isGathering && !copying.equals(Mean.NONE);
     return Optional.empty();
   }
 
@@ -131,12 +157,14 @@ final class Consensus {
       offered = copying;
     } else {
       offered = Mean.NONE;
+      source = holder;
       fetch.copy(holder, copying.id(), nowNs);
     }
   }
 
   private void gather(List<Peer> members, boolean isDiverged, long nowNs) {
     isGathering = true;
+    source = null;
     Optional<Peer> next =
         members.stream()
             .filter(peer -> isFinishing(peer) && !peer.state().isDiverged())

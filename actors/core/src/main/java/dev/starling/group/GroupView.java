@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A snapshot of the group as one member sees it. Immutable.
@@ -27,6 +28,10 @@ public record GroupView(List<Peer> peers, boolean isSearchOver) {
     Set<String> heard = new HashSet<>(Set.of(own));
     peers.forEach(peer -> heard.add(peer.identity().address()));
     return peers.stream().allMatch(peer -> heard.containsAll(peer.heartbeat().peers()));
+  }
+
+  GroupView without(Predicate<Peer> isLeftOut) {
+    return new GroupView(peers.stream().filter(isLeftOut.negate()).toList(), isSearchOver);
   }
 
   /** Returns the peers that have joined. */

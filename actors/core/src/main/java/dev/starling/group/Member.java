@@ -99,11 +99,12 @@ public final class Member implements AutoCloseable {
     servingNs += servedNs;
     onBusy(servedNs);
     budget.onElapsed(nowNs - polledNs);
-    if (steps > 0) {
+    // A trainer that waits for the consensus applies its inbox without steps.
+    if (steps > 0 || lifecycle.phase() == Phase.FINISHING) {
       age.update(peers);
-      if (budget.hasCredit()) {
-        lifecycle.recheckModel();
-      }
+    }
+    if (steps > 0 && budget.hasCredit()) {
+      lifecycle.recheckModel();
     }
     MemberState before = lifecycle.state();
     lifecycle.poll(peers.view(), nowNs);

@@ -17,11 +17,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A member claims a slot that it sees vacant. If two claim the same, as when parts of a group
  * meet again, the junior moves. A new member copies the most advanced model, unless its own, from a
- * checkpoint, is more advanced; on a tie, the senior of those that start together keeps its own. A
- * member that has been absent, such as for an evaluation, copies a model too: averaging would undo
- * half of what its partner has learned meanwhile. For the same reason, of two members whose models
- * descend from different checkpoints, or one from none, the less advanced copies the other's model
- * and progress. Used by one thread.
+ * checkpoint, is more advanced; on a tie, the senior of those that start together keeps its own. A member whose model has fallen
+ * behind by the {@link ModelPrecedence}, such as during an evaluation, copies a model too. Used by one thread.
  */
 final class MemberLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
@@ -36,7 +33,7 @@ final class MemberLifecycle {
   private final ExternalLearner learner;
   private final RandomStream random;
   private final ModelFetch fetch;
-  private final PeerSpeeds speeds;
+  private final ModelPrecedence precedence;
   private Phase phase = Phase.SEARCHING;
   private int slot = NO_SLOT;
   private int incarnation;
@@ -60,6 +57,7 @@ final class MemberLifecycle {
 
   private DonorChoice donors;
   private long joiningSinceNs;
+  private boolean hasCopyArrived;
 
   /** The peer whose model is being copied, as it was when it was chosen. */
   private Peer donor;
@@ -84,12 +82,12 @@ final class MemberLifecycle {
       ExternalLearner learner,
       PeerSpeeds speeds,
       RandomStream random) {
-    this.speeds = speeds;
     this.self = self;
     this.shared = shared;
     this.learner = learner;
     this.random = random;
     fetch = new ModelFetch(learner, random);
+    precedence = new ModelPrecedence(self, shared, speeds);
     finishSeen = shared.get(HeaderWord.FINISHED);
     finishAtStart = shared.get(HeaderWord.FINISH);
     if (shared.get(HeaderWord.JOINED) == 0) {
@@ -156,6 +154,11 @@ final class MemberLifecycle {
     return !isDiverged;
   }
 
+  /** Whether this member's model, or its mean, would set the peer back. */
+  boolean isSupersededBy(Peer peer) {
+    return peer.hasModel() && precedence.supersedes(peer);
+  }
+
   /** Whether θ is, at this moment, the model that the request asks for. */
   boolean holds(ModelRequest request) {
     return (request.mean() == 0 && phase != Phase.CATCHING_UP)
@@ -182,16 +185,19 @@ final class MemberLifecycle {
       case CATCHING_UP -> catchUp(view, nowNs);
       case FINISHING -> finish(view, nowNs);
     }
-    isExchanging = !isDiverged && !isSuperseded(view) && mayExchange(view);
+    isExchanging = !isDiverged && mayExchange(view) && !precedence.isSuperseded(view);
   }
 
   /** A member that waits for a consensus follows those that still train. */
   private boolean mayExchange(GroupView view) {
     if (phase == Phase.FINISHING) {
-      return !consensus.hasBegun()
-          && view.peers().stream().anyMatch(peer -> peer.state().phase().isTraining());
+      return !consensus.hasBegun() && isAnyPeerTraining(view);
     }
-    return phase == Phase.TRAINING && !isIdle();
+    return phase == Phase.TRAINING && !isIdle() && !precedence.wasAbsent(view);
+  }
+
+  private static boolean isAnyPeerTraining(GroupView view) {
+    return view.peers().stream().anyMatch(peer -> peer.state().phase().isTraining());
   }
 
   private boolean isIdle() {
@@ -220,10 +226,10 @@ final class MemberLifecycle {
   }
 
   private void join(GroupView view, long nowNs) {
-    ModelFetch.Status status = fetch.poll(view, nowNs);
+    ModelFetch.Status status = pollCopy(view, nowNs);
     if (status == ModelFetch.Status.APPLIED) {
       donorAddress = donor.identity().address();
-      inherit(view);
+      precedence.onCopied(donor, view, true);
       shared.set(HeaderWord.MEAN_TAKEN, donor.state().meanTaken());
       beginTraining();
     } else if (status == ModelFetch.Status.IDLE
@@ -232,62 +238,29 @@ final class MemberLifecycle {
     }
   }
 
-  /** Takes the age of the model that has been copied, and the progress of those that train it. */
-  private void inherit(GroupView view) {
-    long steps = shared.get(HeaderWord.STEPS);
-    long checkpointAge = donor.state().checkpointAge();
-    if (phase == Phase.JOINING || checkpointAge != shared.get(HeaderWord.CHECKPOINT_AGE)) {
-      double progress =
-          view.members().stream()
-              .filter(peer -> peer.state().checkpointAge() == checkpointAge)
-              .mapToLong(Peer::progress)
-              .average()
-              .orElse((double) donor.progress());
-      shared.set(HeaderWord.STEPS_BEFORE, Math.max(0, Math.round(progress) - steps));
+  private ModelFetch.Status pollCopy(GroupView view, long nowNs) {
+    if (fetch.hasArrived() && !hasCopyArrived) {
+      // The trainer may be absent again before it takes the copy.
+      precedence.onArrived(view);
     }
-    shared.add(
-        HeaderWord.INHERITED_AGE, Math.max(0, donor.heartbeat().modelAge() - shared.modelAge()));
-    shared.set(HeaderWord.CHECKPOINT_AGE, checkpointAge);
+    hasCopyArrived = fetch.hasArrived();
+    return fetch.poll(view, nowNs);
   }
 
   private void chooseModel(GroupView view, long nowNs) {
-    List<Peer> candidates = view.peers().stream().filter(this::precedes).toList();
-    if (!candidates.isEmpty()) {
-      donor = donors.next(candidates).orElse(null);
-      if (donor != null) {
-        fetch.copy(donor, 0, nowNs);
-      }
-    } else {
+    List<Peer> candidates = precedence.predecessors(view);
+    if (candidates.isEmpty()) {
       beginTraining();
+    } else {
+      copyOneOf(candidates, nowNs);
     }
   }
 
-  /** Whether a new member must take this peer's model rather than keep its own. */
-  private boolean precedes(Peer peer) {
-    long lead = peer.heartbeat().modelAge() - shared.modelAge();
-    return !peer.state().isDiverged()
-        && (lead == 0 ? peer.hasModel() || peer.identity().isSeniorTo(self) : lead > 0);
-  }
-
-  private boolean isOfOtherCheckpoint(Peer peer) {
-    return peer.state().checkpointAge() != shared.get(HeaderWord.CHECKPOINT_AGE);
-  }
-
-  /** Whether a peer has a more advanced model that does not share this member's past. */
-  private boolean supersedes(Peer peer) {
-    return isOfOtherCheckpoint(peer)
-        && !peer.state().isDiverged()
-        && peer.heartbeat().modelAge() > shared.modelAge();
-  }
-
-  /** Counts peers that are still joining, whose first request may overtake their heartbeat. */
-  private boolean isSuperseded(GroupView view) {
-    for (Peer peer : view.peers()) {
-      if (supersedes(peer)) {
-        return true;
-      }
+  private void copyOneOf(List<Peer> candidates, long nowNs) {
+    donor = donors.next(candidates).orElse(null);
+    if (donor != null) {
+      fetch.copy(donor, 0, nowNs);
     }
-    return false;
   }
 
   /**
@@ -298,7 +271,7 @@ final class MemberLifecycle {
     if (shared.get(HeaderWord.JOINED) != 0) {
       return false;
     }
-    if (isSuperseded(view)) {
+    if (precedence.isSuperseded(view)) {
       return true;
     }
     if (shared.modelAge() > shared.get(HeaderWord.CHECKPOINT_AGE)) {
@@ -321,10 +294,13 @@ final class MemberLifecycle {
       checkSnapshot = 0;
       checkModel();
     }
-    if (finishSnapshot == 0 && !isDiverged && !modelsFarAhead(view).isEmpty()) {
+    if (finishSnapshot == 0
+        && !isDiverged
+        && (precedence.isSuperseded(view) || precedence.wasAbsent(view))) {
       idleAtSteps = shared.get(HeaderWord.STEPS);
+      donors = new DonorChoice(random);
       phase = Phase.CATCHING_UP;
-    } else if (shared.get(HeaderWord.FINISH) != finishSeen && (isDiverged || !isSuperseded(view))) {
+    } else if (shared.get(HeaderWord.FINISH) != finishSeen) {
       finishSeen = shared.get(HeaderWord.FINISH);
       stepsAtFinish = shared.get(HeaderWord.STEPS);
       finishSnapshot = learner.mirror().beginSnapshot();
@@ -338,23 +314,15 @@ final class MemberLifecycle {
     }
   }
 
-  /** Returns the peers that have trained far without this member, and can send their model. */
-  private List<Peer> modelsFarAhead(GroupView view) {
-    return view.peers().stream()
-        .filter(peer -> isOfOtherCheckpoint(peer) ? supersedes(peer) : speeds.isFarBehind(peer))
-        .filter(peer -> peer.hasModel() && DonorChoice.isDonor(peer))
-        .filter(peer -> peer.state().phase() != Phase.CATCHING_UP)
-        .toList();
-  }
-
   /** Copies a model once the trainer is back; before that, the copy would only grow old. */
   private void catchUp(GroupView view, long nowNs) {
-    ModelFetch.Status status = fetch.poll(view, nowNs);
+    ModelFetch.Status status = pollCopy(view, nowNs);
     if (status == ModelFetch.Status.RUNNING) {
       return;
     }
+    List<Peer> ahead = precedence.ahead(view);
     if (status == ModelFetch.Status.APPLIED) {
-      if (isOfOtherCheckpoint(donor)) {
+      if (precedence.isOfOtherCheckpoint(donor)) {
         LOG.warn(
             "Member {} of group {} has replaced its model, which {} steps had trained, with the"
                 + " more advanced model of member {} ({} steps)",
@@ -364,15 +332,15 @@ final class MemberLifecycle {
             donor.identity().address(),
             donor.heartbeat().modelAge());
       }
-      inherit(view);
+      precedence.onCopied(donor, view, false);
+    } else if (ahead.isEmpty()) {
+      precedence.onCaughtUp(view);
     }
-    List<Peer> ahead = modelsFarAhead(view);
     if (status == ModelFetch.Status.APPLIED || ahead.isEmpty()) {
       idleAtSteps = -1;
       beginTraining();
     } else if (!isIdle() || shared.get(HeaderWord.FINISH) != finishSeen) {
-      donor = ahead.get(random.nextInt(ahead.size()));
-      fetch.copy(donor, 0, nowNs);
+      copyOneOf(ahead, nowNs);
     }
   }
 
@@ -390,8 +358,10 @@ final class MemberLifecycle {
       phase = hasStepped() ? Phase.TRAINING : Phase.WITHDRAWN;
       return;
     }
-    if (!consensus.hasBegun() && !isDiverged && isSuperseded(view)) {
-      // The request is taken up again after the copy.
+    boolean isSuperseded = !isDiverged && precedence.isSuperseded(view);
+    GroupView comparable = isSuperseded ? view.without(precedence::supersedes) : view;
+    if ((isSuperseded && consensus.mayLeave(comparable)) || (consensus.hasLostMean() && isAnyPeerTraining(view))) {
+      // The request is taken up again, after a copy if need be, and with a new snapshot.
       finishSeen = shared.get(HeaderWord.FINISHED);
       beginTraining();
       return;
@@ -404,9 +374,10 @@ final class MemberLifecycle {
       shared.set(HeaderWord.FINISHED, finishSeen);
       return;
     }
-    Optional<Mean> mean = consensus.poll(view, isDiverged, nowNs);
+    Optional<Mean> mean = consensus.poll(comparable, isDiverged, nowNs);
     if (mean.isPresent()) {
       shared.set(HeaderWord.MEAN_TAKEN, mean.get().id());
+      consensus.source().ifPresent(peer -> precedence.onCopied(peer, view, false));
       // The mean may have replaced a diverged model.
       isDiverged = isDiverged && !learner.isSane();
       // A trainer that timed out and asked again is served by the same consensus.
@@ -431,9 +402,9 @@ final class MemberLifecycle {
 
   private void beginTraining() {
     fetch.cancel();
+    hasCopyArrived = false;
     consensus = null;
     learner.mirror().forget();
-    speeds.onCaughtUp();
     checkSnapshot = 0;
     phase = Phase.TRAINING;
   }

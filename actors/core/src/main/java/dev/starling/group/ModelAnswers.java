@@ -54,7 +54,7 @@ final class ModelAnswers {
     waiting &= peers.occupied();
     for (long rest = peers.occupied() & ~answering; rest != 0; rest &= rest - 1) {
       int slot = Long.numberOfTrailingZeros(rest);
-      answer(slot, peers.at(slot).state().request());
+      answer(slot, peers.at(slot));
     }
     int frames = 0;
     for (long rest = answering; rest != 0; rest &= rest - 1) {
@@ -63,9 +63,10 @@ final class ModelAnswers {
     return frames;
   }
 
-  private void answer(int slot, ModelRequest request) {
+  private void answer(int slot, Peer peer) {
+    ModelRequest request = peer.state().request();
     long bit = 1L << slot;
-    if (request.donor() != self || !lifecycle.holds(request)) {
+    if (request.donor() != self || !lifecycle.holds(request) || lifecycle.isSupersededBy(peer)) {
       waiting &= ~bit;
       return;
     }

@@ -81,6 +81,11 @@ final class ModelFetch {
     return nowNs - heardNs > TIMEOUT_NS ? end(Status.IDLE) : Status.RUNNING;
   }
 
+  /** Whether the requested model has arrived, and waits for the trainer to take it. */
+  boolean hasArrived() {
+    return learner.hasAwaitedModel();
+  }
+
   /** Drops the request, if there is one. */
   void cancel() {
     if (!request.equals(ModelRequest.NONE)) {

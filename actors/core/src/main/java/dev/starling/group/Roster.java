@@ -28,6 +28,9 @@ public final class Roster {
   private final HeartbeatPort port;
   private final Map<Long, Peer> peers = new LinkedHashMap<>();
 
+  /** The addresses of {@link #peers}, against which each heartbeat's list is checked. */
+  private Set<String> heard = Set.of();
+
   /** Addresses that get heartbeats but have not answered, with the ticks for which they will. */
   private final Map<String, Integer> contacts = new HashMap<>();
 
@@ -75,6 +78,9 @@ public final class Roster {
       onLeft(sender.address());
     }
     peers.put(sender.id(), new Peer(heartbeat, 0));
+    if (isNew) {
+ heard = Set.copyOf(peerAddresses());
+}
     contact(heartbeat.peers());
     if (isNew) {
       port.sendHeartbeat(List.of(sender.address()), true);
@@ -85,6 +91,7 @@ public final class Roster {
   /** Forgets whoever was at {@code address}. */
   public void onLeft(String address) {
     peers.values().removeIf(peer -> peer.identity().address().equals(address));
+    heard = Set.copyOf(peerAddresses());
     contacts.remove(address);
     if (awaited != null) {
       awaited.remove(address);
@@ -96,6 +103,7 @@ public final class Roster {
     ticks = Math.min(SEARCH_TICKS, ticks + 1);
     peers.replaceAll((id, peer) -> new Peer(peer.heartbeat(), peer.silentTicks() + 1));
     peers.values().removeIf(peer -> peer.silentTicks() >= LOST_TICKS);
+    heard = Set.copyOf(peerAddresses());
     contacts.replaceAll((address, left) -> left - 1);
     contacts.values().removeIf(left -> left <= 0);
     broadcast();
@@ -129,7 +137,6 @@ public final class Roster {
   }
 
   private void contact(Collection<String> addresses) {
-    Set<String> heard = new HashSet<>(peerAddresses());
     for (String address : addresses) {
       if (!address.equals(self.address()) && !heard.contains(address)) {
         contacts.putIfAbsent(address, SEARCH_TICKS);

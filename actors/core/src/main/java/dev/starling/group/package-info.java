@@ -13,6 +13,7 @@
  *     ModelAnswers      the whole model, for peers that fetch it
  *     MemberExchange    the paired exchange, at the ExchangeRate and within the ProcessorBudget
  *     PeerSpeeds        who is how much faster, for equal weights and for catching up
+ *     ModelPrecedence   whose model must be copied rather than averaged
  *     ModelAge          how advanced the model is
  *     MemberGauges      what the trainer reads about its group
  * </pre>

@@ -73,36 +73,47 @@ record GroupSchedule(
 
   static GroupSchedule of(long seed) {
     RandomStream random = RandomStream.named(seed, "schedule", 0);
-    List<Long> finishesNs = new ArrayList<>(List.of(between(25, 35, random)));
+    List<Long> finishesNs = new ArrayList<>(List.of(between(25, 50, random)));
     for (int more = random.nextInt(3); more > 0; more--) {
       finishesNs.add(between(4, 25, random));
     }
     finishesNs.sort(null);
     List<Fault> faults = new ArrayList<>();
     for (int more = 1 + random.nextInt(MAX_FAULTS); more > 0; more--) {
-      faults.add(fault(Kind.values()[random.nextInt(Kind.values().length)], finishesNs, random));
+      faults.add(fault(anyKind(random), finishesNs, random));
     }
-    // Independent draws would seldom put a newcomer into the time of another fault.
+    // Independent draws would seldom put a newcomer, or a fault of the same member, into the time of another fault.
     if (random.nextInt(3) > 0) {
       Kind[] kinds = {Kind.IDLE, Kind.IDLE, Kind.PAUSE, Kind.SPLIT, Kind.RESTART};
       Fault other = fault(kinds[random.nextInt(kinds.length)], finishesNs, random);
       faults.add(other);
-      long startNs = other.startNs() + (long) (random.nextDouble() * (double) other.durationNs());
-      faults.add(new Fault(Kind.NEWCOMER, startNs, 0, 0, 0));
+      faults.add(during(other, Kind.NEWCOMER, random));
+      if (random.nextInt(2) == 0) {
+        faults.add(during(other, anyKind(random), random));
+      }
     }
     return new GroupSchedule(
         seed,
         1 + random.nextInt(5),
         new MemberSettings(
             1 + random.nextInt(2),
-            4,
-            random.nextInt(4) == 0 ? 2 : 1,
+            random.nextInt(4) == 0 ? 2 : 4,
+            random.nextInt(4) == 0 ? 1 : 2,
             random.nextInt(10) == 0 ? MemberSettings.AUTO_BITS : Float.SIZE,
             random.nextInt(5) == 0 ? 4 : 0,
-            false),
+            random.nextInt(4) == 0),
         new GroupLink(random.nextInt(2) == 0 ? 3e6 : 1e8, between(0, 0.05, random), 0),
         finishesNs,
         faults);
+  }
+
+  private static Kind anyKind(RandomStream random) {
+    return Kind.values()[random.nextInt(Kind.values().length)];
+  }
+
+  private static Fault during(Fault other, Kind kind, RandomStream random) {
+    long startNs = other.startNs() + (long) (random.nextDouble() * (double) other.durationNs());
+    return new Fault(kind, startNs, between(0.1, 8, random), other.machines(), random.nextDouble());
   }
 
   /** Half of the faults begin just after a call of finish, where the protocol has most states. */
@@ -111,7 +122,7 @@ record GroupSchedule(
         random.nextInt(2) == 0
             ? between(0, 30, random)
             : finishesNs.get(random.nextInt(finishesNs.size())) + between(0, 1.5, random);
-    double longest = kind == Kind.IDLE || kind == Kind.PAUSE ? 25 : random.nextInt(2) == 0 ? 2 : 12;
+    double longest = kind == Kind.IDLE || kind == Kind.PAUSE ? 45 : random.nextInt(2) == 0 ? 2 : 12;
     return new Fault(
         kind,
         startNs,

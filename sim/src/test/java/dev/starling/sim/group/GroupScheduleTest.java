@@ -51,10 +51,12 @@ class GroupScheduleTest {
     }
     int pairs = 0;
     int newcomers = 0;
+    int catchUps = 0;
     for (long seed = 1; seed <= schedules; seed++) {
       ScheduleRun.Outcome outcome = check(seed);
       pairs += outcome.pairs();
       newcomers += outcome.newcomers();
+      catchUps += outcome.catchUps();
       if (seed % REPEATED == 0) {
         assertThat(check(seed)).as("the repetition of schedule %d", seed).isEqualTo(outcome);
       }
@@ -62,6 +64,7 @@ class GroupScheduleTest {
     // The conditions of the properties must not exclude most of the cases.
     assertThat(pairs).isGreaterThan(schedules);
     assertThat(newcomers).isGreaterThan(schedules / 5);
+    assertThat(catchUps).isGreaterThan(schedules / 5);
   }
 
   private static ScheduleRun.Outcome check(long seed) {

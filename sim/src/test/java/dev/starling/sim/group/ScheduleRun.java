@@ -25,6 +25,9 @@ final class ScheduleRun {
   /** How much older than the last step before its start a newcomer's model may be. */
   private static final long SETBACK_NS = 4 * SECOND;
 
+  /** The steps of the checkpoints; a schedule soon passes the first, and never reaches the others. */
+  private static final long[] CHECKPOINTS = {20, 2_000, 4_000};
+
   private final GroupSchedule schedule;
   private final VirtualGroup group;
   private final RandomStream random;
@@ -42,9 +45,10 @@ final class ScheduleRun {
    *
    * @param pairs pairs of members that had to end with the same model
    * @param newcomers joins that had to bring an advanced model
+   * @param catchUps evaluations after which a member had to copy a model
    * @param hash of all results of finish, with their times
    */
-  record Outcome(int pairs, int newcomers, int hash) {}
+  record Outcome(int pairs, int newcomers, int catchUps, int hash) {}
 
   private ScheduleRun(GroupSchedule schedule, VirtualGroup group) {
     this.schedule = schedule;
@@ -77,6 +81,7 @@ final class ScheduleRun {
     return new Outcome(
         pairs,
         newcomers,
+        trainers.stream().mapToInt(each -> each.catchUps).sum(),
         trainers.stream().map(each -> each.finishes).toList().toString().hashCode());
   }
 
@@ -118,7 +123,7 @@ final class ScheduleRun {
             schedule.settings(),
             other -> contact == null || other == contact.machine,
             random.nextInt(4_000),
-            0);
+ random.nextInt(5) == 0 ? CHECKPOINTS[random.nextInt(CHECKPOINTS.length)] : 0);
     RandomStream own = RandomStream.named(schedule.seed(), "trainer", trainers.size());
     ScriptedTrainer trainer = new ScriptedTrainer(group, schedule, options, own);
     trainers.add(trainer);
@@ -247,7 +252,7 @@ final class ScheduleRun {
     newcomers++;
     // One step of tolerance, because a level is recorded after the step and a model is mixed
     // before.
-    if (level < oldest - 1) {
+    if (level < oldest - ScriptedTrainer.MAX_STEP_SECONDS) {
       fail("%s has joined at level %s, and the group was at %s", newcomer, level, oldest);
     }
   }

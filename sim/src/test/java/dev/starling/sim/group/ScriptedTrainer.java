@@ -4,6 +4,7 @@ import static dev.starling.sim.group.GroupSchedule.SECOND;
 import static dev.starling.sim.group.GroupSchedule.between;
 
 import dev.starling.group.Peer;
+import dev.starling.group.Phase;
 import dev.starling.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,15 +13,25 @@ import java.util.Locale;
 
 /**
  * The training script of one member under a {@link GroupSchedule}, which records what its user
- * would see. A step adds 1 to the first parameter, so that this <i>level</i> tells how far a model
- * has come, and noise to the last, so that no two models are equal by chance.
+ * would see. A step adds its duration in seconds to the first parameter, so that this <i>level</i>
+ * tells how long a model has been trained, whoever has trained it. It adds noise to the last, so
+ * that no two models are equal by chance.
  */
 final class ScriptedTrainer {
   /** Two blocks, the second one padded. */
   static final int LENGTH = 5_000;
 
+  static final double MIN_STEP_SECONDS = 0.12;
+  static final double MAX_STEP_SECONDS = 0.24;
+
   /** Stands in θ during a pause, and must never reach a peer. */
-  private static final float SWAPPED = -10_000;
+  private static final float SWAPPED = -100_000;
+
+  /**
+   * The most by which a level may fall. A member may miss about 40 steps and still be averaged in,
+   * which costs its partner half of that, and parts of a split group may differ by as much.
+   */
+  private static final double MAX_SETBACK = 40 * MAX_STEP_SECONDS;
 
   private static final long JOIN_TIMEOUT_NS = 40 * SECOND;
 
@@ -37,6 +48,9 @@ final class ScriptedTrainer {
   long goneNs = Long.MAX_VALUE;
   long divergedNs = Long.MAX_VALUE;
 
+  /** The evaluations from which the member came back in {@link Phase#CATCHING_UP}. */
+  int catchUps;
+
   /**
    * The ids of the sound members that it heard at its join, if it began without a trained model.
    */
@@ -47,6 +61,7 @@ final class ScriptedTrainer {
   private final RandomStream random;
   private final long stepNs;
   private final float[] parameters = new float[LENGTH];
+  private float highestLevel;
   private int round;
   private long idleUntilNs;
   private boolean pausesWhenIdle;
@@ -75,7 +90,9 @@ final class ScriptedTrainer {
     this.random = random;
     machine = options.machine();
     startedNs = group.nowNs();
-    stepNs = between(0.2, 0.8, random);
+    stepNs = between(MIN_STEP_SECONDS, MAX_STEP_SECONDS, random);
+    parameters[0] = (float) (options.resumedSteps() * MIN_STEP_SECONDS);
+    highestLevel = parameters[0];
     parameters[LENGTH - 1] = (float) random.nextGaussian();
     member = group.start(options, parameters);
     member.join(JOIN_TIMEOUT_NS, this::onJoined);
@@ -101,7 +118,7 @@ final class ScriptedTrainer {
   }
 
   private void update() {
-    parameters[0]++;
+    parameters[0] += (float) stepNs / SECOND;
     parameters[LENGTH - 1] += (float) random.nextGaussian();
     observe(true);
   }
@@ -130,15 +147,19 @@ final class ScriptedTrainer {
 
   private void evaluate() {
     boolean pauses = pausesWhenIdle;
+    float own = parameters[1];
     if (pauses) {
       member.togglePause();
+      parameters[1] = SWAPPED;
     }
     member.compute(
         idleUntilNs - group.nowNs(),
         () -> {
           if (pauses) {
+            parameters[1] = own;
             member.togglePause();
           }
+          catchUps += member.state().phase() == Phase.CATCHING_UP ? 1 : 0;
           next();
         });
   }
@@ -180,14 +201,25 @@ final class ScriptedTrainer {
 
   /** Records the level, and checks that nothing unsound has come from a peer. */
   private void observe(boolean isOfStep) {
+    boolean isSound = true;
+    for (float value : parameters) {
+      isSound &= Math.abs(value) < -SWAPPED / 64;
+    }
+    // A peer's model may have replaced the diverged one.
+    isDiverged &= !isSound;
     if (isDiverged) {
+      highestLevel = 0;
       return;
     }
-    for (float value : parameters) {
-      if (!(Math.abs(value) < -SWAPPED / 16)) {
-        throw new AssertionError("%s has received the value %s".formatted(this, value));
-      }
+    if (!isSound) {
+      throw new AssertionError(this + " has received a non-finite or swapped-in value");
     }
+    if (parameters[0] < highestLevel - MAX_SETBACK) {
+      throw new AssertionError(
+          "%s is set back from level %s to %s at %s s"
+              .formatted(this, highestLevel, parameters[0], group.nowNs() / 1e9));
+    }
+    highestLevel = Math.max(highestLevel, parameters[0]);
     levels.add(new Level(group.nowNs(), parameters[0], isOfStep));
   }
 
