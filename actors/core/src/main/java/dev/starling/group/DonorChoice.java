@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses the member whose model a newcomer, or a member that catches up, copies. A newcomer averages that model with its peers,
- * so an old one would undo the group's progress: the donor must have the highest {@link ModelAge}
- * that the newcomer saw when it began to choose. Members that train reach that age within moments,
- * so the newcomer waits for a paused or silent member only while no other has caught up. Used by
- * one thread.
+ * Chooses the member whose model a newcomer, or a member that catches up, copies. A newcomer
+ * averages that model with its peers, so an old one would undo the group's progress: the donor must
+ * have the highest {@link ModelAge} that the newcomer saw when it began to choose. Members that
+ * train reach that age within moments, so the newcomer waits for a paused or silent member only
+ * while no other has caught up. Used by one thread.
  */
 final class DonorChoice {
   private final RandomStream random;

@@ -17,8 +17,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A member claims a slot that it sees vacant. If two claim the same, as when parts of a group
  * meet again, the junior moves. A new member copies the most advanced model, unless its own, from a
- * checkpoint, is more advanced; on a tie, the senior of those that start together keeps its own. A member whose model has fallen
- * behind by the {@link ModelPrecedence}, such as during an evaluation, copies a model too. Used by one thread.
+ * checkpoint, is more advanced; on a tie, the senior of those that start together keeps its own. A
+ * member whose model has fallen behind by the {@link ModelPrecedence}, such as during an
+ * evaluation, copies a model too. Used by one thread.
  */
 final class MemberLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
@@ -360,7 +361,8 @@ final class MemberLifecycle {
     }
     boolean isSuperseded = !isDiverged && precedence.isSuperseded(view);
     GroupView comparable = isSuperseded ? view.without(precedence::supersedes) : view;
-    if ((isSuperseded && consensus.mayLeave(comparable)) || (consensus.hasLostMean() && isAnyPeerTraining(view))) {
+    if ((isSuperseded && consensus.mayLeave(comparable))
+        || (consensus.hasLostMean() && isAnyPeerTraining(view))) {
       // The request is taken up again, after a copy if need be, and with a new snapshot.
       finishSeen = shared.get(HeaderWord.FINISHED);
       beginTraining();

@@ -19,7 +19,10 @@ final class ModelPrecedence {
   private final SharedModel shared;
   private final PeerSpeeds speeds;
 
-  /** The ids of the peers whose models were not far ahead when this member last caught up or met them. */
+  /**
+   * The ids of the peers whose models were not far ahead when this member last caught up or met
+   * them.
+   */
   private final LongHashSet met = new LongHashSet();
 
   ModelPrecedence(MemberIdentity self, SharedModel shared, PeerSpeeds speeds) {

@@ -79,8 +79,8 @@ public final class Roster {
     }
     peers.put(sender.id(), new Peer(heartbeat, 0));
     if (isNew) {
- heard = Set.copyOf(peerAddresses());
-}
+      heard = Set.copyOf(peerAddresses());
+    }
     contact(heartbeat.peers());
     if (isNew) {
       port.sendHeartbeat(List.of(sender.address()), true);

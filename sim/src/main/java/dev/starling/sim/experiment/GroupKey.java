@@ -12,8 +12,15 @@ enum GroupKey implements SweepKey {
   SPEEDS("clock.speeds", "1", "factors of the step rate, for equal blocks of members"),
   STEPS("group.steps", "200", "mean number of steps per member"),
   STEP_SECONDS("group.step-seconds", "0.1", "time of a step at speed 1, in seconds"),
+  STALENESS_TARGET(
+      "group.staleness-target",
+      "" + MemberSettings.DEFAULT_STALENESS_TARGET,
+      "staleness target, in steps"),
+  EQUAL_WEIGHT("group.equal-weight", "false", "whether each member's data count the same"),
   PUSHES_PER_STEP(
-      "group.pushes-per-step", "" + MemberSettings.DEFAULT_PUSHES_PER_STEP, "highest push rate"),
+      "group.pushes-per-step",
+      "" + MemberSettings.DEFAULT_PUSHES_PER_STEP,
+      "most requests and replies per step"),
   BITS("group.bits", "auto", "bits per parameter of a push"),
   MAX_LEAD("group.max-lead", "0", "steps by which a member may lead the slowest; 0: no bound"),
   MEGABITS("link.megabits", "1000", "uplink of each member, in Mbit/s"),

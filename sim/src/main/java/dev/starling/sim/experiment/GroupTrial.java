@@ -54,6 +54,11 @@ record GroupTrial(Map<GroupKey, String> settings) implements Trial {
   }
 
   private MemberSettings memberSettings(int members) {
+    double stalenessTarget = number(GroupKey.STALENESS_TARGET);
+    String equalWeight = settings.get(GroupKey.EQUAL_WEIGHT);
+    if (!List.of("true", "false").contains(equalWeight)) {
+      throw refused(GroupKey.EQUAL_WEIGHT, "must be true or false");
+    }
     double pushesPerStep = number(GroupKey.PUSHES_PER_STEP);
     String bits = settings.get(GroupKey.BITS);
     int fixedBits = bits.equals("auto") ? MemberSettings.AUTO_BITS : whole(GroupKey.BITS, 8, 32);
@@ -61,11 +66,11 @@ record GroupTrial(Map<GroupKey, String> settings) implements Trial {
     try {
       return new MemberSettings(
           members,
-          MemberSettings.DEFAULT_STALENESS_TARGET,
+          stalenessTarget,
           pushesPerStep,
           fixedBits,
           maxLead,
-          false);
+          Boolean.parseBoolean(equalWeight));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("group." + e.getMessage(), e);
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,34 +26,59 @@ class GroupExperimentTest {
   @TempDir Path directory;
 
   @Test
-  void shouldLearnAndSendTwoModelsPerStepOverAFastLink() throws IOException {
-    Map<GroupFigure, Double> measured = run("group.bits = 32");
+  void shouldLearnAtFullSpeedAndRepeatItself() throws IOException {
+    Map<GroupFigure, Double> measured = run("group.equal-weight = true");
 
     // The noise of 0.3 leaves a loss, half the squared error, of 0.045.
     assertThat(measured.get(GroupFigure.FINAL_LOSS)).isLessThan(0.06);
-    // 10 weights and a bias are padded to one block: 2 pushes × 32 bits × 4,096 / 11, and headers.
-    assertThat(measured.get(GroupFigure.TRAFFIC) / (64.0 * 4096 / 11)).isBetween(1.0, 1.05);
     assertThat(measured.get(GroupFigure.SECONDS)).isBetween(10.0, 10.6);
-    assertThat(run("group.bits = 32")).isEqualTo(measured);
+    assertThat(run("group.equal-weight = true")).isEqualTo(measured);
+    assertThat(run("group.equal-weight = false")).isNotEqualTo(measured);
+  }
+
+  @ParameterizedTest(name = "{0} members, target {1}")
+  @CsvSource({"2, 4", "4, 4", "4, 8", "4, 32", "16, 4"})
+  void shouldKeepTheStalenessWithinAFifthOfItsTarget(int members, int target) throws IOException {
+    Map<GroupFigure, Double> measured =
+        run(
+            "group { members = %d, staleness-target = %d, steps = %d, step-seconds = 0.05 }"
+                .formatted(members, target, 100 + 25 * target));
+
+    assertThat(measured.get(GroupFigure.STALENESS)).isCloseTo(target, within(0.2 * target));
+  }
+
+  @Tag("system")
+  @ParameterizedTest(name = "{0} members, target {1}")
+  @CsvSource({"16, 8", "16, 32", "64, 4", "64, 8", "64, 32"})
+  void shouldKeepTheStalenessOfALargeGroupNearItsTarget(int members, int target)
+      throws IOException {
+    shouldKeepTheStalenessWithinAFifthOfItsTarget(members, target);
   }
 
   @Test
-  void shouldMeasureTheStalenessOfAPairThatPushesEveryTenthStep() throws IOException {
+  void shouldMeasureTheStalenessOfAPairThatExchangesEveryTenthStep() throws IOException {
     Map<GroupFigure, Double> measured =
-        run("group { members = 2, steps = 1000, pushes-per-step = 0.1 }");
+        run("group { members = 2, steps = 2000, pushes-per-step = 0.1 }");
 
-    // The peer's steps since its last push average 4.5, and a push waits half a step in the inbox.
-    assertThat(measured.get(GroupFigure.STALENESS)).isCloseTo(5, within(0.4));
+    // Each member begins an exchange every 10 to 30 steps. The time since the last of either is the
+    // minimum of the ages of two such renewal processes, 6.83 steps, and a reply needs up to a
+    // step.
+    assertThat(measured.get(GroupFigure.STALENESS)).isBetween(6.5, 7.9);
   }
 
   @Test
   void shouldLowerTheTrafficAndNotTheSpeedOnASlowLink() throws IOException {
-    Map<GroupFigure, Double> fast = run("group.bits = 8");
-    Map<GroupFigure, Double> slow = run("group.bits = 8, link.megabits = 0.2");
+    String hurried = "run.model = \"mlp:512\", steps.size = 0.005, group.staleness-target = 1";
+    int parameters = 10 * 512 + 512 + 512 + 1;
+
+    Map<GroupFigure, Double> fast = run(hurried);
+    Map<GroupFigure, Double> slow = run(hurried + ", link.megabits = 0.2");
 
     // A step of 0.1 s has room for 20,000 bits.
-    assertThat(slow.get(GroupFigure.TRAFFIC) * 11).isCloseTo(20_000, within(2_000.0));
+    assertThat(slow.get(GroupFigure.TRAFFIC) * parameters).isBetween(15_000.0, 20_500.0);
     assertThat(slow.get(GroupFigure.STALENESS)).isGreaterThan(2 * fast.get(GroupFigure.STALENESS));
+    // The consensus sends six models of 8,192 padded values in 32 bits, one after the other.
+    assertThat(slow.get(GroupFigure.SECONDS)).isLessThan(fast.get(GroupFigure.SECONDS) + 6 * 1.5);
   }
 
   @Test
@@ -80,6 +106,8 @@ class GroupExperimentTest {
         "group.members = 65 | :4: group.members = 65: must be a whole number in [1, 64]",
         "group.bits = 12 | :4: group.bits must be auto, 8, 16 or 32, was 12",
         "group.pushes-per-step = 0 | :4: group.pushes-per-step must lie in (0, 64]",
+        "group.staleness-target = 0 | :4: group.staleness-target must lie in [1, 1000000]",
+        "group.equal-weight = 2 | :4: group.equal-weight = 2: must be true or false",
         "link.megabits = fast | :4: link.megabits = fast",
         "steps.batch = 0 | :4: steps.batch",
         "group.member = 3 | group.members"

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members that join, are absent and return. A step adds 1 to the model's one parameter, its level. */
+/**
+ * Members that join, are absent and return. A step adds 1 to the model's one parameter, its level.
+ */
 class GroupMembershipTest {
   private static final IntPredicate EVERYWHERE = machine -> true;
 

@@ -82,7 +82,8 @@ record GroupSchedule(
     for (int more = 1 + random.nextInt(MAX_FAULTS); more > 0; more--) {
       faults.add(fault(anyKind(random), finishesNs, random));
     }
-    // Independent draws would seldom put a newcomer, or a fault of the same member, into the time of another fault.
+    // Independent draws would seldom put a newcomer, or a fault of the same member, into the time
+    // of another fault.
     if (random.nextInt(3) > 0) {
       Kind[] kinds = {Kind.IDLE, Kind.IDLE, Kind.PAUSE, Kind.SPLIT, Kind.RESTART};
       Fault other = fault(kinds[random.nextInt(kinds.length)], finishesNs, random);

@@ -25,7 +25,9 @@ final class ScheduleRun {
   /** How much older than the last step before its start a newcomer's model may be. */
   private static final long SETBACK_NS = 4 * SECOND;
 
-  /** The steps of the checkpoints; a schedule soon passes the first, and never reaches the others. */
+  /**
+   * The steps of the checkpoints; a schedule soon passes the first, and never reaches the others.
+   */
   private static final long[] CHECKPOINTS = {20, 2_000, 4_000};
 
   private final GroupSchedule schedule;
@@ -123,7 +125,7 @@ final class ScheduleRun {
             schedule.settings(),
             other -> contact == null || other == contact.machine,
             random.nextInt(4_000),
- random.nextInt(5) == 0 ? CHECKPOINTS[random.nextInt(CHECKPOINTS.length)] : 0);
+            random.nextInt(5) == 0 ? CHECKPOINTS[random.nextInt(CHECKPOINTS.length)] : 0);
     RandomStream own = RandomStream.named(schedule.seed(), "trainer", trainers.size());
     ScriptedTrainer trainer = new ScriptedTrainer(group, schedule, options, own);
     trainers.add(trainer);
