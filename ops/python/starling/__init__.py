@@ -7,8 +7,19 @@
 The package starts a Starling node beside the training process, and passes it parts of the model through memory.
 The network protocol and the algorithm are in the node. The manual is docs/pytorch.md.
 """
+import importlib
+from types import ModuleType
+
 from ._errors import StarlingError
 from ._join import join
 from ._member import Member
+from ._sampler import GossipSampler
 
-__all__ = ["Member", "StarlingError", "join"]
+__all__ = ["GossipSampler", "Member", "StarlingError", "join"]
+
+
+def __getattr__(name: str) -> ModuleType:
+    """Imports a framework's integration on first use, so that the frameworks stay optional."""
+    if name in ("lightning", "transformers"):
+        return importlib.import_module(f".{name}", __name__)
+    raise AttributeError(f"module 'starling' has no attribute '{name}'")
