@@ -63,7 +63,7 @@ def is_consensus(tensors):
 
 
 @pytest.fixture
-def fake(monkeypatch):
+def place(monkeypatch):
     """Replaces `join`. The result holds the rank and the size that the next member gets."""
     place = {"rank": 0, "size": 2}
     monkeypatch.setattr(starling._join, "join", lambda *args, **options: FakeMember(*args, **place, **options))

@@ -14,7 +14,7 @@ from starling.lightning import GossipCallback
 
 from .conftest import claimed_by_another_member, is_consensus
 
-pytestmark = [pytest.mark.usefixtures("fake"), pytest.mark.filterwarnings("ignore")]
+pytestmark = [pytest.mark.usefixtures("place"), pytest.mark.filterwarnings("ignore")]
 QUIET = dict(accelerator="cpu", logger=False, enable_progress_bar=False, enable_model_summary=False)
 
 
@@ -67,9 +67,9 @@ def holds_consensus(path):
 @pytest.mark.parametrize("loader_options, options", [
     ({}, {}), ({"shuffle": False}, {}), ({"num_workers": 1, "persistent_workers": True}, {}),
     ({}, {"reload_dataloaders_every_n_epochs": 1})])
-def test_members_with_the_same_seed_share_out_each_pass(fake, loader_options, options):
+def test_members_with_the_same_seed_share_out_each_pass(place, loader_options, options):
     first, _ = fit(module=Module(**loader_options), max_epochs=2, **options)
-    fake["rank"] = 1
+    place["rank"] = 1
     second, _ = fit(module=Module(**loader_options), max_epochs=2, **options)
     assert len(first.batches) == len(second.batches) == 16
     for start in range(0, 16, 4):
@@ -77,8 +77,8 @@ def test_members_with_the_same_seed_share_out_each_pass(fake, loader_options, op
 
 
 @pytest.mark.parametrize("size, shard", [(1, True), (2, False)])
-def test_a_member_alone_or_without_sharding_trains_as_the_bare_trainer(fake, size, shard):
-    fake["size"] = size
+def test_a_member_alone_or_without_sharding_trains_as_the_bare_trainer(place, size, shard):
+    place["size"] = size
     bare = Module()
     pl.Trainer(max_epochs=2, enable_checkpointing=False, **QUIET).fit(bare)
     assert fit(gossip=GossipCallback("test", shard=shard), max_epochs=2)[0].losses == bare.losses
@@ -137,9 +137,9 @@ def test_the_member_is_paused_during_validation_only():
     assert seen == {("validation", True), ("training", False)}
 
 
-def test_a_resumed_member_joins_with_its_state_and_is_sharded(tmp_path, fake):
+def test_a_resumed_member_joins_with_its_state_and_is_sharded(tmp_path, place):
     fit(ModelCheckpoint(tmp_path, "{step}", every_n_train_steps=10, save_top_k=-1), max_steps=14)
-    fake["rank"] = 1
+    place["rank"] = 1
     module, member = fit(module=Module(shuffle=False), resume=tmp_path / "step=10.ckpt", max_steps=14)
     assert member.state == {"progress": 10} and member.had_optimizer_state and member.finishes == [14]
     assert module.batches[:2] == [[2, 3], [6, 7]]

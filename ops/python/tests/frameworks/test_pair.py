@@ -11,8 +11,8 @@ HERE = Path(__file__).parent
 
 def test_two_members_train_on_other_batches_and_save_the_same_model(tmp_path, group, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(HERE.parents[1]))
-    members = [subprocess.Popen([sys.executable, HERE / "member.py", tmp_path, name,
-                                 json.dumps({"group": group["group"]})]) for name in "ab"]
+    members = [subprocess.Popen([sys.executable, HERE / "member.py", tmp_path, name, json.dumps(group)])
+               for name in "ab"]
     try:
         assert [member.wait(3 * TIMEOUT_SECONDS) for member in members] == [0, 0]
     finally:

@@ -8,7 +8,7 @@ from starling.transformers import GossipCallback
 
 from .conftest import claimed_by_another_member, is_consensus
 
-pytestmark = [pytest.mark.usefixtures("fake"), pytest.mark.filterwarnings("ignore")]
+pytestmark = [pytest.mark.usefixtures("place"), pytest.mark.filterwarnings("ignore")]
 ROWS = [{"x": torch.tensor([float(x)]), "labels": torch.zeros(1)} for x in range(16)]
 BY_SCORE = dict(metric_for_best_model="score", greater_is_better=True)
 
@@ -55,9 +55,9 @@ def holds_consensus(folder, step):
 
 
 @pytest.mark.parametrize("options", [{}, {"train_sampling_strategy": "sequential"}, {"data": Stream()}])
-def test_members_with_the_same_seed_share_out_each_pass(tmp_path, fake, options):
+def test_members_with_the_same_seed_share_out_each_pass(tmp_path, place, options):
     first = train(tmp_path, max_steps=16, **options)[0].model.batches
-    fake["rank"] = 1
+    place["rank"] = 1
     second = train(tmp_path, max_steps=16, **options)[0].model.batches
     assert len(first) == len(second) == 16
     for start in range(0, 16, 4):
@@ -65,8 +65,8 @@ def test_members_with_the_same_seed_share_out_each_pass(tmp_path, fake, options)
 
 
 @pytest.mark.parametrize("size, shard", [(1, True), (2, False)])
-def test_a_member_alone_or_without_sharding_gets_the_bare_trainers_batches(tmp_path, fake, size, shard):
-    fake["size"] = size
+def test_a_member_alone_or_without_sharding_gets_the_bare_trainers_batches(tmp_path, place, size, shard):
+    place["size"] = size
     bare, _ = make(tmp_path, gossip=TrainerCallback())
     bare.train()
     assert train(tmp_path, gossip=GossipCallback("test", shard=shard))[0].model.batches == bare.model.batches
