@@ -133,7 +133,7 @@ def test_the_wheel_from_a_git_url_trains_in_a_fresh_environment_without_java(tre
                   "sign tls/tls.csr --authority ca --name a --role site"):
         run("starling", "certificate", *words.split(), **user)
     output = run("python", "-c", WATCH, group["bind"], **user)
-    assert "<html" in output and "starling_staleness_updates" in output and group["bind"] in output
+    assert "<html" in output and "starling_certificate_expiry" in output and group["bind"] in output
     assert "Exception" not in output and "WARN" not in output
 
     assert "unknown option" in run("starling", "status", "--json", "--cluster", "node", code=2, **user)
