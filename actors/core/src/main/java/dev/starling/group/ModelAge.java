@@ -20,6 +20,9 @@ final class ModelAge {
   /** By slot: an earlier heartbeat, since θ may always lack the steps of the latest one. */
   private final MemberReport[] awaited = new MemberReport[ExternalLearner.SLOTS];
 
+  /** By slot: the first heartbeat that has reported the peer's latest step. */
+  private final MemberReport[] first = new MemberReport[ExternalLearner.SLOTS];
+
   ModelAge(SharedModel shared, ExternalLearner learner) {
     this.shared = shared;
     this.learner = learner;
@@ -29,7 +32,7 @@ final class ModelAge {
   void update(PeerTable peers) {
     for (long rest = peers.joined() & ~(1L << learner.id()); rest != 0; rest &= rest - 1) {
       int slot = Long.numberOfTrailingZeros(rest);
-      MemberReport latest = peers.at(slot).heartbeat();
+      MemberReport latest = firstOfItsStep(peers.at(slot).heartbeat(), slot);
       if (awaited[slot] == null
           || awaited[slot].state().incarnation() != latest.state().incarnation()
           || take(awaited[slot], slot)) {
@@ -39,13 +42,25 @@ final class ModelAge {
     }
   }
 
+  /** An age that has risen without a step, as by a copy, is not that of the step's version. */
+  private MemberReport firstOfItsStep(MemberReport latest, int slot) {
+    if (first[slot] == null
+        || first[slot].steps() != latest.steps()
+        || first[slot].state().incarnation() != latest.state().incarnation()) {
+      first[slot] = latest;
+    }
+    return first[slot];
+  }
+
   /** Returns whether θ contains the heartbeat's steps. */
   private boolean take(MemberReport heartbeat, int slot) {
     // No version shows whether θ contains the model of a member that has made no step.
     if (learner.stepsOf(slot) < Math.max(1, heartbeat.steps())) {
       return false;
     }
-    shared.add(HeaderWord.INHERITED_AGE, Math.max(0, heartbeat.modelAge() - shared.modelAge()));
+    if (heartbeat.state().checkpointAge() == shared.get(HeaderWord.CHECKPOINT_AGE)) {
+      shared.add(HeaderWord.INHERITED_AGE, Math.max(0, heartbeat.modelAge() - shared.modelAge()));
+    }
     return true;
   }
 }

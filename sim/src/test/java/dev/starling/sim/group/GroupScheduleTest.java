@@ -44,6 +44,12 @@ class GroupScheduleTest {
     checkSchedules(SCHEDULES);
   }
 
+  /** In this schedule, a member once took the age of a checkpoint whose model it had not copied. */
+  @Test
+  void shouldKeepItsPromisesWhenTwoCheckpointsArriveDuringAConsensus() {
+    check(1_295);
+  }
+
   private static void checkSchedules(int schedules) {
     if (ONLY != null) {
       check(ONLY);
