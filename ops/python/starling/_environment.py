@@ -82,6 +82,11 @@ def _count(variables: Mapping[str, str], name: str) -> int | None:
     return int(text) if text.isdecimal() else None
 
 
+def local_rank(variables: Mapping[str, str]) -> int:
+    """Returns the index that `starling-run` has given this process, or 0."""
+    return _count(variables, "STARLING_LOCAL_RANK") or 0
+
+
 def with_run_defaults(variables: Mapping[str, str], nodes: Sequence[str] | None, bind: str | None,
                       min_members: int | None) -> tuple[Sequence[str] | None, str | None, int | None]:
     """Fills in what `starling-run` has set. After a restart its count also caps the script's: peers may have ended."""
@@ -97,14 +102,18 @@ def with_run_defaults(variables: Mapping[str, str], nodes: Sequence[str] | None,
 
 def with_job_defaults(job: Job | None, group: str | None, nodes: Sequence[str] | None, bind: str | None,
                       min_members: int | None) -> tuple[str, Sequence[str] | None, str | None, int | None]:
-    """Fills in the arguments that are None. Without `bind`, the member stays on loopback and looks only there."""
+    """Fills in the arguments that are None. Without `bind`, the member stays on loopback and looks only there.
+
+    Only the job's own group waits for the job's processes: those that name a group may each name another one.
+    """
     if job:
-        group = job.name if group is None else group
         is_local = bind is None or bind.startswith(("127.", "localhost"))
         if not is_local and nodes is None:
             nodes = job.hosts[:MAX_NODES]
-        if min_members is None:
-            min_members = min((job.local_processes or 1) if is_local else job.processes, MAX_MEMBERS)
+        if group is None:
+            group = job.name
+            if min_members is None:
+                min_members = min((job.local_processes or 1) if is_local else job.processes, MAX_MEMBERS)
     if group is None:
         raise TypeError("join needs the keyword group, unless torchrun or Slurm has started the process")
     return group, nodes, own_address(nodes or []) if bind == "auto" else bind, min_members

@@ -9,6 +9,7 @@ import os
 from typing import Any, Mapping
 
 from . import _join
+from ._environment import local_rank
 from ._errors import StarlingError
 from ._loaders import Sharding
 from ._log import LOG
@@ -62,7 +63,8 @@ class Fit:
         """Returns a folder for checkpoints that no other live member writes to: `folder`, or else `folder/member-K`.
 
         The claim is a lock on byte K of a file, so it ends with the process. A rank would not do: ranks change, and
-        members on other machines may or may not see the same folder.
+        members on other machines may or may not see the same folder. The search begins at the local rank, so that
+        a restarted member leaves the folder of one that has ended alone.
         """
         if "://" in folder:
             return folder
@@ -76,12 +78,12 @@ class Fit:
         own = os.path.join(folder, f"member-{self._claims[key]}")
         if is_new:
             os.makedirs(own, exist_ok=True)
-            LOG.warning("starling: another member saves to %s, so this one saves to %s", folder, own)
+            LOG.warning("starling: %s is left to another member, so this one saves to %s", folder, own)
         return own
 
 
 def _lock_free_byte(file: Any) -> int:
-    for index in itertools.count():
+    for index in itertools.count(local_rank(os.environ)):
         try:
             fcntl.lockf(file, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, index)
             break

@@ -13,6 +13,7 @@ from typing import Mapping
 
 MAX_BACKOFF_SECONDS = 30
 PR_SET_PDEATHSIG = 1
+TRAINING_IS_OVER = "because another member has finished and none is running"
 
 
 @dataclass
@@ -21,6 +22,7 @@ class Worker:
 
     local_rank: int
     restarts: int = 0
+    exit_code: int | None = None
     start_at: float | None = 0.0
     process: subprocess.Popen[bytes] | None = None
 
@@ -95,19 +97,35 @@ class Job:
             self._on_exit(worker, 126, time.monotonic())
 
     def _on_exit(self, worker: Worker, code: int, now: float) -> None:
-        worker.process = None
-        if code == 0 or self._stop_signal:
-            return
+        worker.process, worker.exit_code = None, code if code >= 0 else 128 - code
+        if code != 0 and not self._stop_signal:
+            self._on_failure(worker, code, now)
+        if self._is_training_over():
+            for waiting in self._workers:
+                if waiting.start_at is not None:
+                    self._give_up(waiting, f"member {waiting.local_rank} is not restarted, {TRAINING_IS_OVER}")
+
+    def _on_failure(self, worker: Worker, code: int, now: float) -> None:
         ending = f"member {worker.local_rank} " + (
             f"ended with exit code {code}" if code > 0 else f"was ended by signal {-code} ({signal.strsignal(-code)})")
-        if worker.restarts == self._max_restarts:
-            _tell(f"{ending}, and has no restart left (--max-restarts {self._max_restarts})")
-            self._failure = self._failure or (code if code > 0 else 128 - code)
-            return
-        backoff_seconds = min(2 ** worker.restarts, MAX_BACKOFF_SECONDS)
-        worker.restarts += 1
-        worker.start_at = now + backoff_seconds
-        _tell(f"{ending}; restart {worker.restarts} of {self._max_restarts} in {backoff_seconds} s")
+        if self._is_training_over():
+            self._give_up(worker, f"{ending}, and is not restarted, {TRAINING_IS_OVER}")
+        elif worker.restarts == self._max_restarts:
+            self._give_up(worker, f"{ending}, and has no restart left (--max-restarts {self._max_restarts})")
+        else:
+            backoff_seconds = min(2 ** worker.restarts, MAX_BACKOFF_SECONDS)
+            worker.restarts += 1
+            worker.start_at = now + backoff_seconds
+            _tell(f"{ending}; restart {worker.restarts} of {self._max_restarts} in {backoff_seconds} s")
+
+    def _is_training_over(self) -> bool:
+        """A member that started now would find no model to take, and might train anew and overwrite the result."""
+        return any(each.exit_code == 0 for each in self._workers) and not any(each.process for each in self._workers)
+
+    def _give_up(self, worker: Worker, message: str) -> None:
+        _tell(message)
+        worker.start_at = None
+        self._failure = self._failure or worker.exit_code or 0
 
     def _on_signal(self, number: int, now: float) -> None:
         if number in self._passed:

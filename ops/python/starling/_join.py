@@ -39,7 +39,7 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
             machines of the torchrun or Slurm job.
         bind: HOST[:PORT] at which the others reach this member, or "auto" for the address that leads to `nodes`;
             by default 127.0.0.1.
-        min_members: waits at the start for so many members; by default 1, or the processes of the job.
+        min_members: waits at the start for so many members; by default 1, or without `group` the job's processes.
         join_timeout: longest wait in seconds for the members and their model; by default 300.
         state: a result of `Member.state_dict`, to resume a job. Load the model and the optimizer first.
         exclude: names of tensors or submodules that are neither mixed, copied nor compared. `*` matches any text.
@@ -100,7 +100,7 @@ def _with_defaults(group: str | None, nodes: Sequence[str] | None, bind: str | N
     if job and bind is None and job.processes != (job.local_processes or 1):
         LOG.warning('starling: %s has started %d processes, but without bind this member meets only those on its own '
                     'machine: pass bind="auto" to listen on the network', job.launcher, job.processes)
-    if job and min_members is None and filled[3] != 1:
+    if job and min_members is None and filled[3] not in (None, 1):
         LOG.info("starling: waiting for %d processes of %s; min_members sets another number", filled[3], job.launcher)
     return filled
 

@@ -73,7 +73,7 @@ class Member:
             self._words[header.LOADED] = 1
             joined = node.await_event("joined", self._serve)
             self._serve()
-            self._parameters.complete_join()
+            self._was_replaced = self._queues.complete_join()
         except BaseException:
             node.stop()
             raise
@@ -91,9 +91,10 @@ class Member:
         donor = joined.get("donor") or "a peer"
         LOG.info("starling: joined the group '%s' at %s as rank %d of %d, %s", self._group, self.address, self.rank,
                  size, f"and took the model of {donor}" if joined.get("adopted") else "with its own model")
-        if age and joined.get("adopted"):
+        if age and self._was_replaced:
             LOG.warning("starling: the loaded weights, trained for %d steps, were replaced by the group's model from "
-                        "%s. To continue from them instead, join a new group", age, donor)
+                        "%s, which has been trained at least as long. This is expected when a job restarts. If these "
+                        "weights belong to another job, give that job its own group name", age, donor)
         self._logged_size = max(size, 1)
 
     def _work_in_background(self) -> bool:
@@ -196,6 +197,8 @@ class Member:
     @contextlib.contextmanager
     def paused(self) -> Iterator[None]:
         """Neither sends nor mixes inside the block, so that it may swap other weights in for evaluation."""
+        if self._queues:
+            self._queues.refuse_reentry("paused()")
         self._pause_depth += 1
         try:
             if self._queues:
@@ -214,9 +217,11 @@ class Member:
         the others then finish without it. Training may continue afterwards.
 
         The mean leaves out a model that has diverged, and replaces it. If all have diverged, the result is 0.
+        Tensors that are only copied, such as most buffers, are taken from one member.
         """
         if self._pause_depth or not self._queues:
             raise StarlingError("finish() cannot be called inside paused() or after leave()")
+        self._queues.refuse_reentry("finish()")
         self._observer.conclude(self._steps)
         self._words[header.FINISH] += 1
         try:
@@ -240,6 +245,8 @@ class Member:
     def leave(self) -> None:
         """Stops the node, removes the hooks and frees the shared memory. The model and the optimizer remain usable."""
         with self._cleanup:
+            if self._queues:
+                self._queues.apply_waiting_moves()
             self._observer.conclude(self._steps)
 
     def __enter__(self) -> Member:

@@ -49,8 +49,11 @@ class NumpyParameters:
     def open_for(self, optimizer: int | None) -> None:
         """Does nothing, because any step may change all arrays."""
 
-    def has_waiting_moves(self) -> bool:
+    def has_due_moves(self, optimizer: int | None) -> bool:
         return False
+
+    def synchronize(self) -> None:
+        """Does nothing, because arrays are on the CPU."""
 
     def read(self, offset: int, values: memoryview) -> None:
         np.frombuffer(values, np.float32).fill(0)

@@ -24,8 +24,11 @@ class Parameters(Protocol):
         Writes to other tensors wait, and are applied by the next call that opens those tensors.
         """
 
-    def has_waiting_moves(self) -> bool:
-        """Returns whether a write waits for `open_for`."""
+    def has_due_moves(self, optimizer: int | None) -> bool:
+        """Returns whether `open_for` would apply a write that waits."""
+
+    def synchronize(self) -> None:
+        """Waits for the work that is queued on the tensors' devices."""
 
     def read(self, offset: int, values: memoryview) -> None:
         """Copies a fragment to `values`."""
@@ -37,7 +40,7 @@ class Parameters(Protocol):
         """Replaces a fragment with `values`."""
 
     def complete_join(self) -> None:
-        """Notes that the member has joined, so that a later assignment may be a consensus instead of a copy."""
+        """Notes that the member has joined, so that later assignments are not reported."""
 
 
 def overlapping(bounds: Sequence[int], start: int, end: int) -> range:

@@ -3,8 +3,10 @@ from __future__ import annotations
 
 import threading
 import time
+from typing import Any, Callable
 
 from . import _shared_file as header
+from ._errors import StarlingError
 from ._parameters import Parameters
 from ._shared_file import SharedFile
 
@@ -14,50 +16,52 @@ class Queues:
 
     Only the training thread serves the inbox. The supervisor's thread may also serve the outbox, so a lock guards
     every access to the model. With an empty queue a call loads one word and takes no lock.
+
+    A signal handler may interrupt the thread that holds the lock. The lock is reentrant so that the handler does not
+    hang, and `_is_serving` keeps the handler from applying a record twice.
     """
 
     def __init__(self, file: SharedFile, parameters: Parameters) -> None:
-        self._lock = threading.Lock()
+        self._lock = threading.RLock()
         self._words, self._inbox, self._outbox = file.header.words, file.inbox, file.outbox
         self._parameters = parameters
         self._inbox_done = self._outbox_done = self._serving_ns = 0
-        self._is_paused = False
+        self._is_paused = self._is_serving = False
+        self._is_comparing = True
 
     def serve_inbox(self, optimizer: int | None) -> None:
         """Applies the inbox before a step of the optimizer with this index. None lets all tensors change."""
-        if self._words[header.INBOX_POSTED] == self._inbox_done and not self._parameters.has_waiting_moves():
-            return
-        with self._lock:
-            start_ns = time.perf_counter_ns()
-            self._parameters.open_for(optimizer)
-            for number in range(self._inbox_done, self._words[header.INBOX_POSTED]):
-                offset, values, kind = self._inbox.record(number)
-                if values:
-                    (self._parameters.add if kind == header.MOVE else self._parameters.assign)(offset, values)
-                self._words[header.INBOX_DONE] = self._inbox_done = number + 1
-            self._count_time(start_ns)
+        if self._words[header.INBOX_POSTED] != self._inbox_done or self._parameters.has_due_moves(optimizer):
+            self._serve(self._apply_inbox, optimizer)
 
     def serve_outbox(self) -> None:
-        if self._words[header.OUTBOX_POSTED] == self._outbox_done:
-            return
-        with self._lock:
-            if self._is_paused:
-                return
-            start_ns, steps = time.perf_counter_ns(), self._words[header.STEPS]
-            for number in range(self._outbox_done, self._words[header.OUTBOX_POSTED]):
-                offset, values, _ = self._outbox.record(number)
-                if values:
-                    self._parameters.read(offset, values)
-                self._outbox.answer(number, steps, self._inbox_done)
-                self._words[header.OUTBOX_DONE] = self._outbox_done = number + 1
-            self._count_time(start_ns)
+        if self._words[header.OUTBOX_POSTED] != self._outbox_done and not self._is_paused:
+            self._serve(self._fill_outbox)
 
     def serve_snapshot(self) -> bool:
-        """Serves the outbox while the node wants the whole model, and returns whether it does."""
+        """Serves the outbox while the node wants the whole model, and returns whether it does.
+
+        It never waits for the lock, whose holder may be a signal handler that waits for this thread in `leave`.
+        """
         is_wanted = not self._is_paused and self._words[header.SNAPSHOT_WANTED] == 1
-        if is_wanted:
-            self.serve_outbox()
+        if is_wanted and self._lock.acquire(blocking=False):
+            try:
+                self.serve_outbox()
+            finally:
+                self._lock.release()
         return is_wanted
+
+    def apply_waiting_moves(self) -> None:
+        """Applies the moves that wait for an optimizer, unless the model is paused or in the middle of a record."""
+        with self._lock:
+            if not self._is_paused and not self._is_serving and self._parameters.has_due_moves(None):
+                self._serve(self._parameters.open_for, None)
+
+    def complete_join(self) -> bool:
+        """Returns whether a peer's model has changed any value."""
+        self._parameters.complete_join()
+        has_changed, self._is_comparing = not self._is_comparing, False
+        return has_changed
 
     def set_paused(self, is_paused: bool) -> None:
         """Returns only once no thread is reading the model."""
@@ -66,6 +70,47 @@ class Queues:
                 self._is_paused = is_paused
                 self._words[header.PAUSES] += 1
 
-    def _count_time(self, start_ns: int) -> None:
-        self._serving_ns += time.perf_counter_ns() - start_ns
-        self._words[header.SERVING_NS] = self._serving_ns
+    def refuse_reentry(self, call: str) -> None:
+        """Raises an error if this thread has been interrupted while it was serving a queue."""
+        with self._lock:
+            if self._is_serving:
+                raise StarlingError(f"{call} was called while this thread was exchanging the model, as by a signal "
+                                    "handler: set a flag in the handler, and make the call from the training loop")
+
+    def _serve(self, action: Callable[..., None], *arguments: Any) -> None:
+        with self._lock:
+            self.refuse_reentry("step()")
+            try:
+                self._is_serving = True
+                # The node would take the wait for a GPU's queued kernels for a cost of gossip, and gossip less.
+                self._parameters.synchronize()
+                start_ns = time.perf_counter_ns()
+                action(*arguments)
+                self._serving_ns += time.perf_counter_ns() - start_ns
+                self._words[header.SERVING_NS] = self._serving_ns
+            finally:
+                self._is_serving = False
+
+    def _apply_inbox(self, optimizer: int | None) -> None:
+        self._parameters.open_for(optimizer)
+        for end, offset, values, kind in self._inbox.fragments(self._inbox_done, self._words[header.INBOX_POSTED]):
+            if values and kind == header.MOVE:
+                self._parameters.add(offset, values)
+            elif values:
+                self._is_comparing = self._is_comparing and self._holds(offset, values)
+                self._parameters.assign(offset, values)
+            self._words[header.INBOX_DONE] = self._inbox_done = end
+
+    def _fill_outbox(self) -> None:
+        steps = self._words[header.STEPS]
+        for end, offset, values, _ in self._outbox.fragments(self._outbox_done, self._words[header.OUTBOX_POSTED]):
+            if values:
+                self._parameters.read(offset, values)
+            for number in range(self._outbox_done, end):
+                self._outbox.answer(number, steps, self._inbox_done)
+            self._words[header.OUTBOX_DONE] = self._outbox_done = end
+
+    def _holds(self, offset: int, values: memoryview) -> bool:
+        own = bytearray(len(values))
+        self._parameters.read(offset, memoryview(own))
+        return own == values

@@ -7,7 +7,7 @@ import struct
 import sys
 import tempfile
 import threading
-from typing import IO, Any, Mapping
+from typing import IO, Any, Iterator, Mapping
 
 from ._errors import StarlingError
 
@@ -106,14 +106,26 @@ class Queue:
         self._slots = region["slots"]
         self._values = memory[region["values"]:region["values"] + 4 * region["capacity"]]
 
-    def record(self, number: int) -> tuple[int, memoryview, int]:
-        """Returns a record's offset in θ, the bytes of its float32 values, and its kind."""
-        offset, count, position, kind = self._REQUEST.unpack_from(self._records, self._start(number))
-        return offset, self._values[4 * position:4 * (position + count)], kind
+    def fragments(self, number: int, end: int) -> Iterator[tuple[int, int, memoryview, int]]:
+        """Joins the records from `number` to `end` − 1 wherever one continues the last, in θ and in the values.
+
+        Yields the number of the next record, the fragment's offset in θ, the bytes of its float32 values, and its kind.
+        """
+        while number < end:
+            offset, count, position, kind = self._request(number)
+            while (number := number + 1) < end:
+                next_offset, next_count, next_position, next_kind = self._request(number)
+                if (next_offset, next_position, next_kind) != (offset + count, position + count, kind):
+                    break
+                count += next_count
+            yield number, offset, self._values[4 * position:4 * (position + count)], kind
 
     def answer(self, number: int, steps: int, inbox_done: int) -> None:
         """Notes in a record of the outbox which steps and moves its values contain."""
         self._ANSWER.pack_into(self._records, self._start(number) + 3 * 8, steps, inbox_done)
+
+    def _request(self, number: int) -> tuple[int, ...]:
+        return self._REQUEST.unpack_from(self._records, self._start(number))
 
     def _start(self, number: int) -> int:
         return RECORD_BYTES * (number % self._slots)

@@ -26,21 +26,25 @@ class Audit:
         self._unused = dict(self._shared)
         self._reported: set[tuple[str, str]] = set()
         self._modules = list(selection.model.modules())
-        self._signature: list[int] = []
+        self._signatures: dict[int, list[int]] = {}
         self._has_looked_for_ddp = False
 
-    def has_changed(self) -> bool:
-        """Returns whether other tensors are trained than at the last call. It is much cheaper than `check`."""
+    def has_changed(self, stepping: Any) -> bool:
+        """Returns whether other tensors are trained than at this optimizer's last call. It is cheaper than `check`."""
         signature = [id(each) * each.requires_grad for module in self._modules
                      for each in module._parameters.values() if each is not None]
         signature += [len(module._modules.items()) for module in self._modules]
         for optimizer in self._optimizers:
             signature += map(id, _parameters_of(optimizer))
-        signature, self._signature = self._signature, signature
-        return signature != self._signature
+        previous, self._signatures[id(stepping)] = self._signatures.get(id(stepping)), signature
+        return signature != previous
 
-    def check(self) -> None:
-        """Names the tensors that are trained but not shared, and those that are shared but in no optimizer."""
+    def check(self, stepping: Any) -> None:
+        """Names the tensors that are trained but not shared, and those that are shared but frozen or in no optimizer.
+
+        With several optimizers, a tensor may be frozen except around its own optimizer's step, as in a GAN. So only
+        the tensors of `stepping`, the optimizer that steps or None, then count as frozen.
+        """
         names: dict[int, str] = {}
         candidates: dict[int, Tensor] = {}
         excluded = set()
@@ -52,13 +56,15 @@ class Audit:
                     excluded.add(id(entry.parameter))
         self._warn("are shared but no longer part of the model: load a checkpoint before join, or without assign=True",
                    (entry.name for key, entry in self._shared.items() if key not in names))
-        optimized = set()
+        optimized, may_be_frozen = set(), set()
         for optimizer in self._optimizers:
             for number, group in enumerate(optimizer.param_groups):
                 for index, each in enumerate(group["params"]):
                     names.setdefault(id(each), f"param_groups[{number}][{index}] of shape {list(each.shape)}")
                     candidates[id(each)] = each
                     optimized.add(id(each))
+                    if optimizer is not stepping and len(self._optimizers) > 1:
+                        may_be_frozen.add(id(each))
         self._warn("are trained but not shared, so the members' models drift apart. Only parameters of the model that "
                    "require a gradient at join are shared: leave, and join a new group",
                    (names[key] for key, each in candidates.items()
@@ -66,7 +72,8 @@ class Audit:
         self._warn("are shared but never trained, because they are frozen or in no optimizer that join was given: "
                    "pass all optimizers, or freeze them before join",
                    (entry.name for key, entry in self._shared.items()
-                    if not entry.tensor.requires_grad or (self._optimizers and key not in optimized)))
+                    if not (entry.tensor.requires_grad or key in may_be_frozen)
+                    or (self._optimizers and key not in optimized)))
 
     def note_gradients(self, optimizer: Any, steps: int) -> None:
         """Notes which parameters are in use, after each of the optimizer's steps. Soon none is left to look at."""

@@ -18,8 +18,8 @@ class CopiedTensor:
     """Encodes a tensor as a flag, a CRC-32 and its bytes, two per value, as signed multiples of 2⁻¹⁶.
 
     All values are finite, also for a mask that holds infinities. The flag is 0 if the tensor no longer has the shape
-    that it had at `join`, as a cache that has grown; the receiver then keeps its own. The checksum tells a peer's
-    tensor from the mean of several encodings, which a consensus delivers and which means nothing.
+    that it had at `join`, as a cache that has grown; the receiver then keeps its own. The checksum keeps a
+    trained model from adopting a mixture of several encodings, which means nothing.
     """
 
     def __init__(self, entry: Entry) -> None:

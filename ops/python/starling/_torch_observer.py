@@ -23,10 +23,10 @@ class TorchObserver(Observer):
         self._audit = Audit(selection, optimizers)
         self._group_counts = [0] * len(optimizers)
 
-    def review(self) -> None:
+    def review(self, stepping: Any = None) -> None:
         self._group_counts = [len(optimizer.param_groups) for optimizer in self._optimizers]
-        if self._audit.has_changed():
-            self._audit.check()
+        if self._audit.has_changed(stepping):
+            self._audit.check(stepping)
             if len(self._optimizers) > 1:
                 self._parameters.set_owners(self._audit.owners())
 
@@ -34,17 +34,18 @@ class TorchObserver(Observer):
         if torch.cuda.is_initialized() and torch.cuda.is_current_stream_capturing():
             raise StarlingError("optimizer.step() cannot be captured in a CUDA graph, because a replay would not "
                                 "gossip: capture only the forward and the backward pass")
+        self._parameters.note_step(optimizer)
         if len(self._optimizers[optimizer].param_groups) != self._group_counts[optimizer]:
-            self.review()
+            self.review(self._optimizers[optimizer])
 
     def after_step(self, optimizer: Any, steps: int) -> None:
         self._audit.note_gradients(optimizer, steps)
         if steps == 1 or steps % AUDIT_PERIOD_STEPS == 0:
             self._audit.check_ddp()
-            self.review()
+            self.review(optimizer)
 
     def conclude(self, steps: int) -> None:
-        self._audit.check()
+        self._audit.check(None)
         self._audit.check_hooks(steps)
         if steps:
             self._audit.report_unused(self._optimizers)

@@ -14,13 +14,16 @@ from ._torch_pending import PendingMoves
 from ._torch_selection import Selection, describe, digest
 from ._torch_vector import TorchVector
 
+# An optimizer has stopped once the others have made so many steps. A Wasserstein GAN's critic makes up to 100 in a row.
+STOPPED_AFTER_STEPS = 128
+
 
 class TorchParameters:
     """θ as the mixed tensors followed by the copied ones.
 
     With several optimizers, a backward pass through one optimizer's tensors may be pending while another steps, as
     in a GAN. So a step changes only the tensors of its own optimizer. The moves of the others wait, and reads
-    include them, so that the node cannot tell the difference.
+    include them, so that the node cannot tell the difference. No move waits for an optimizer that has stopped.
     """
 
     def __init__(self, selection: Selection) -> None:
@@ -30,6 +33,8 @@ class TorchParameters:
         self._has_joined = False
         self._replaced: list[str] = []
         self._stepping: int | None = None
+        self._steps = 0
+        self._last_steps: dict[int, int] = {}
         self._pending: dict[frozenset[int], PendingMoves] = defaultdict(PendingMoves)
 
     def layout(self) -> dict[str, Any]:
@@ -51,14 +56,20 @@ class TorchParameters:
         self._owners = [owners[index] for index in changes]
         self._owner_bounds = [*(self._bounds[index] for index in changes), self._bounds[-1]]
 
+    def note_step(self, optimizer: int) -> None:
+        self._last_steps[optimizer] = self._steps = self._steps + 1
+
     def open_for(self, optimizer: int | None) -> None:
         self._stepping = optimizer
         for owners in list(filter(self._may_change, self._pending)):
             for offset, move in self._pending.pop(owners).take():
                 self._vector.add(offset, move)
 
-    def has_waiting_moves(self) -> bool:
-        return bool(self._pending)
+    def has_due_moves(self, optimizer: int | None) -> bool:
+        return bool(self._pending) and any(self._is_open(owners, optimizer) for owners in self._pending)
+
+    def synchronize(self) -> None:
+        self._vector.synchronize()
 
     def read(self, offset: int, values: memoryview) -> None:
         floats = torch.frombuffer(values, dtype=torch.float32)
@@ -104,7 +115,11 @@ class TorchParameters:
             moves.add_to(offset, floats)
 
     def _may_change(self, owners: frozenset[int]) -> bool:
-        return self._stepping is None or not owners or self._stepping in owners
+        return self._is_open(owners, self._stepping)
+
+    def _is_open(self, owners: frozenset[int], stepping: int | None) -> bool:
+        return stepping is None or not owners or stepping in owners or all(
+            self._steps - self._last_steps.get(owner, 0) > STOPPED_AFTER_STEPS for owner in owners)
 
 
 def _parts(bounds: Sequence[int], offset: int, values: Tensor) -> Iterator[tuple[int, int, Tensor]]:

@@ -54,6 +54,8 @@ class TorchVector:
                 end = self._bounds[index] + view.numel()
                 if padding := self._bounds[index + 1] - end:
                     self._append(end, view.new_zeros(padding), view.new_zeros(padding))
+        self._probes = list({view.device: view.new_empty(1) for view in self._views
+                             if view.device.type != "cpu"}.values())
         self._sizes = [piece.numel() for piece in self._sources]
         self._piece_bounds.append(self._bounds[-1])
         self._run_starts.append(len(self._sources))
@@ -66,6 +68,11 @@ class TorchVector:
         self._sources.append(source)
         self._targets.append(target)
         self._piece_bounds.append(offset)
+
+    def synchronize(self) -> None:
+        """Copies one value from each device. On any kind of device, that waits as a fragment's copy would."""
+        for probe in self._probes:
+            probe.cpu()
 
     def read(self, offset: int, values: Tensor) -> None:
         self._revalidate(offset, offset + values.numel())

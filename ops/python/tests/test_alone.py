@@ -1,4 +1,5 @@
 """A member without peers."""
+import contextlib
 import copy
 import io
 import os
@@ -26,6 +27,14 @@ def is_shared_file(path):
 def shared_files():
     with open("/proc/self/maps") as maps:
         return list(filter(is_shared_file, maps))
+
+
+def modes_of_shared_files(pid):
+    """The process opens and closes sockets meanwhile."""
+    for entry in os.scandir(f"/proc/{pid}/fd"):
+        with contextlib.suppress(FileNotFoundError):
+            if is_shared_file(os.readlink(entry)):
+                yield stat.S_IMODE(os.stat(entry).st_mode)
 
 
 def test_training_is_bit_equal_to_the_bare_loop_from_join_to_after_leave(group):
@@ -59,8 +68,7 @@ def test_training_is_bit_equal_to_the_bare_loop_from_join_to_after_leave(group):
         train(5)
 
         node = gossip.stats()["node_pid"]
-        files = [entry.path for entry in os.scandir(f"/proc/{node}/fd") if is_shared_file(os.path.realpath(entry))]
-        assert {stat.S_IMODE(os.stat(file).st_mode) for file in files} == {0o600}
+        assert set(modes_of_shared_files(node)) == {0o600}
 
     assert has_ended(node)
     assert shared_files() == mappings_before

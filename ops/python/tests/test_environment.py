@@ -16,7 +16,9 @@ SRUN = {**BATCH, "SLURM_STEP_NUM_TASKS": "6"}
     ({}, {"group": "g"}, "--group=g", False),
     (TORCHRUN, {}, "--group=torchrun-29500 --min-members=4", True),
     ({**TORCHRUN, "WORLD_SIZE": "4", "TORCHELASTIC_RUN_ID": "a.1"}, {}, "--group=torchrun-a-1 --min-members=4", False),
-    ({**SRUN, **TORCHRUN}, {"group": "g", "bind": "here"}, "--group=g --nodes=head --bind=here --min-members=8", False),
+    ({**SRUN, **TORCHRUN}, {"group": "g", "bind": "here"}, "--group=g --nodes=head --bind=here", False),
+    ({**SRUN, **TORCHRUN}, {"bind": "here"}, "--group=torchrun-29500 --nodes=head --bind=here --min-members=8", False),
+    ({**SRUN, "SLURM_STEP_NODELIST": "gpu08"}, {"group": "trial-3"}, "--group=trial-3", False),
     (TORCHRUN, {"bind": "here", "nodes": ["b"], "min_members": 1},
      "--group=torchrun-29500 --nodes=b --bind=here --min-members=1", False),
     (SRUN, {"bind": "here"}, "--group=slurm-77 --nodes=gpu08,gpu09,gpu10 --bind=here --min-members=6", False),
@@ -30,6 +32,7 @@ def test_the_job_gives_defaults_but_never_an_address_to_listen_on(
     _, node = fake(np.ones(1), **{"group": None, **keywords})
     assert " ".join(node.command[4:]) == options
     assert ("meets only those on its own machine" in warnings_in(caplog)) == is_split
+    assert "group" not in keywords or "waiting for" not in caplog.text
 
 
 def test_a_group_needs_a_name_outside_a_job(fake, monkeypatch):

@@ -1,5 +1,7 @@
 """Reading and changing fragments of θ, against a fake node."""
 import os
+import signal
+import types
 
 import numpy as np
 import pytest
@@ -7,7 +9,10 @@ import torch
 from support import Trainer, differing, until, warnings_in
 from torch import nn
 
+from starling import StarlingError
 from starling import _shared_file as header
+from starling._torch_selection import Entry
+from starling._torch_vector import TorchVector
 
 SEED = 49
 
@@ -122,6 +127,55 @@ def test_a_step_mixes_before_the_update_and_reads_after_it(fake):
     assert node.words[header.SERVING_NS] > 0
     assert node.doubles[header.LEARNING_RATE] == 0.5
     assert {"--equal-weight=true", "--staleness-target=8"} <= set(node.command)
+
+
+def test_the_wait_for_a_device_is_not_counted_as_serving_and_needs_a_record(fake, monkeypatch):
+    member, node = fake(nn.Linear(1, 1))
+    waits = []
+    monkeypatch.setattr(TorchVector, "synchronize", lambda _: waits.append(10 ** 9))
+    monkeypatch.setattr("starling._queues.time", types.SimpleNamespace(perf_counter_ns=lambda: sum(waits)))
+    with member.step():
+        pass
+    assert waits == []
+    node.add(0, [1])
+    node.read(member)
+    assert (len(waits), node.words[header.SERVING_NS]) == (2, 0)
+
+
+def test_only_a_device_other_than_the_cpu_is_waited_for(monkeypatch):
+    copied = []
+    monkeypatch.setattr(torch.Tensor, "cpu", lambda tensor: copied.append(tensor.device.type))
+    entries = [Entry("w", nn.Module(), "w", torch.zeros(16, device=device)) for device in ("cpu", "meta", "meta")]
+    TorchVector(entries, [0, 16, 32, 48]).synchronize()
+    assert copied == ["meta"]
+
+
+@pytest.mark.parametrize("call", ["finish", "paused", "step", "leave"])
+def test_a_signal_handler_that_interrupts_a_record_neither_hangs_nor_applies_it_twice(fake, monkeypatch, call):
+    weights, errors = np.zeros(16), []
+    member, node = fake(weights)
+    add = member._parameters.add
+
+    def handle(*_):
+        try:
+            if call in ("paused", "step"):
+                with getattr(member, call)():
+                    pass
+            else:
+                getattr(member, call)()
+        except StarlingError as error:
+            errors.append(str(error).split()[0])
+
+    monkeypatch.setattr(member._parameters, "add", lambda *record: (add(*record), signal.raise_signal(signal.SIGUSR1)))
+    node.add(0, np.ones(16))
+    previous = signal.signal(signal.SIGUSR1, handle)
+    try:
+        with member.step():
+            pass
+    finally:
+        signal.signal(signal.SIGUSR1, previous)
+    assert errors == ([] if call == "leave" else [f"{call}()"])
+    assert (weights.tolist(), node.words[header.FINISH], node.words[header.PAUSES]) == ([1] * 16, 0, 0)
 
 
 def test_reads_leave_training_bit_equal_to_the_bare_loop(fake):

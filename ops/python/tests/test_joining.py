@@ -59,6 +59,20 @@ def test_buffers_of_every_type_are_copied_exactly_with_a_peers_model_but_not_wit
     assert texts(newcomer) == texts(other)
 
 
+def test_finish_adopts_the_buffers_and_the_teacher_that_come_with_the_consensus(fake):
+    def build(seed):
+        student = with_buffers(seed)
+        return nn.ModuleDict({"student": student, "teacher": nn.Linear(2, 1).requires_grad_(False)})
+
+    leader, follower = build(1), build(2)
+    (leading, leaders_node), (member, node) = fake(leader), fake(follower)
+    for start, part in zip(range(0, node.length, 100), np.split(leaders_node.read(leading), range(100, 800, 100))):
+        node.assign(start, part)
+    node.words[header.FINISHED] = 1
+    member.finish()
+    assert texts(follower) == texts(leader)
+
+
 def test_a_newcomer_keeps_its_own_buffer_if_the_donors_has_changed_its_shape(fake):
     veteran, newcomer = with_buffers(1), with_buffers(2)
     member, node = fake(veteran)
@@ -146,6 +160,17 @@ def test_an_optimizer_with_state_makes_the_model_older_and_its_replacement_a_war
     assert (node.words[header.RESUMED_AGE], member.progress()) == (age, 0)
     assert "as rank 0 of 1, and took the model of 127.0.0.1:2" in caplog.text
     assert ("were replaced by the group's model from 127.0.0.1:2" in warnings_in(caplog)) == (age > 0)
+
+
+@pytest.mark.parametrize("difference", [0, 1e-4])
+def test_a_resumed_member_warns_only_if_its_weights_have_changed(fake, caplog, difference):
+    for model in (Trainer(seed=1).model, np.arange(20.0)):
+        member, node = fake(model)
+        theta = node.read(member)
+        theta[node.offsets[len(node.layout["tensors"]) - 1]] += difference
+        caplog.clear()
+        fake(model, state={"progress": 9}, donor=theta)
+        assert ("expected when a job restarts" in warnings_in(caplog)) == (difference > 0)
 
 
 def test_the_join_and_members_that_come_and_go_are_logged(fake, caplog):

@@ -15,6 +15,7 @@ import pytest
 from support import has_ended, until
 
 import starling
+from starling import _shared_file as header
 
 # Joins and never steps. The forked child stands for a DataLoader worker that outlives its parent.
 PEER = """
@@ -40,13 +41,15 @@ def test_a_member_waits_at_its_staleness_bound_until_the_idle_peer_is_killed(gro
         arrays = {"w": np.full((3, 2), np.nan).T, "b": np.full(2, np.inf, np.float32)}
         with ThreadPoolExecutor(1) as pool, starling.join(arrays, max_lead=5, **group) as gossip:
             assert arrays["w"].tolist() == [[0, 1, 2], [3, 4, 5]]
+            assert arrays["b"].tolist() == [1, 1]
 
             def train():
                 for _ in range(100):
                     with gossip.step():
                         arrays["b"] += 1
 
-            until(lambda: gossip.size == 2)
+            # The node writes the bound after the size.
+            until(lambda: gossip.size == 2 and gossip._words[header.STEP_LIMIT] < 100)
             training = pool.submit(train)
             until(lambda: gossip.stats()["steps"] >= 5)
             assert gossip.stats()["steps"] <= 6
@@ -56,7 +59,8 @@ def test_a_member_waits_at_its_staleness_bound_until_the_idle_peer_is_killed(gro
             until(lambda: has_ended(peers_node))
             assert list(tmp_path.iterdir()) == []
             until(training.done)
-            assert arrays["b"].tolist() == [101, 101]
+            # The values are not exact, because the idle peer's node may have answered an exchange.
+            assert (training.exception(), gossip.stats()["steps"]) == (None, 100)
             assert gossip.stats()["wait_seconds"] > 0
     finally:
         peer.kill()

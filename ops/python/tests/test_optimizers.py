@@ -58,6 +58,33 @@ def test_reads_include_the_moves_that_wait_for_another_optimizer(fake):
     assert torch.cat(list(model)).tolist() == expected.tolist()
 
 
+@pytest.mark.parametrize("write", ["add", "assign"])
+@pytest.mark.parametrize("leaves", [False, True])
+def test_writes_wait_for_an_optimizer_only_until_it_has_stopped_or_the_member_leaves(fake, write, leaves):
+    model = nn.ParameterList(nn.Parameter(torch.zeros(16)) for _ in range(2))
+    active, stopped = (torch.optim.SGD([each], 0) for each in model)
+    member, node = fake(model, [active, stopped])
+    stopped.step()
+    getattr(node, write)(0, np.ones(32))
+    for _ in range(128):
+        active.step()
+    assert [each.sum().item() for each in model] == [16, 0]
+    (member.leave if leaves else active.step)()
+    assert [each.sum().item() for each in model] == [16, 16]
+
+
+@pytest.mark.parametrize("is_bias_frozen", [False, True])
+def test_freezing_one_network_around_the_others_step_is_no_mistake(fake, caplog, is_bias_frozen):
+    model, optimizers = gan()
+    with fake(model, optimizers)[0]:
+        for index in [0, 1] * 33:
+            model.requires_grad_(False)[index].requires_grad_()
+            model[1][0].bias.requires_grad_(index == 1 and not is_bias_frozen)
+            train(model[index], optimizers[index])
+    assert [line.split(" are ")[0] for line in warnings_in(caplog).splitlines()] == (
+        ["starling: the parameters '1.0.bias'"] * is_bias_frozen)
+
+
 @pytest.mark.parametrize("pattern, steps", [("010101", 3), ("101010", 3), ("0000", 4), ("111", 3), ("001001", 4)])
 def test_optimizers_that_take_turns_make_one_step_per_round(fake, pattern, steps):
     model, optimizers = gan()

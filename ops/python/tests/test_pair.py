@@ -1,6 +1,7 @@
 """Two members in this process, each with its node. The tests share them, because starting a JVM is slow."""
 import contextlib
 import math
+import operator
 import os
 import signal
 from concurrent.futures import ThreadPoolExecutor
@@ -11,6 +12,7 @@ from conftest import new_group
 from support import TIMEOUT_SECONDS, Trainer, differing, until
 
 import starling
+from starling import _shared_file as header
 
 # An integer buffer, which is copied at join and then counts each member's own batches.
 LOCAL = {"norm.num_batches_tracked"}
@@ -39,6 +41,11 @@ class Pair:
         """Makes rounds of steps until the first member's node has seen a mean of 20 more."""
         target = self.members[0].progress() + 20
         until(lambda: self.members[0].progress() >= target, *steps)
+
+    def reads(self):
+        """Returns how many fragments the second member's node has asked for, and how many it has been given."""
+        words = self.members[1]._words
+        return words[header.OUTBOX_POSTED], words[header.OUTBOX_DONE]
 
     def finish(self):
         with ThreadPoolExecutor(2) as pool:
@@ -93,11 +100,13 @@ def test_a_step_mixes_even_after_a_parameter_was_given_other_memory(pair):
 
 def test_weights_swapped_in_during_a_pause_are_neither_mixed_nor_sent(pair):
     weight = pair.second.model.lora_down.weight.data
+    # The pause begins in the middle of an exchange, while the node waits for the weights.
+    until(lambda: operator.gt(*pair.reads()), pair.first.step, pair.second.step)
     with pair.members[1].paused():
-        original = weight.clone()
+        original, (_, given) = weight.clone(), pair.reads()
         weight.fill_(1e6)
         pair.step_until_seen(pair.first.step, pair.second.step)
-        assert weight.min() > 1e5
+        assert weight.min() > 1e5 and pair.reads()[1] == given
         weight.copy_(original)
     pair.exchange()
     assert pair.first.model.lora_down.weight.abs().max() < 1e3
@@ -107,11 +116,14 @@ def test_nans_do_not_reach_the_other_member(pair):
     weight = pair.second.model.lora_down.weight.data
     original = weight.clone()
     weight.fill_(math.nan)
+    _, given = pair.reads()
 
     def step_without_gradients():
         pair.second.optimizer.zero_grad(set_to_none=True)
         pair.second.optimizer.step()
 
+    # An exchange hands the NaNs to the second member's node.
+    until(lambda: pair.reads()[1] > given, pair.first.step, step_without_gradients)
     pair.step_until_seen(pair.first.step, step_without_gradients)
     assert all(parameter.isfinite().all() for parameter in pair.first.model.parameters())
     weight.copy_(original)

@@ -15,7 +15,6 @@ def test_a_fresh_member_that_came_first_takes_the_checkpoints_model_buffers_and_
             starling.join(resumed.model, resumed.optimizer, state=state, replace=False, **group) as second:
         assert differing(resumed.model, saved.model) == set()
         assert "were replaced" not in caplog.text
-        until(lambda: first.progress() >= 100_000, fresh.optimizer.step)
-        assert differing(fresh.model, saved.model) == set()
+        until(lambda: first.progress() >= 100_000 and not differing(fresh.model, saved.model), fresh.optimizer.step)
         until(lambda: second.progress() >= 100_000)
-        assert "a member joined the group" in caplog.text
+        until(lambda: "a member joined the group" in caplog.text)

@@ -6,10 +6,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+import numpy as np
 import pytest
 from support import TIMEOUT_SECONDS, has_ended, until
 
 from starling._environment import with_run_defaults
+from starling._fit import Fit
+from starling._job import Job
 from starling._run import member_environment, parse
 
 PRELUDE = """
@@ -61,10 +64,32 @@ while not os.path.exists("back"):
 
 
 def test_a_member_that_keeps_failing_gives_the_exit_code_after_longer_and_longer_pauses(launch):
-    code, said, errors = ending(launch("say(); sys.exit(7 * rank)", "--nproc", "2", "--max-restarts", "2"))
+    code, said, errors = ending(launch("say(); sys.exit(7)", "--max-restarts", "2"))
 
-    assert (code, said) == (7, [[0, 0], [1, 0], [1, 1], [1, 2]])
+    assert (code, said) == (7, [[0, 0], [0, 1], [0, 2]])
     assert "in 1 s" in errors and "in 2 s" in errors and "no restart left" in errors
+
+
+@pytest.mark.parametrize("exits, code", [([(0, 0), (1, 7)], 7), ([(1, -9), (0, 0)], 137)])
+def test_a_member_is_not_restarted_once_its_sibling_has_finished(capsys, exits, code):
+    job = Job([], {}, size=2, max_restarts=3, stop_seconds=1)
+    for worker in job._workers:
+        worker.process, worker.start_at = object(), None
+
+    for rank, exit_code in exits:
+        job._on_exit(job._workers[rank], exit_code, now=0)
+
+    assert ([worker.start_at for worker in job._workers], job._failure) == ([None, None], code)
+    assert "is not restarted, because another member has finished" in capsys.readouterr().err
+
+
+def test_a_restarted_member_leaves_the_folder_of_a_finished_sibling_alone(fake, monkeypatch, tmp_path):
+    monkeypatch.setattr("starling._join.join", lambda model, *_, **options: fake(model)[0])
+    for rank, folder in (("0", tmp_path), ("1", tmp_path / "member-1")):
+        monkeypatch.setenv("STARLING_LOCAL_RANK", rank)
+        fit = Fit(np.ones(1), None, None, None, {})
+        with fit.cleanup:
+            assert fit.claim(str(tmp_path)) == str(folder)
 
 
 @pytest.mark.parametrize("stop", [signal.SIGINT, signal.SIGTERM])

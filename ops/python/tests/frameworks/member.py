@@ -84,7 +84,8 @@ def main(folder, name, group):
         member, saved_in, weights, state = train(f"{folder}/{train.__name__}", options, batches)
         results[train.__name__] = {
             "examples": batches, "steps": member.stats()["steps"], "folder": saved_in, "state": state,
-            "weights": {key: value.tolist() for key, value in weights.items()}}
+            # A member that catches up copies its peer's count of batches, and counts on from there.
+            "weights": {key: value.tolist() for key, value in weights.items() if "num_batches_tracked" not in key}}
     Path(folder, f"{name}.json").write_text(json.dumps(results))
 
 
