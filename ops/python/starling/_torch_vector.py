@@ -54,6 +54,7 @@ class TorchVector:
                 end = self._bounds[index] + view.numel()
                 if padding := self._bounds[index + 1] - end:
                     self._append(end, view.new_zeros(padding), view.new_zeros(padding))
+        self._addresses = [view.data_ptr() for view in self._views]
         self._probes = list({view.device: view.new_empty(1) for view in self._views
                              if view.device.type != "cpu"}.values())
         self._sizes = [piece.numel() for piece in self._sources]
@@ -91,7 +92,8 @@ class TorchVector:
             if len(pieces) == 1:
                 pieces[0].add_(part if is_native else part.to(pieces[0].device))
             elif is_native:
-                torch._foreach_add_(pieces, part.split_with_sizes(sizes))
+                # The unsafe split is faster because autograd does not track its views, which are only read.
+                torch._foreach_add_(pieces, part.unsafe_split_with_sizes(sizes))
             else:
                 # One conversion of the whole run is faster than one for each piece.
                 torch.split_with_sizes_copy(torch.cat(pieces).add_(part.to(pieces[0].device)), sizes, out=pieces)
@@ -113,13 +115,13 @@ class TorchVector:
     def _revalidate(self, start: int, end: int) -> range:
         """Returns the indices of a fragment's tensors, whose views are then up to date.
 
-        A view keeps its memory alive, so new memory of the tensor cannot have the same address.
+        A view keeps its memory alive, so other memory of the tensor cannot have the view's address.
         """
         tensors = overlapping(self._bounds, start, end)
         for index in range(max(tensors.start, self._first_buffer), tensors.stop):
             self._tensors[index] = self._entries[index].tensor
         span = slice(tensors.start, tensors.stop)
-        if list(map(Tensor.data_ptr, self._tensors[span])) != list(map(Tensor.data_ptr, self._views[span])):
+        if list(map(Tensor.data_ptr, self._tensors[span])) != self._addresses[span]:
             self._build()
         return tensors
 
