@@ -11,6 +11,9 @@ final class ProcessorBudget {
   /** The savings of one second. */
   private static final double MAX_BALANCE_NS = SHARE * 1e9;
 
+  /** A process that was suspended in the middle of its work must not stop gossiping for long. */
+  private static final double MAX_DEBT_NS = 10 * MAX_BALANCE_NS;
+
   private double balanceNs = MAX_BALANCE_NS;
 
   void onElapsed(long elapsedNs) {
@@ -18,7 +21,7 @@ final class ProcessorBudget {
   }
 
   void charge(long spentNs) {
-    balanceNs -= (double) spentNs;
+    balanceNs = Math.max(-MAX_DEBT_NS, balanceNs - (double) spentNs);
   }
 
   boolean hasCredit() {

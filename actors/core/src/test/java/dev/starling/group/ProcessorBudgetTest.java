@@ -29,6 +29,16 @@ class ProcessorBudgetTest {
   }
 
   @Test
+  void shouldForgiveASuspensionAfterTenSeconds() {
+    budget.charge(3_600_000 * MS);
+    budget.onElapsed(9_900 * MS);
+    assertThat(budget.hasCredit()).isFalse();
+
+    budget.onElapsed(200 * MS);
+    assertThat(budget.hasCredit()).isTrue();
+  }
+
+  @Test
   void shouldSaveTheShareOfOneSecondAtMost() {
     budget.onElapsed(3_600_000 * MS);
 
