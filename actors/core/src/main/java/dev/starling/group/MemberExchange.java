@@ -12,6 +12,7 @@ import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.ModelMirror;
 import dev.starling.learning.external.SharedModel;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
@@ -57,6 +58,11 @@ final class MemberExchange implements AutoCloseable {
   private VersionVector versions;
 
   private final int[] incarnations = new int[ExternalLearner.SLOTS];
+
+  /** By slot: the steps that the holder had reported when the latest slice of a request left. */
+  private final long[] stepsWhenAsked = new long[ExternalLearner.SLOTS];
+
+  private PeerTable peers;
   private Delegates delegates;
   private long partners;
   private int bits = Float.SIZE;
@@ -91,6 +97,7 @@ final class MemberExchange implements AutoCloseable {
   /** Applies the peers, and whether this member takes part. */
   @SuppressWarnings("ReferenceEquality") // Each claim of a slot makes a new vector.
   void follow(PeerTable peers, boolean takesPart, long nowNs) {
+    this.peers = peers;
     boolean isNewSlot = versions != learner.versions();
     if (isNewSlot) {
       CloseHelper.close(exchange);
@@ -207,6 +214,16 @@ final class MemberExchange implements AutoCloseable {
       return hasCredit;
     }
 
+    /** A peer answers after its next step, however long that takes. */
+    @Override
+    public boolean couldHaveAnswered(int slot) {
+      Peer peer = peers.at(slot);
+      return !isPartner(slot)
+          || peer == null
+          || peer.state().phase() != Phase.TRAINING
+          || peer.heartbeat().steps() > stepsWhenAsked[slot] + 1;
+    }
+
     @Override
     public void prefetch(int offset, int count, long version) {
       mirror.prefetch(offset, count, Version.count(version));
@@ -267,6 +284,10 @@ final class MemberExchange implements AutoCloseable {
 
     @Override
     public boolean send(ExchangeFrame frame) {
+      Peer peer = peers.at(frame.target());
+      if (frame.kind() == FrameKind.EXCHANGE_PARAMETERS && peer != null) {
+        stepsWhenAsked[frame.target()] = peer.heartbeat().steps();
+      }
       return port.send(frame);
     }
 

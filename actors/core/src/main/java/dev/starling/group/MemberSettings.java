@@ -58,7 +58,7 @@ public record MemberSettings(
 
   /**
    * Returns the bits per parameter of an exchange. Unlike runs, members never spend spare bandwidth
-   * on precision: only differences are quantized in effect, and 8 bits cost no measurable loss.
+   * on precision: the same bytes lower the loss more as further exchanges.
    *
    * @param hasRemotePeer whether any peer is on another machine
    */

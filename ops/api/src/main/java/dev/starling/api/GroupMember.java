@@ -34,9 +34,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The parameters are written only inside this class's methods, on the calling thread, and a step
  * touches only the fragments that are exchanged. Another thread reads the parameters when a
- * newcomer needs them, so do not swap other weights into them. A member takes one copy of the
- * parameters and some buffers, off the heap; see docs/embed.md. If its threads fail, the error is
- * logged and training goes on alone. Not thread-safe.
+ * newcomer needs them, but only while a sample of them is as the last call has left it, so an
+ * evaluation may swap other weights in. A member takes one copy of the parameters and some buffers,
+ * off the heap; see docs/embed.md. If its threads fail, the error is logged and training goes on
+ * alone. Not thread-safe.
  *
  * <p>The JVM must be started with {@code --add-opens java.base/jdk.internal.misc=ALL-UNNAMED}.
  */
@@ -45,6 +46,7 @@ public final class GroupMember implements AutoCloseable {
 
   private final SharedModel shared;
   private final BufferTrainer trainer;
+  private final ParameterSample sample;
   private final GroupNode node;
   private final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
 
@@ -59,8 +61,11 @@ public final class GroupMember implements AutoCloseable {
     this.owner = owner;
     shared = SharedModel.allocate(layout);
     trainer = new BufferTrainer(shared, parameters, SystemNanoClock.INSTANCE);
+    sample = new ParameterSample(parameters);
     shared.set(HeaderWord.LOADED, 1);
-    node = GroupNode.start(options.settings(), layout, shared, trainer::serveSnapshot);
+    node =
+        GroupNode.start(
+            options.settings(), layout, shared, () -> trainer.serveSnapshot(sample::isUnchanged));
   }
 
   /**
@@ -150,6 +155,7 @@ public final class GroupMember implements AutoCloseable {
     shared.setDouble(HeaderWord.LOSS, loss);
     shared.add(HeaderWord.STEPS, 1);
     trainer.serveOutbox();
+    sample.take();
   }
 
   /**
@@ -247,6 +253,7 @@ public final class GroupMember implements AutoCloseable {
       trainer.applyInbox();
       trainer.serveOutbox();
     }
+    sample.take();
   }
 
   private void requireOpen() {

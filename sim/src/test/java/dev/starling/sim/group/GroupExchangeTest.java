@@ -154,6 +154,18 @@ class GroupExchangeTest {
   }
 
   @Test
+  void shouldExchangeEveryValueWithAPeerWhoseStepsOutlastAnyTimeout() {
+    List<VirtualMember> members = group(2, new MemberSettings(1, 1, 2, 32, 0, false), 8 * LENGTH);
+    Arrays.fill(members.get(0).parameters(), 2);
+
+    fixture.train(members.get(0), 70_000_000_000L, NO_CHANGE);
+    fixture.train(members.get(1), 190_000_000_000L, NO_CHANGE);
+    fixture.runFor(8 * 190);
+
+    assertThat(members.get(1).parameters()).containsExactly(filled(8 * LENGTH, 1), within(0.3f));
+  }
+
+  @Test
   void shouldCopyExchangeAndAverageAModelThatIsLargerThanTheWindow() {
     int length = 4_500_001;
     float[] ramp = new float[length];

@@ -7,7 +7,6 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
-import dev.starling.version.Version;
 
 /**
  * The state and the operations that both roles of a {@link MachineExchange} share: the placement,
@@ -86,11 +85,6 @@ final class ExchangeContext implements AutoCloseable {
    */
   ParameterVector machineModel(int offset, int count) {
     return mean.read(offset, count, delegates == null ? 1 : delegates.sizeAt(id));
-  }
-
-  /** Returns a model that is close to a peer's in the given range; null if there is none. */
-  ParameterVector similar(int offset, int count) {
-    return model.versionAt(offset, count) == Version.NONE ? null : machineModel(offset, count);
   }
 
   /** Asks the model for the next {@code count} values of a message, which may wrap around. */

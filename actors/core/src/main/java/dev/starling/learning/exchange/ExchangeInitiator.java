@@ -103,7 +103,7 @@ final class ExchangeInitiator {
     if (isOpen && isAwaitingModel) {
       activeNs = nowNs;
     }
-    if (isOpen && nowNs >= deadlineNs()) {
+    if (isOpen && nowNs >= deadlineNs() && context.model.couldHaveAnswered(request.peer)) {
       timeout.expire();
       isOpen = false;
     }

@@ -38,6 +38,11 @@ public interface ExchangedModel {
     return true;
   }
 
+  /** Returns whether a peer that has not answered the latest slice has had the chance to. */
+  default boolean couldHaveAnswered(int peer) {
+    return true;
+  }
+
   /** Asks that {@link #versionAt} reach at least {@code version} for these values. */
   default void prefetch(int offset, int count, long version) {}
 

@@ -171,7 +171,9 @@ public final class MachineExchange implements AutoCloseable {
       return LearnerCounter.FRAMES_STALE;
     }
     ParameterVector similar =
-        isRequest && context.model.canExchange() ? context.similar(frame.offset(), count) : null;
+        isRequest && context.model.canExchange()
+            ? context.machineModel(frame.offset(), count)
+            : null;
     if (!context.decode(frame.parameters(), similar, frame.offset())) {
       return LearnerCounter.FRAMES_INSANE;
     }

@@ -5,6 +5,7 @@ import dev.starling.params.Kernels;
 import java.nio.FloatBuffer;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -31,24 +32,35 @@ public final class BufferTrainer {
 
   /** Applies the inbox to the parameters, and returns whether it held anything. */
   public boolean applyInbox() {
-    return serve(HeaderWord.INBOX_POSTED, HeaderWord.INBOX_DONE);
+    return serve(HeaderWord.INBOX_POSTED, HeaderWord.INBOX_DONE, () -> true);
   }
 
   /** Copies the fragments that the node has asked for, and returns whether there were any. */
   public boolean serveOutbox() {
-    return serve(HeaderWord.OUTBOX_POSTED, HeaderWord.OUTBOX_DONE);
+    return serve(HeaderWord.OUTBOX_POSTED, HeaderWord.OUTBOX_DONE, () -> true);
   }
 
   /** Serves the outbox if the node needs the whole model, which must not wait for a step. */
   public boolean serveSnapshot() {
-    return shared.get(HeaderWord.SNAPSHOT_WANTED) != 0 && serveOutbox();
+    return serveSnapshot(() -> true);
   }
 
-  private boolean serve(HeaderWord postedWord, HeaderWord doneWord) {
-    if (shared.get(postedWord) == shared.get(doneWord) || shared.isPaused()) {
+  /**
+   * Serves a snapshot from parameters that the trainer may have replaced.
+   *
+   * @param isIntact tells whether the parameters are the member's own; asked around each copy
+   */
+  public boolean serveSnapshot(BooleanSupplier isIntact) {
+    return shared.get(HeaderWord.SNAPSHOT_WANTED) != 0
+        && isIntact.getAsBoolean()
+        && serve(HeaderWord.OUTBOX_POSTED, HeaderWord.OUTBOX_DONE, isIntact);
+  }
+
+  /** Never waits for the other thread; the next call serves what is left. */
+  private boolean serve(HeaderWord postedWord, HeaderWord doneWord, BooleanSupplier isIntact) {
+    if (shared.get(postedWord) == shared.get(doneWord) || shared.isPaused() || !lock.tryLock()) {
       return false;
     }
-    lock.lock();
     try {
       long beganNs = clock.nanoTime();
       long posted = shared.get(postedWord);
@@ -57,6 +69,9 @@ public final class BufferTrainer {
           apply(record);
         } else {
           copy(record);
+        }
+        if (!isIntact.getAsBoolean()) {
+          break;
         }
         shared.set(doneWord, record + 1);
       }

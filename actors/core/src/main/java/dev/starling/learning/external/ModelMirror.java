@@ -177,13 +177,17 @@ public final class ModelMirror implements AutoCloseable {
     return isSuspect;
   }
 
-  /** Overwrites a block of the copy alone: θ ← (1 − weight)·θ + weight·values. */
+  /**
+   * Overwrites a block of the copy alone: θ ← (1 − weight)·θ + weight·values. Values that are only
+   * copied take no other weight than 1.
+   */
   void mix(int block, ParameterView values, float weight) {
     if (weight == 1) {
       // Mixing would keep a NaN.
       theta.copyFrom(block * BLOCK, values);
-    } else {
-      Kernels.mix(theta, block * BLOCK, values, weight);
+    } else if (block * BLOCK < shared.shape().mixedLength()) {
+      int count = Math.min(BLOCK, shared.shape().mixedLength() - block * BLOCK);
+      Kernels.mix(theta, block * BLOCK, part.wrap(values, 0, count), weight);
     }
     isDirty = true;
     storeOffset = length;

@@ -10,6 +10,7 @@ import dev.starling.random.RandomStream;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,25 @@ class ModelMirrorTest {
 
   private int refusedMoves;
   private int splitReads;
+
+  @Test
+  void shouldAverageOnlyTheMixedValuesOfABlock() {
+    SharedModel shared =
+        SharedModel.allocate(
+            new TensorLayout(
+                List.of(new TensorLayout.Tensor("weight", List.of(16L), "")),
+                List.of(new TensorLayout.Tensor("codebook", List.of(16L), "")),
+                List.of()));
+    try (ExternalLearner node = new ExternalLearner(shared);
+        ParameterVector peer = ParameterVector.allocate(SharedModel.BLOCK_LENGTH)) {
+      peer.fill(2);
+
+      node.mirror().mix(0, new ParameterView().wrap(peer, 0, peer.length()), 0.5f);
+
+      assertThat(node.parameters().get(15)).isEqualTo(1);
+      assertThat(node.parameters().get(16)).isZero();
+    }
+  }
 
   @Test
   void shouldMirrorSomeStepAndEveryMoveInAnyInterleaving() {
