@@ -9,11 +9,11 @@ import dev.starling.gossiprate.Placement;
 import dev.starling.random.RandomStream;
 
 /**
- * Decides at which steps a member begins an exchange. It runs the {@link ExchangeController} of
- * runs with the trainer's steps as its clock, so the rate follows the trainer through evaluations
- * and changes of speed. The gaps are nearly regular, which needs fewer exchanges for the same
- * staleness than a Poisson process; their jitter keeps members from colliding again and again. Used
- * by one thread.
+ * Decides at which steps a member begins to exchange a fragment. It runs the {@link
+ * ExchangeController} of runs with the trainer's steps as its clock, so the rate follows the
+ * trainer through evaluations and changes of speed. The gaps are nearly regular, which needs fewer
+ * exchanges for the same staleness than a Poisson process; their jitter keeps members from
+ * colliding again and again. Used by one thread.
  */
 final class ExchangeRate {
   private static final ControlSettings RATE_ONLY =
@@ -28,17 +28,23 @@ final class ExchangeRate {
   private final NodeController controller;
   private final NodeMeasurements measured = new NodeMeasurements();
   private final RandomStream random;
+  private final int fragments;
   private final double periodSteps;
 
   /** A member sends two models per exchange that it begins: that request, and one reply. */
   private final double maxPerStep;
 
+  /** Fragments to begin per step. */
   private double perStep;
+
   private double credit;
   private double gap;
-  private boolean hasStepped;
 
-  ExchangeRate(MemberSettings settings, RandomStream random) {
+  /** The fragments that may still begin before the next step. */
+  private int allowance;
+
+  ExchangeRate(MemberSettings settings, int fragments, RandomStream random) {
+    this.fragments = fragments;
     this.random = random;
     controller = new ExchangeController(RATE_ONLY, settings.stalenessTarget(), bits -> 0);
     periodSteps = TARGETS_PER_PERIOD * settings.stalenessTarget();
@@ -60,7 +66,7 @@ final class ExchangeRate {
   }
 
   void onSteps(long steps) {
-    hasStepped = true;
+    allowance = fragments;
     // What a slow link cannot use expires.
     credit = Math.min(gap + perStep, credit + (double) steps * perStep);
     measured.addWork(steps, 0, 0, 0);
@@ -69,12 +75,12 @@ final class ExchangeRate {
     }
   }
 
-  /** Returns whether an exchange may begin now, at most once per step, and counts it if so. */
+  /** Returns whether a fragment may begin now, at most one model per step, and counts it if so. */
   boolean tryBegin() {
-    if (!hasStepped || credit < gap) {
+    if (allowance == 0 || credit < gap) {
       return false;
     }
-    hasStepped = false;
+    allowance--;
     credit -= gap;
     gap = 0.5 + random.nextDouble();
     return true;
@@ -82,6 +88,6 @@ final class ExchangeRate {
 
   private void decide() {
     NodeChoice choice = controller.decide(measured, measured.updates() * STEP_NS);
-    perStep = Math.min(maxPerStep, choice.exchangesPerSecond());
+    perStep = fragments * Math.min(maxPerStep, choice.exchangesPerSecond());
   }
 }

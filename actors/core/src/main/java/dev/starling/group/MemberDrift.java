@@ -59,11 +59,11 @@ final class MemberDrift implements AutoCloseable {
   /**
    * Learns from a move of an exchange.
    *
+   * @param offset where the move begins in θ
    * @param factor by which the member's weight has scaled the move
    */
-  void onMove(FrameView frame, float factor) {
-    correction.onMove(
-        frame.offset(), frame.parameters(), 1 / factor, frame.capacityIntegral(), rate);
+  void onMove(int offset, FrameView frame, float factor) {
+    correction.onMove(offset, frame.parameters(), 1 / factor, frame.capacityIntegral(), rate);
   }
 
   /** Posts the corrections that are due, and leaves {@code reserve} values of the inbox free. */

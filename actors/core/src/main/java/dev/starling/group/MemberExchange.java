@@ -7,6 +7,7 @@ import dev.starling.learning.exchange.Delegates;
 import dev.starling.learning.exchange.ExchangeFrame;
 import dev.starling.learning.exchange.ExchangeHost;
 import dev.starling.learning.exchange.ExchangedModel;
+import dev.starling.learning.exchange.Fragment;
 import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
@@ -21,13 +22,19 @@ import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
 
 /**
  * A member's gossip: the {@link MachineExchange} of runs, in which each member is a machine and its
  * model is the {@link ModelMirror}. No other class of this package knows how members gossip.
+ *
+ * <p>Each fragment of the model has its own exchange, and the fragments take turns, each with
+ * another peer. That spreads the trainer's work over its steps, and the layers of a model do not
+ * all deviate from the mean toward the same members' batches.
  *
  * <p>Exchanges conserve the sum of the models, so every step counts the same, and a member's data
  * weigh in proportion to its speed. With {@link MemberSettings#isEqualWeight}, they conserve the
@@ -51,16 +58,16 @@ final class MemberExchange implements AutoCloseable {
   /** Null without equal weights. */
   private final MemberDrift drift;
 
-  /** Null until the member has a slot. */
-  private MachineExchange exchange;
+  /** By fragment; empty until the member has a slot. */
+  private final List<Part> parts = new ArrayList<>();
 
-  /** The version vector for which {@link #exchange} was made; each claim of a slot has another. */
+  /** The fragment whose turn it is. */
+  private int turn;
+
+  /** The version vector for which {@link #parts} were made; each claim of a slot has another. */
   private VersionVector versions;
 
   private final int[] incarnations = new int[ExternalLearner.SLOTS];
-
-  /** By slot: the steps that the holder had reported when the latest slice of a request left. */
-  private final long[] stepsWhenAsked = new long[ExternalLearner.SLOTS];
 
   private PeerTable peers;
   private Delegates delegates;
@@ -85,7 +92,7 @@ final class MemberExchange implements AutoCloseable {
     this.budget = budget;
     this.random = random;
     mirror = learner.mirror();
-    rate = new ExchangeRate(settings, random);
+    rate = new ExchangeRate(settings, shared.shape().fragments(), random);
     drift = settings.isEqualWeight() ? new MemberDrift(shared, mirror) : null;
   }
 
@@ -100,15 +107,22 @@ final class MemberExchange implements AutoCloseable {
     this.peers = peers;
     boolean isNewSlot = versions != learner.versions();
     if (isNewSlot) {
-      CloseHelper.close(exchange);
       versions = learner.versions();
-      exchange = new MachineExchange(new Model(), new Host(), unused, random);
+      CloseHelper.closeAll(parts);
+      parts.clear();
+      int fragments = shared.shape().fragments();
+      for (int index = 0; index < fragments; index++) {
+        parts.add(new Part(new Fragment(index, fragments)));
+      }
+      turn = learner.id() % fragments;
     }
     for (int slot = 0; slot < incarnations.length; slot++) {
       // A request from before a pause would bring an old model.
       if (incarnations[slot] != peers.incarnations()[slot] || (isActive && !takesPart)) {
         incarnations[slot] = peers.incarnations()[slot];
-        exchange.forget(slot);
+        for (Part part : parts) {
+          part.exchange.forget(slot);
+        }
       }
     }
     isActive = takesPart;
@@ -122,7 +136,9 @@ final class MemberExchange implements AutoCloseable {
       delegates = delegates.weighted(speeds.inverseSpeeds());
     }
     bits = settings.bitsFor(shared.shape().mixedLength(), peers.remote() != 0);
-    exchange.follow(delegates, bits, Double.POSITIVE_INFINITY, nowNs);
+    for (Part part : parts) {
+      part.exchange.follow(delegates, bits, Double.POSITIVE_INFINITY, nowNs);
+    }
   }
 
   private void place() {
@@ -146,7 +162,10 @@ final class MemberExchange implements AutoCloseable {
   /** Takes a request or a reply, which is borrowed for the duration of this call. */
   void onFrame(FrameView frame, long nowNs) {
     if (isActive && learner.isFromPeer(frame)) {
-      exchange.onFrame(frame, nowNs);
+      parts
+          .get(Fragment.indexOf(frame.pushSequence(), parts.size()))
+          .exchange
+          .onFrame(frame, nowNs);
     }
   }
 
@@ -164,7 +183,10 @@ final class MemberExchange implements AutoCloseable {
     if (steps > 0) {
       rate.onSteps(steps);
     }
-    int frames = exchange.poll(nowNs);
+    int frames = 0;
+    for (int first = turn, i = 0; i < parts.size(); i++) {
+      frames += parts.get((first + i) % parts.size()).exchange.poll(nowNs);
+    }
     if (drift != null) {
       drift.onSteps(steps);
       if (hasCredit) {
@@ -176,7 +198,8 @@ final class MemberExchange implements AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.closeAll(exchange, drift);
+    CloseHelper.closeAll(parts);
+    CloseHelper.close(drift);
   }
 
   private boolean isPartner(int slot) {
@@ -187,26 +210,46 @@ final class MemberExchange implements AutoCloseable {
     return Math.min(shared.shape().window(), MachineExchange.MAX_SLICE);
   }
 
-  /** The mirror, as the exchange reads it. */
-  private final class Model implements ExchangedModel {
-    @Override
-    public ParameterVector parameters() {
-      return mirror.parameters();
+  /** One fragment: the mirror as its exchange reads it, and the port and the inbox as it writes. */
+  private final class Part implements ExchangedModel, ExchangeHost, AutoCloseable {
+    private final Fragment fragment;
+    private final int start;
+    private final ParameterVector values;
+    private final VersionVector known;
+    private final MachineExchange exchange;
+
+    /** The steps that the peer had reported when the latest slice of a request left. */
+    private long stepsWhenAsked;
+
+    Part(Fragment fragment) {
+      this.fragment = fragment;
+      start = shared.shape().startOf(fragment.index());
+      int end = shared.shape().startOf(fragment.index() + 1);
+      values = mirror.parameters().slice(start, end - start);
+      known = learner.versionsOf(fragment.index());
+      exchange = new MachineExchange(this, this, unused, random);
     }
 
     @Override
-    public int length() {
-      return shared.shape().mixedLength();
+    public ParameterVector parameters() {
+      return values;
+    }
+
+    @Override
+    public Fragment fragment() {
+      return fragment;
     }
 
     @Override
     public int maxWindow() {
-      return shared.shape().window();
+      return shared.shape().windowOfFragment(fragment.index());
     }
 
     @Override
     public boolean tryBeginRequest() {
-      return hasCredit && rate.tryBegin();
+      boolean begins = turn == fragment.index() && hasCredit && rate.tryBegin();
+      turn = begins ? (turn + 1) % fragment.count() : turn;
+      return begins;
     }
 
     @Override
@@ -221,17 +264,17 @@ final class MemberExchange implements AutoCloseable {
       return !isPartner(slot)
           || peer == null
           || peer.state().phase() != Phase.TRAINING
-          || peer.heartbeat().steps() > stepsWhenAsked[slot] + 1;
+          || peer.heartbeat().steps() > stepsWhenAsked + 1;
     }
 
     @Override
     public void prefetch(int offset, int count, long version) {
-      mirror.prefetch(offset, count, Version.count(version));
+      mirror.prefetch(start + offset, count, Version.count(version));
     }
 
     @Override
     public long versionAt(int offset, int count) {
-      long steps = Math.min(mirror.stepsAt(offset, count), Version.count(versions.own()));
+      long steps = Math.min(mirror.stepsAt(start + offset, count), Version.count(versions.own()));
       return steps == ModelMirror.UNREAD
           ? Version.NONE
           : Version.of(Version.incarnation(versions.own()), steps);
@@ -244,7 +287,7 @@ final class MemberExchange implements AutoCloseable {
 
     @Override
     public VersionVector versions() {
-      return versions;
+      return known;
     }
 
     @Override
@@ -271,11 +314,8 @@ final class MemberExchange implements AutoCloseable {
     public AdamOptimizer sharedAdam() {
       return null;
     }
-  }
 
-  /** The port and the inbox, as the exchange writes them. */
-  private final class Host implements ExchangeHost {
-    /** Keeps room in the inbox for the replies to the own request, which cannot be held back. */
+    /** Keeps room in the inbox for the replies to the own requests, which cannot be held back. */
     @Override
     public int maxPayloadBytes(int peer) {
       boolean hasRoom = mirror.room() >= shared.shape().window() + sliceRoom();
@@ -286,7 +326,7 @@ final class MemberExchange implements AutoCloseable {
     public boolean send(ExchangeFrame frame) {
       Peer peer = peers.at(frame.target());
       if (frame.kind() == FrameKind.EXCHANGE_PARAMETERS && peer != null) {
-        stepsWhenAsked[frame.target()] = peer.heartbeat().steps();
+        stepsWhenAsked = peer.heartbeat().steps();
       }
       return port.send(frame);
     }
@@ -297,11 +337,12 @@ final class MemberExchange implements AutoCloseable {
     @Override
     public void deliver(ExchangeFrame frame) {
       if (frame.carriesVersions()) {
-        learner.onExchanged(frame.allVersions());
-      } else if (!mirror.add(frame.offset(), frame.parameters())) {
+        learner.onExchanged(fragment.index(), frame.allVersions());
+      } else if (!mirror.add(start + frame.offset(), frame.parameters())) {
         learner.counters().increment(LearnerCounter.PUSHES_PARTIAL);
       } else if (drift != null) {
-        drift.onMove(frame, delegates.moveFactor(learner.id(), frame.source()));
+        drift.onMove(
+            start + frame.offset(), frame, delegates.moveFactor(learner.id(), frame.source()));
       }
     }
 
@@ -313,6 +354,11 @@ final class MemberExchange implements AutoCloseable {
     @Override
     public long cpuNs() {
       return 0;
+    }
+
+    @Override
+    public void close() {
+      exchange.close();
     }
   }
 }

@@ -44,7 +44,7 @@ final class MemberGauges {
         staleness[slot] = 0;
       } else if (peers.at(slot).heartbeat() != sampled[slot]) {
         sampled[slot] = peers.at(slot).heartbeat();
-        long lacking = peers.at(slot).heartbeat().steps() - learner.stepsOf(slot);
+        long lacking = peers.at(slot).heartbeat().steps() - learner.meanStepsOf(slot);
         exchange.onStaleness(slot, Math.max(0, lacking));
         staleness[slot] += SMOOTHING * ((double) Math.max(0, lacking) - staleness[slot]);
       }

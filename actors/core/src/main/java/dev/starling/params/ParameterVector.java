@@ -38,8 +38,8 @@ public final class ParameterVector implements AutoCloseable {
   /** Null if the memory is borrowed. */
   private final NativeBlock block;
 
-  /** Keeps borrowed memory mapped; null if the vector owns its memory. */
-  private final ByteBuffer borrowed;
+  /** Keeps borrowed memory allocated; null if the vector owns its memory. */
+  private final Object borrowed;
 
   /** Created lazily. */
   private INDArray array;
@@ -62,6 +62,21 @@ public final class ParameterVector implements AutoCloseable {
     block = null;
     borrowed = memory;
     address = BufferUtil.address(memory);
+  }
+
+  private ParameterVector(ParameterVector whole, int offset, int length) {
+    this.length = length;
+    block = null;
+    borrowed = whole;
+    address = whole.addressOf(offset, length);
+  }
+
+  /**
+   * Returns a vector over a part of this one's memory, which must not be used once this one is
+   * closed. The part has no {@link #array()}, and closing it frees nothing.
+   */
+  public ParameterVector slice(int offset, int count) {
+    return new ParameterVector(this, offset, count);
   }
 
   /**

@@ -55,7 +55,7 @@ class ExchangeRateTest {
 
   private static ExchangeRate rate(int members, double target, double pushesPerStep) {
     MemberSettings settings = new MemberSettings(1, target, pushesPerStep, 0, 0, false);
-    ExchangeRate rate = new ExchangeRate(settings, RandomStream.named(1, "gaps", 0));
+    ExchangeRate rate = new ExchangeRate(settings, 1, RandomStream.named(1, "gaps", 0));
     int[] machineOf = IntStream.range(0, members).toArray();
     rate.place(new Placement(machineOf, LongStream.range(0, members).toArray()), 0);
     return rate;

@@ -238,6 +238,6 @@ final class VirtualNode implements HeartbeatPort {
   }
 
   long stepsOf(int slot) {
-    return learner.stepsOf(slot);
+    return learner.meanStepsOf(slot);
   }
 }

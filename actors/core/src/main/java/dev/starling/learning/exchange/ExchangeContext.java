@@ -52,7 +52,7 @@ final class ExchangeContext implements AutoCloseable {
     this.host = host;
     this.measured = measured;
     id = model.versions().owner();
-    parameters = model.length();
+    parameters = model.parameters().length();
     // Two slices are the least from which the RequestWindow can tell bandwidth from latency.
     int least = Math.min(MIN_SLICE, (parameters + 1) / 2);
     sliceValues =
@@ -172,9 +172,11 @@ final class ExchangeContext implements AutoCloseable {
     return frame.aim(from.peer, id, from.sequence, from.metadata.sourceVersion(), moveRate);
   }
 
-  /** Counts a request or reply whose last frame was sent. */
+  /** Counts a request or reply whose last frame was sent. The first fragment counts for all. */
   void onSent(int peer) {
-    count(LearnerCounter.PUSHES_SENT);
+    if (model.fragment().index() == 0) {
+      count(LearnerCounter.PUSHES_SENT);
+    }
     host.onSent(peer);
   }
 

@@ -140,13 +140,14 @@ final class ExchangeInitiator {
   IncomingSlices replyOf(FrameView frame) {
     Peer peer = peers.get(frame.source());
     long sequence = frame.pushSequence();
-    boolean isAsked = peer != null && sequence >= peer.firstRound() && sequence <= request.sequence;
+    boolean isAsked =
+        peer != null && sequence >= peer.firstSequence() && sequence <= request.sequence;
     return isAsked ? peer.reply() : null;
   }
 
   /** Records the round of a request from another machine. */
-  void onRequest(long round) {
-    schedule.onHeard(round);
+  void onRequest(long sequence) {
+    schedule.onHeard(context.model.fragment().roundOf(sequence));
   }
 
   /** Subtracts the move that has been decoded for {@code frame}. */
@@ -192,17 +193,19 @@ final class ExchangeInitiator {
     draw = random.nextExponential();
     Delegates delegates = context.delegates;
     int rank = delegates.rankOf(context.id);
-    int peer = delegates.at(schedule.advance(rank, delegates.count()));
+    Fragment fragment = context.model.fragment();
+    int peer = delegates.at(schedule.advance(rank, delegates.count(), fragment.index()));
+    long sequence = fragment.sequenceOf(schedule.round());
     if (!peers.containsKey(peer)) {
       peers.put(
-          peer,
-          new Peer(new IncomingSlices(context.parameters), new RequestWindow(), schedule.round()));
+          peer, new Peer(new IncomingSlices(context.parameters), new RequestWindow(), sequence));
     }
     window = peers.get(peer).window();
     // Machines that start at different slices rarely work on the same one at the same time.
+    // Fragments are staggered already.
     int slices = (context.parameters - 1) / context.sliceValues() + 1;
     int start = (int) ((long) rank * slices / delegates.count()) * context.sliceValues();
-    request.open(peer, schedule.round(), start, context.model.versions().own());
+    request.open(peer, sequence, fragment.count() > 1 ? 0 : start, context.model.versions().own());
     begun++;
     // The first estimates of the second moment differ most, so they are sent more often.
     if (begun % SECOND_MOMENT_PERIOD == 0 || Long.bitCount(begun) == 1) {
@@ -289,5 +292,5 @@ final class ExchangeInitiator {
   }
 
   /** The state that is kept for each responder. */
-  private record Peer(IncomingSlices reply, RequestWindow window, long firstRound) {}
+  private record Peer(IncomingSlices reply, RequestWindow window, long firstSequence) {}
 }

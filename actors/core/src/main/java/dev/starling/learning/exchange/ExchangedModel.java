@@ -14,18 +14,18 @@ import dev.starling.version.VersionVector;
 public interface ExchangedModel {
   ParameterVector parameters();
 
-  /** Returns the number of leading {@link #parameters} that are exchanged. */
-  default int length() {
-    return parameters().length();
+  /** Returns which part of a larger model {@link #parameters} is. */
+  default Fragment fragment() {
+    return Fragment.WHOLE;
   }
 
   /**
    * Returns the most values that a request may have under way, which is also a responder's memory
-   * per request. Must be the same on all machines, and {@link #length} if {@link #needsModel} can
+   * per request. Must be the same on all machines, and the whole length if {@link #needsModel} can
    * be true.
    */
   default int maxWindow() {
-    return length();
+    return parameters().length();
   }
 
   /** Returns whether a request that is due may begin; if so, it begins. */

@@ -13,7 +13,7 @@ import org.agrona.collections.Hashing;
  */
 final class PairingSchedule {
   /** Rounds above this are ignored, so that counting cannot overflow. */
-  private static final long MAX_ROUND = Long.MAX_VALUE / 2;
+  private static final long MAX_ROUND = Long.MAX_VALUE / 64;
 
   private long round;
   private long heardRound;
@@ -32,6 +32,11 @@ final class PairingSchedule {
 
   /** Begins the next round, and returns the rank to which {@code rank} turns in it. */
   int advance(int rank, int machines) {
+    return advance(rank, machines, 0);
+  }
+
+  /** Advances like the method above, but each of several fragments turns to another rank. */
+  int advance(int rank, int machines, int fragment) {
     round = Math.max(round + 1, heardRound);
     int others = machines - 1;
     if (distances.length != others) {
@@ -42,7 +47,7 @@ final class PairingSchedule {
       cycle = round / others;
       shuffle();
     }
-    return (rank + distances[(int) (round % others)]) % machines;
+    return (rank + distances[(int) ((round + fragment) % others)]) % machines;
   }
 
   /** Fisher–Yates, with hashes of the cycle as its random numbers. */

@@ -15,10 +15,8 @@ import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
-import dev.starling.version.Origins;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
-import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 import org.agrona.collections.LongArrayQueue;
 
@@ -40,7 +38,6 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
   public static final long FIRST_REQUEST = 1L << 62;
 
   private static final int BLOCK = SharedModel.BLOCK_LENGTH;
-  private static final Origins ORIGINS = Origins.of(SLOTS, SLOTS, SLOTS, 0);
 
   private final SharedModel shared;
   private final ModelMirror mirror;
@@ -50,18 +47,16 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
           DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.STAY_OUT));
   private final ModelCheck check;
   private final ParameterView block = new ParameterView();
-  private final int[] incarnations = new int[SLOTS];
+  private final FragmentVersions versions;
 
   /** The block that the frames of the awaited model are filling. */
   private final ParameterVector partialBlock = ParameterVector.allocate(BLOCK);
 
-  private final long[] merged = new long[SLOTS];
   private final long[] framesFrom = new long[SLOTS];
 
   /** The mirror's mark after each complete exchange that the trainer has not applied. */
   private final LongArrayQueue unapplied = new LongArrayQueue();
 
-  private VersionVector versions;
   private IncomingPushes incoming;
   private long sequence;
   private long awaitedRequest;
@@ -74,21 +69,18 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     this.shared = shared;
     mirror = new ModelMirror(shared, guard);
     check = new ModelCheck(mirror.parameters(), guard);
+    versions = new FragmentVersions(shared.shape().fragments());
     claim(0, 0);
   }
 
   /** Takes a slot, keeping the versions of the other members. */
   public void claim(int slot, int incarnation) {
-    long[] known = new long[SLOTS];
-    if (versions != null) {
+    if (incoming != null) {
       incoming.abandonAll();
-      versions.copyTo(known);
     }
-    long own = Version.of(incarnation, shared.get(HeaderWord.STEPS));
-    versions = new VersionVector(ORIGINS, slot, own);
-    versions.replace(valid(known));
+    versions.claim(slot, Version.of(incarnation, shared.get(HeaderWord.STEPS)));
     incoming =
-        new IncomingPushes(SLOTS, new PushBlocks(), versions, parameters().length(), counters);
+        new IncomingPushes(SLOTS, new PushBlocks(), versions(), parameters().length(), counters);
   }
 
   /**
@@ -97,10 +89,7 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
    * @param bySlot the incarnation of each slot's holder, or 0 for a vacant slot; copied
    */
   public void onPeersChanged(int[] bySlot) {
-    if (!Arrays.equals(bySlot, incarnations)) {
-      System.arraycopy(bySlot, 0, incarnations, 0, SLOTS);
-      versions.replace(valid(versions.lendColumns().clone()));
-    }
+    versions.setHolders(bySlot);
   }
 
   /**
@@ -109,7 +98,7 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
    * @return the number of steps that the trainer has made since the last call
    */
   public long poll() {
-    long steps = Math.max(0, shared.get(HeaderWord.STEPS) - Version.count(versions.own()));
+    long steps = Math.max(0, shared.get(HeaderWord.STEPS) - Version.count(versions().own()));
     for (long i = 0; i < steps; i++) {
       versions.advanceOwn();
     }
@@ -133,12 +122,19 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     return guard;
   }
 
-  /** Merges the versions of a peer with which every parameter has been exchanged. */
-  public void onExchanged(long[] peerVersions) {
-    System.arraycopy(peerVersions, 0, merged, 0, SLOTS);
-    versions.raise(valid(merged));
-    counters.increment(LearnerCounter.MESSAGES_RECEIVED);
-    unapplied.offerLong(mirror.mark());
+  /** Returns the version vector of one fragment; each {@link #claim} makes a new one. */
+  public VersionVector versionsOf(int fragment) {
+    return versions.of(fragment);
+  }
+
+  /** Merges the versions of a peer with which every value of a fragment has been exchanged. */
+  public void onExchanged(int fragment, long[] peerVersions) {
+    versions.raise(fragment, peerVersions);
+    // The first fragment counts for all.
+    if (fragment == 0) {
+      counters.increment(LearnerCounter.MESSAGES_RECEIVED);
+      unapplied.offerLong(mirror.mark());
+    }
   }
 
   /** Ignores the rest of the awaited model. */
@@ -179,8 +175,8 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     return source >= 0
         && source < SLOTS
         && source != id()
-        && incarnations[source] != 0
-        && Version.incarnation(frame.sourceVersion()) == incarnations[source];
+        && versions.holderOf(source) != 0
+        && Version.incarnation(frame.sourceVersion()) == versions.holderOf(source);
   }
 
   /** Returns the number of frames of whole models that have come from a slot, valid or not. */
@@ -226,7 +222,9 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     mixBlocks(frame);
     counters.increment(LearnerCounter.FRAMES_MIXED);
     if (push.isComplete()) {
-      onExchanged(push.metadata().versions());
+      for (int fragment = 0; fragment < shared.shape().fragments(); fragment++) {
+        onExchanged(fragment, push.metadata().versions());
+      }
       hasAwaited = true;
       incoming.finish();
     }
@@ -250,16 +248,6 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     }
   }
 
-  /** Erases, in place, the versions that are not of their slot's holder. */
-  private long[] valid(long[] bySlot) {
-    for (int slot = 0; slot < SLOTS; slot++) {
-      if (Version.incarnation(bySlot[slot]) != incarnations[slot]) {
-        bySlot[slot] = Version.NONE;
-      }
-    }
-    return bySlot;
-  }
-
   /** Scans the mirror for divergence; meaningful once it holds a whole model. */
   public boolean isSane() {
     check.forget();
@@ -272,9 +260,14 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     counters.increment(LearnerCounter.PUSHES_ASKED);
   }
 
-  /** Returns the number of steps of a slot's holder that θ contains. */
+  /** Returns the number of steps of a slot's holder that all of θ contains. */
   public long stepsOf(int slot) {
-    return Version.count(versions.of(slot));
+    return Version.count(versions().of(slot));
+  }
+
+  /** Returns the number of steps of a slot's holder that a fragment of θ contains on average. */
+  public long meanStepsOf(int slot) {
+    return versions.meanStepsOf(slot);
   }
 
   public LearnerCounters counters() {
@@ -283,7 +276,7 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
 
   @Override
   public int id() {
-    return versions.owner();
+    return versions().owner();
   }
 
   /** Whole models are never quantized, so no frame needs θ to be decoded. */
@@ -299,7 +292,7 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
 
   @Override
   public VersionVector versions() {
-    return versions;
+    return versions.whole();
   }
 
   /** A read may change θ while it is sent, so the receiver's check is the one that counts. */

@@ -22,12 +22,34 @@ public record ModelShape(int mixedLength, int length) {
 
   private static final int OUTBOX_WINDOWS = 2;
 
+  private static final int MAX_FRAGMENTS = 4;
+
+  /** Below this many values, a fragment's versions and headers would add more than a tenth. */
+  private static final int MIN_FRAGMENT = 1 << 14;
+
+  /** Returns the number of parts in which the mixed values are exchanged. */
+  public int fragments() {
+    return Math.max(1, Math.min(MAX_FRAGMENTS, mixedLength / MIN_FRAGMENT));
+  }
+
+  /** Returns where a fragment begins, at a whole block; for {@link #fragments}, the end. */
+  public int startOf(int fragment) {
+    long blocks =
+        Math.round((double) mixedLength / SharedModel.BLOCK_LENGTH * fragment / fragments());
+    return fragment == fragments() ? mixedLength : (int) blocks * SharedModel.BLOCK_LENGTH;
+  }
+
+  /** Returns the most values that the request for a fragment may have under way. */
+  public int windowOfFragment(int fragment) {
+    return (int) ((long) (startOf(fragment + 1) - startOf(fragment)) * window() / mixedLength);
+  }
+
   /** Returns the length of θ in blocks of {@link SharedModel#BLOCK_LENGTH}. */
   public int blocks() {
     return (length - 1) / SharedModel.BLOCK_LENGTH + 1;
   }
 
-  /** Returns the most values that a request may have under way. */
+  /** Returns the most values that all requests together may have under way. */
   public int window() {
     return windowOf(mixedLength);
   }
