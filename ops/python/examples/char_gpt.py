@@ -85,14 +85,15 @@ def create_optimizer(model: nn.Module) -> torch.optim.Optimizer:
     return torch.optim.AdamW(model.parameters(), betas=(0.9, 0.95), weight_decay=0.1, **kernel)
 
 
-def train_step(model: nn.Module, optimizer: torch.optim.Optimizer, batch: Tensor, lr: float, done: float) -> Tensor:
+def train_step(model: nn.Module, optimizer: torch.optim.Optimizer, batch: Tensor, lr: float, done: float,
+               max_norm: float = 1.0) -> Tensor:
     """Makes one step at the fraction `done` of the run: 5 % of warm-up, then cosine decay to lr / 10."""
     for group in optimizer.param_groups:
         group["lr"] = lr * min(1.0, 0.02 + 20 * done) * (0.1 + 0.9 * math.cos(math.pi / 2 * min(1.0, done)) ** 2)
     optimizer.zero_grad()
     loss = model(batch)
     loss.backward()
-    nn.utils.clip_grad_norm_(model.parameters(), 1.0)
+    nn.utils.clip_grad_norm_(model.parameters(), max_norm)
     optimizer.step()
     return loss
 

@@ -41,6 +41,8 @@ class Run:
     method: str
     lr: float = 0.02
     steps: int = 0  # per member; 0 stands for --steps
+    sgd: int = 0  # 1 for SGD with a momentum of 0.9 instead of AdamW
+    clip: float = 1  # largest norm of a gradient; inf for no clipping
     period: int = 20  # steps between two averages of post-local SGD and DiLoCo
     outer_lr: float = 0.7  # DiLoCo's Nesterov optimizer, with the defaults of Douillard et al. (2023)
     outer_momentum: float = 0.9
@@ -155,7 +157,7 @@ def train(rank: int, hosts: list[Host], run: Run, seed: int, workload: Workload,
         enter(host.namespace)
     torch.manual_seed(seed)
     model = workload.create_model()
-    optimizer = create_optimizer(model)
+    optimizer = torch.optim.SGD(model.parameters(), run.lr, 0.9) if run.sgd else create_optimizer(model)
     shards = range(options.members) if run.method == "large-batch" else [rank]
     generators = [torch.Generator().manual_seed(1000 * seed + shard) for shard in shards]
     slowdown = options.straggler if rank == len(hosts) - 1 else 1
@@ -163,7 +165,7 @@ def train(rank: int, hosts: list[Host], run: Run, seed: int, workload: Workload,
     def step(module: nn.Module, progress: float) -> None:
         start = time.thread_time()
         batch = torch.cat([workload.sample(generator, shard) for shard, generator in zip(shards, generators)])
-        train_step(module, optimizer, batch, run.lr, progress / run.steps)
+        train_step(module, optimizer, batch, run.lr, progress / run.steps, run.clip)
         spent = time.thread_time() - start
         if (rest := slowdown * max(spent, options.step_ms / 1000) - spent) > 0:
             time.sleep(rest)

@@ -44,7 +44,7 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
         state: a result of `Member.state_dict`, to resume a job. Load the model and the optimizer first.
         exclude: names of tensors or submodules that are neither mixed, copied nor compared. `*` matches any text.
         buffers: whether buffers are copied at `join`, and the running statistics of BatchNorm layers are mixed.
-        staleness_target: steps of a peer that this model may lack on average; by default 3. It sets the gossip rate.
+        staleness_target: steps of a peer that this model may lack on average; by default 2. It sets the gossip rate.
         adam_correction: whether Adam's step is scaled up to √size, so that a learning rate tuned for DDP fits.
         equal_weight: whether each member's data count equally, however fast the member is.
         pushes_per_step: highest gossip rate, in models per step.

@@ -22,7 +22,7 @@ public record MemberSettings(
     boolean isEqualWeight) {
   public static final int AUTO_BITS = 0;
   public static final int DEFAULT_PUSHES_PER_STEP = 2;
-  public static final int DEFAULT_STALENESS_TARGET = 3;
+  public static final int DEFAULT_STALENESS_TARGET = 2;
 
   private static final long MAX_LEAD = 1_000_000_000;
   private static final int MAX_STALENESS_TARGET = 1_000_000;

@@ -72,7 +72,7 @@ public final class GroupOptions {
   }
 
   /**
-   * Sets the steps of a peer that this member's model should lack on average; 3 by default. The
+   * Sets the steps of a peer that this member's model should lack on average; 2 by default. The
    * gossip rate follows from the target, as far as the link and a tenth of the time allow.
    */
   public GroupOptions stalenessTarget(double steps) {
