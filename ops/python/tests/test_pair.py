@@ -14,9 +14,6 @@ from support import TIMEOUT_SECONDS, Trainer, differing, until
 import starling
 from starling import _shared_file as header
 
-# An integer buffer, which is copied at join and then counts each member's own batches.
-LOCAL = {"norm.num_batches_tracked"}
-
 
 class Pair:
     def __init__(self, cleanup):
@@ -77,7 +74,7 @@ def test_finish_gives_both_the_same_parameters_and_running_statistics(pair):
     pair.exchange()
     assert {"gain", "norm.running_mean", "lora_up.weight"} <= differing(pair.first.model, pair.second.model)
     assert pair.finish() == [2, 2]
-    assert differing(pair.first.model, pair.second.model) <= LOCAL
+    assert not differing(pair.first.model, pair.second.model)
 
 
 def test_finish_gives_up_after_its_timeout_and_is_not_waited_for(pair, caplog):
@@ -135,7 +132,7 @@ def test_finish_replaces_a_model_with_nans(pair):
     pair.second.model.lora_down.weight.data.fill_(math.nan)
     pair.second.model.gain.data.fill_(math.inf)
     assert pair.finish() == [1, 1]
-    assert differing(pair.first.model, pair.second.model) <= LOCAL
+    assert not differing(pair.first.model, pair.second.model)
 
 
 def test_a_member_with_other_frozen_parameters_is_refused_and_keeps_its_model(pair):
