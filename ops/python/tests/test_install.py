@@ -37,7 +37,7 @@ def pip(command, *arguments, python=sys.executable, **options):
 
 
 def write_script(path, text):
-    path.parent.mkdir(exist_ok=True)
+    path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(f"#!/bin/sh\n{text}\n")
     path.chmod(0o755)
 
