@@ -240,7 +240,10 @@ class Member:
             self._serve()
             time.sleep(SLEEP_SECONDS)
         self._serve()
-        return int(self._words[header.CONSENSUS_SIZE])
+        models = int(self._words[header.CONSENSUS_SIZE])
+        if models > 1:
+            LOG.info("starling: the model is now the mean of %d members' models", models)
+        return models
 
     def leave(self) -> None:
         """Stops the node, removes the hooks and frees the shared memory. The model and the optimizer remain usable."""
