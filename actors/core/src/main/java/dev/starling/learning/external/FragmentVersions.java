@@ -18,7 +18,7 @@ final class FragmentVersions {
   private final long[] scratch = new long[SLOTS];
   private final VersionVector[] byFragment;
 
-  /** What every fragment contains; null before the first claim. */
+  /** The versions that every fragment contains; null before the first claim. */
   private VersionVector whole;
 
   FragmentVersions(int fragments) {
