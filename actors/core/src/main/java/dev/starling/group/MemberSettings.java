@@ -8,8 +8,9 @@ import java.util.List;
  *
  * @param minMembers number of members, including this one, that the join waits for
  * @param stalenessTarget the steps of a peer that the model should lack on average
- * @param pushesPerStep the most models that the member sends per step, requests and replies
- * @param bits bits per parameter of a push to another machine: 8, 16, 32 or {@link #AUTO_BITS}
+ * @param pushesPerStep twice the most exchanges that the member begins per step; its replies to
+ *     faster peers are not limited
+ * @param bits bits per parameter in a group that spans machines: 8, 16, 32 or {@link #AUTO_BITS}
  * @param maxLead steps by which this member may lead the slowest; 0 for no bound
  * @param isEqualWeight whether each member's data count the same, whatever its speed
  */
@@ -58,7 +59,7 @@ public record MemberSettings(
 
   /**
    * Returns the bits per parameter of an exchange. Unlike runs, members never spend spare bandwidth
-   * on precision: the same bytes lower the loss more as further exchanges.
+   * on precision, so that their traffic stays low on any link.
    *
    * @param hasRemotePeer whether any peer is on another machine
    */

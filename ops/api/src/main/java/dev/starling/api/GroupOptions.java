@@ -87,7 +87,10 @@ public final class GroupOptions {
     return with(copy -> copy.isEqualWeight = isOn);
   }
 
-  /** Sets the most models that the member sends per step, requests and replies; 2 by default. */
+  /**
+   * Limits the gossip rate, in models per step; 2 by default. The member begins at most half as
+   * many exchanges, but answers every request.
+   */
   public GroupOptions pushesPerStep(double rate) {
     return with(copy -> copy.pushesPerStep = rate);
   }

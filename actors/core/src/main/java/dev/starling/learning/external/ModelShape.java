@@ -5,7 +5,7 @@ package dev.starling.learning.external;
  * float32 values.
  *
  * @param mixedLength the values that members exchange, at the start of θ
- * @param length those and the values that only a newcomer copies
+ * @param length those and the values that are only copied with a whole model
  */
 public record ModelShape(int mixedLength, int length) {
   /** A model up to this size can be under way as a whole. */
