@@ -88,7 +88,8 @@ class ManualWordsTest {
   @Test
   void shouldNamePackagesAndClassesThatExist() {
     List<String> unknown =
-        ManualPage.named("design").spans().stream()
+        Stream.of("design", "runtime", "contributing")
+            .flatMap(page -> ManualPage.named(page).spans().stream())
             .map(CLASS::matcher)
             .filter(Matcher::matches)
             .map(name -> name.group(1))

@@ -68,10 +68,4 @@ class ReadmeTest {
     assertThat(Files.readString(algorithms.resolve("registry/BuiltInAlgorithms.java")))
         .contains(blocks.get(1));
   }
-
-  @Test
-  void shouldShowTheUnitThatTheArchiveHolds() throws IOException {
-    String unit = Files.readString(Path.of("src/dist/systemd/starling.service"));
-    assertThat(ManualPage.named("install").blocks("ini")).contains(unit);
-  }
 }

@@ -13,5 +13,8 @@
  * <p>{@link dev.starling.cluster.aeron.tcp.TcpTransport} installs the endpoints in a driver, whose
  * single thread then runs all of them. {@link dev.starling.cluster.aeron.tcp.Ping} and {@link
  * dev.starling.cluster.aeron.tcp.UnsentLimit} are also used in the node's process.
+ *
+ * <p>Two APIs used here are not public, so check them before upgrading Aeron or the JDK: {@code
+ * MediaDriver.Context.driverConductorProxy}, and {@code sun.nio.ch.Net} in {@code TcpOptions}.
  */
 package dev.starling.cluster.aeron.tcp;
