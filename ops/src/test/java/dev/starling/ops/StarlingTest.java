@@ -157,7 +157,8 @@ class StarlingTest {
     Capture train = Capture.of("train", "--help");
     assertThat(train.exit()).isEqualTo(ExitCode.OK);
     assertThat(train.out())
-        .containsPattern("--learners=N +Number of learners. Default: one per site; without sites 4")
+        .containsPattern(
+            "--learners=N +Number of learners. Default: one per site or client; else 4")
         .contains("Examples:", "Exit codes:", "130", "Data and model:", "Clocks and gossip:");
     assertThat(Capture.of("help", "train").out()).isEqualTo(train.out());
   }

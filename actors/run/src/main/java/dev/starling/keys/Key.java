@@ -43,6 +43,7 @@ public final class Key<T> {
   private String summary = "";
   private String details = "";
   private String autoRule = "";
+  private String autoDetails = "";
   private String example;
   private boolean allowsZero;
   private boolean isSimulationOnly;
@@ -80,6 +81,16 @@ public final class Key<T> {
     this.example = example;
     autoRule = rule;
     return this;
+  }
+
+  /**
+   * Documents the default {@code auto} with details that only the reference adds.
+   *
+   * @param details sentences that follow the rule, without a final full stop
+   */
+  Key<T> auto(String example, String rule, String details) {
+    autoDetails = details;
+    return auto(example, rule);
   }
 
   /** Accepts 0 in addition to the range, to switch a feature off. */
@@ -149,6 +160,7 @@ public final class Key<T> {
     return summary
         + (details.isEmpty() ? "" : " " + details)
         + (autoRule.isEmpty() ? "" : " auto: " + autoRule + ".")
+        + (autoDetails.isEmpty() ? "" : " " + autoDetails + ".")
         + (isSimulationOnly ? " Simulation only." : "");
   }
 

@@ -38,8 +38,8 @@ public final class Keys {
                   + " sample.")
           .auto(
               "16",
-              "one per site; without sites 4 for a table that all nodes read, else 16; with run.stages, two replicas of"
-                  + " the model");
+              "one per site or client; else 4 for a table that all nodes read, and 16 for other data; with"
+                  + " run.stages, two replicas of the model");
 
   public static final Key<Long> SEED =
       longInteger("run.seed", "7", UNBOUNDED)
@@ -77,21 +77,27 @@ public final class Keys {
           .help(
               "Early stopping: ends the run when the worst learner's validation loss has not"
                   + " improved for this many evaluations, and keeps each learner's best model; 0 disables it.",
-              "Evaluations are measuring.evaluation apart. With a small value, noise ends the"
-                  + " run.");
+              "Evaluations are measuring.evaluation apart. With a small value, noise ends the run. With"
+                  + " run.stages, or without early stopping, a learner ends with its last model. A resumed run"
+                  + " chooses among the models since the resumption.");
 
   public static final Key<String> MODEL =
       text("run.model", "mlp:64")
           .help(
               "The model: linear, logistic, softmax, mlp:WIDTH[,WIDTH...][:relu|:tanh],"
                   + " lenet, dl4j:FILE for a network saved by DL4J, or class:NAME for your own.",
-              "Wider layers add capacity, and bytes to each push.");
+              "Wider layers add capacity, and bytes to each push. logistic is for two classes, and softmax"
+                  + " is multinomial logistic regression. mlp is a multilayer perceptron with hidden layers of"
+                  + " these widths, and ReLU unless tanh is given. lenet is a convolutional network for square"
+                  + " images.");
 
   public static final Key<String> NORMALIZER =
       choice("run.normalizer", "use", "use", "ignore")
           .help(
               "Whether the normalizer stored in dl4j:FILE scales the data.",
-              "ignore: the data are scaled as for any other model. A run directory without this key means ignore.");
+              "ignore: the data are scaled as for any other model. A run directory without this key means"
+                  + " ignore. run.from and a resumed run keep their scaling. To evaluate a bare .npy that was"
+                  + " trained without the normalizer, give the model as dl4j:FILE?normalizer=ignore.");
 
   public static final Key<Integer> STAGES =
       integer("run.stages", "1", "[1, " + MAX_LEARNERS / 2 + "]")
@@ -107,7 +113,8 @@ public final class Keys {
           .help(
               "On a cluster, the node of each stage, replica by replica, such as \"a,b,c;"
                   + " d,e,f\".",
-              "Empty: placed by the memory, speed and links of the nodes.");
+              "Empty: placed by the memory, speed and links of the nodes. The nodes of 'starling local' are"
+                  + " named jvm-1, jvm-2 and so on.");
 
   public static final Key<String> FROM =
       text("run.from", "")
@@ -137,9 +144,18 @@ public final class Keys {
   public static final Key<String> SOURCE =
       text("data.source", "fashion-mini")
           .help(
-              "The data set: a CSV or LIBSVM FILE, a folder or quoted glob with a table per site, LEAF's JSON, or a DIR of IDX files, detected by content"
-                  + " (csv:FILE, libsvm:FILE or idx:DIR force the format); or fashion-mini, digits,"
-                  + " fashion-mnist, synthetic:linear, synthetic:sine or synthetic:two-means.");
+              "The data set: a CSV, JSON lines, ARFF or LIBSVM FILE, a folder or quoted glob with a table"
+                  + " per client, LEAF's JSON, or a DIR of IDX files, detected by content (csv:FILE, libsvm:FILE"
+                  + " or idx:DIR force the format); or fashion-mini, digits, fashion-mnist, synthetic:linear,"
+                  + " synthetic:sine or synthetic:two-means.",
+              "fashion-mini and digits are bundled; fashion-mnist needs Debian's package"
+                  + " dataset-fashion-mnist. Settings may follow a file name, as in"
+                  + " plants.csv?decimal=comma&keep=Nr. decimal=point or comma sets the decimal mark."
+                  + " dates=day-first or month-first resolves ambiguous dates. keep=COLUMN keeps a column that"
+                  + " would be dropped, and totals=keep keeps rows of totals. classes=K declares a target that is"
+                  + " a class index from 0 to K − 1. scale=standard only standardizes, which makes sparse data"
+                  + " dense, and scale=none does not scale. features=N gives the number of features of a LIBSVM"
+                  + " file, whose indices may start at 0 or 1.");
 
   public static final Key<String> TARGET =
       text("data.target", "")
@@ -156,7 +172,8 @@ public final class Keys {
           .help(
               "Columns of a table that are categorical although they hold numbers or more than"
                   + " 100 different values, by name or number, separated by commas.",
-              "Rare values are pooled in one feature.");
+              "In a column with more than 100 values, those with fewer than three rows are pooled in one"
+                  + " feature, as are those beyond the 1,000 most frequent (max-categories=N after the file name).");
 
   public static final Key<String> SCHEMA =
       text("data.schema", "")
@@ -168,7 +185,9 @@ public final class Keys {
       text("data.task", "")
           .help(
               "Task of a table: classification or regression; inferred from the target if not"
-                  + " set.");
+                  + " set.",
+              "A categorical target means classification, and so does an integer target with at most 100"
+                  + " values and at least two rows per value on average. An ambiguous target is rejected.");
 
   public static final Key<String> HEADER =
       text("data.header", "auto")
@@ -204,7 +223,9 @@ public final class Keys {
       text("data.holdout-by", "")
           .help(
               "Column of a table, such as a person, whose rows stay together in the training, validation or test set. For a column of dates, or with time:COLUMN, the latest rows are held out.",
-              "group:COLUMN treats dates as groups. Empty: rows are held out at random, stratified by class and site.");
+              "group:COLUMN treats dates as groups. A column of groups is not a feature, and the shares of"
+                  + " the sets count groups, as in scikit-learn's GroupShuffleSplit. Empty: rows are held out at"
+                  + " random, stratified by class and client.");
 
   public static final Key<String> CLASS_WEIGHTS =
       choice("data.class-weights", "none", "none", "balanced")
@@ -217,25 +238,33 @@ public final class Keys {
           .help(
               "Column of a table that holds each row's weight in the training loss, by name or"
                   + " number.",
-              "The column is not a feature. Scores are not weighted.");
+              "The column is not a feature. LIBSVM labels may be written as label:weight instead. The"
+                  + " weights are scaled to a mean of 1 over the training set, or over each node's local data, and"
+                  + " multiply the class weights. Scaling and scores are not weighted.");
 
   public static final Key<Integer> READING =
       integer("data.reading", "4", "[1, 4]")
           .help(
               "Version of the parsing and scaling of tables.",
-              "A stored run keeps its version, and so its results. A run directory without this"
-                  + " key means 1.");
+              "A stored run keeps its version, and so its results. A run directory without this key means 1."
+                  + " 'starling evaluate' reads a file by the run's version, or by the latest for a model outside"
+                  + " its run directory; FILE?reading=N chooses another.");
 
   public static final Key<String> SPLIT =
       text("data.split", "auto")
           .help(
-              "Partitioning of the training set among the learners: iid, dirichlet:ALPHA"
-                  + " (label skew), shards:K, sorted (by label), ranges (of the first feature),"
-                  + " quantity:ALPHA or copies:Q:SPLIT; or one learner per site: by:COLUMN, or sites for a source with files per site.",
-              "A small ALPHA leaves each learner few classes, which is harder.")
+              "Partitioning of the training set among the learners: iid, dirichlet:ALPHA (label skew),"
+                  + " shards:K, sorted (by label), ranges (of the first feature), quantity:ALPHA or"
+                  + " copies:Q:SPLIT; or one learner per client: by:COLUMN, or sites for a source with files per"
+                  + " client.",
+              "A small ALPHA leaves each learner few classes, which is harder. shards gives each learner K"
+                  + " shards of the data sorted by label. quantity draws random samples of different sizes. copies"
+                  + " gives each learner its partition under SPLIT and those of the next Q − 1 learners. The"
+                  + " column of by:COLUMN is not a feature.")
           .auto(
               "dirichlet:0.1",
-              "sites for a source with files per site; iid for a table or with run.stages, else dirichlet:0.1");
+              "sites for a source with files per client; iid for a table or with run.stages, else"
+                  + " dirichlet:0.1");
 
   public static final Key<String> PLACEMENT =
       choice("data.placement", "shared", "shared", "local")
@@ -270,10 +299,13 @@ public final class Keys {
       choice("steps.optimizer", "auto", "sgd", "momentum", "adam")
           .help(
               "The optimizer.",
-              "Adam copes with features of any scale. On strongly non-IID data it converges well only with anchored-gossip.")
+              "Adam copes with features of any scale. On strongly non-IID data it converges well only with"
+                  + " anchored-gossip. adam is AdamW with β₂ = 0.999 and ε = 1e-8, and keeps two floats per"
+                  + " parameter; momentum is the heavy ball, and keeps one.")
           .auto(
               "sgd",
-              "adam for a table that is partitioned iid or by quantity, momentum for dmsgd or a linear model on sparse data, else sgd; setting steps.size or steps.momentum selects sgd or momentum");
+              "adam for a table that is partitioned iid or by quantity, momentum for dmsgd or a linear model on sparse data, else sgd; setting steps.size or steps.momentum selects sgd or momentum",
+              "With data.placement = local, the partitions of a table do not count as IID");
 
   public static final Key<Double> STEP_SIZE =
       number("steps.size", "auto", "(0, inf)")
@@ -284,15 +316,20 @@ public final class Keys {
           .auto(
               "0.3",
               "0.01 for adam; 0.3 for sgd, a tenth of that for a table, and a tenth again for"
-                  + " momentum; anchored-gossip doubles 0.3 for softmax and mlp on images; for a linear model on sparse data, it follows the norm of the rows");
+                  + " momentum; anchored-gossip doubles 0.3 for softmax and mlp on images; for a linear model on sparse data, it follows the norm of the rows",
+              "In full: 0.03 for sgd and 0.003 for momentum on a table; on other data 0.3 and 0.03, but 0.3"
+                  + " for the momentum of dmsgd. anchored-gossip without momentum doubles the rate for a new"
+                  + " softmax or mlp on images, to 0.6 for sgd and 0.02 for adam. On sparse rows of mean squared"
+                  + " norm q, sgd and momentum take 15/(q + 1) for logistic, 7.5/(q + 1) for softmax and 0.5/(q +"
+                  + " 1) for linear; in proportion less for batches below 32, and a third with anchored-gossip");
 
   public static final Key<String> SCHEDULE =
       choice("steps.schedule", "cosine", "constant", "cosine")
           .help(
               "Learning-rate schedule: cosine decay to 0 over the run, or constant.",
-              "The decay follows the time or the learners' mean number of updates, as far as"
-                  + " each learner knows it. At a constant rate, learners with non-IID data keep"
-                  + " pulling apart.");
+              "The decay follows the time or the learners' mean number of updates, as far as each learner"
+                  + " knows it. At a constant rate, learners with non-IID data keep pulling apart. There is no"
+                  + " warm-up and no restart.");
 
   public static final Key<Double> MOMENTUM =
       number("steps.momentum", "auto", "[0, " + OptimizerSettings.MAX_MOMENTUM + "]")
@@ -311,7 +348,13 @@ public final class Keys {
               "Too large a value underfits.")
           .auto(
               "0",
-              "0.1 for adam (0.01 with anchored-gossip on non-IID partitions), else 0; for a linear model or an mlp on a table, it follows the number of rows; always 0 for dl4j:FILE, which declares its own");
+              "0.1 for adam (0.01 with anchored-gossip on non-IID partitions), else 0; for a linear model or an mlp on a table, it follows the number of rows; always 0 for dl4j:FILE, which declares its own",
+              "For a table of n training rows and d features, adam takes (20 d + 50)/n for mlp and 3 d/n for"
+                  + " a linear model, from 0.1 to 10; sgd and momentum take 6/n for mlp and 1/n for a linear"
+                  + " model, at most 0.1. If a linear fit leaves a share u < 0.1 of the variance of a regression"
+                  + " target, the decay is 10 u times that, but an mlp with adam keeps 0.1. For a linear model on"
+                  + " sparse rows of mean squared norm q, sgd and momentum take q/(10 n). These formulas do not"
+                  + " apply with run.from or data.placement = local");
 
   public static final Key<Boolean> ATOMIC =
       flag("steps.atomic", false)
@@ -577,7 +620,9 @@ public final class Keys {
           .help(
               "Window over which staleness is averaged to decide whether it has settled after"
                   + " a churn event.",
-              "A short window mistakes noise for change; a long one detects settling late.");
+              "A short window mistakes noise for change; a long one detects settling late. Settled means"
+                  + " within 10 % of the target. The peak that a new learner causes stays in the average for one"
+                  + " window.");
 
   public static final Key<Double> EMA_DECAY =
       number("measuring.ema-decay", "0", "[0, 1)")
@@ -660,7 +705,9 @@ public final class Keys {
           .help(
               "Duty cycle of each machine; the learners are assigned to the machines in equal"
                   + " blocks.",
-              "[0.1, 1, 1] pauses a third of the learners for nine tenths of each period.");
+              "[0.1, 1, 1] pauses a third of the learners for nine tenths of each period. Under"
+                  + " anchored-gossip the blocks are machines even without machines.count, with a core per"
+                  + " learner, unless network.bandwidth is set.");
 
   public static final Key<Double> BURST_PERIOD =
       duration("virtual.burst-period", "100ms", "(0, inf)")
@@ -792,7 +839,9 @@ public final class Keys {
       choice("machines.transport", "tcp", "tcp", "udp")
           .simulationOnly()
           .help(
-              "Transport between machines, which decides the overhead of headers and CPU time, and how much may wait for a link.");
+              "Transport between machines, which decides the overhead of headers and CPU time, and how much may wait for a link.",
+              "tcp: headers add 1 % to frames and 5 % to packets, and 15 ms of the link's rate, at least 32"
+                  + " KiB, may wait. udp: 8 %, 3 % and 256 KiB. A stored run without this key means udp.");
 
   public static final Key<Double> MACHINE_PACKET_TIME =
       duration("machines.packet-time", "0.01ms", "[0, 3600]")
@@ -814,7 +863,8 @@ public final class Keys {
       text("churn.trace", "")
           .help(
               "CSV file of further events, with the columns seconds,learner,event; empty for"
-                  + " none.");
+                  + " none.",
+              "A header may give another order, or another unit as in time_ms.");
 
   public static final Key<Double> CHURN_MEAN_UP =
       duration("churn.mean-up", "0s", SIMULATED_SECONDS)
@@ -876,8 +926,8 @@ public final class Keys {
           .help(
               "Id of the learner, from 0, whose inputs are recorded for 'starling replay', or"
                   + " none; train only.",
-              "At most 128 MiB are buffered. If the disk falls further behind, the recording"
-                  + " stops and the run continues.");
+              "At most 128 MiB are buffered. If the disk falls further behind, the recording stops and the"
+                  + " run continues. A recording is about as large as the data that the learner receives.");
 
   // bounds
 
@@ -921,7 +971,8 @@ public final class Keys {
       integer("cluster.lanes", "auto", "[1, inf)")
           .help(
               "Worker threads (lanes) that run learners.",
-              "A node accepts at most 256. A lane that shares its core leaves its learners stale.")
+              "A node accepts at most 256. A lane that shares its core leaves its learners stale. A run uses"
+                  + " no more lanes than learners.")
           .auto(
               "auto",
               "one per core but one, or fewer if the transport's buffers would not fit in"

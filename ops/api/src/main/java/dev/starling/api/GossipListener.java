@@ -12,6 +12,9 @@ import org.deeplearning4j.optimize.api.BaseTrainingListener;
  * Makes DL4J's own {@code fit} gossip: each iteration mixes in the peers' models between the
  * gradient and the update. All parameters travel, including the running statistics of batch
  * normalization; the updater's state stays local. Not thread-safe.
+ *
+ * <p>A newcomer may copy the parameters at any time, also between two calls of {@code fit}, so
+ * evaluate other weights in a {@code clone()} and not through {@code setParams}.
  */
 public final class GossipListener extends BaseTrainingListener implements AutoCloseable {
   private final Model network;
@@ -27,7 +30,7 @@ public final class GossipListener extends BaseTrainingListener implements AutoCl
    * Joins a group as {@link GroupMember} does, and adds the listener to the network.
    *
    * @param network an initialised {@code MultiLayerNetwork} or {@code ComputationGraph} of type
-   *     FLOAT; a later {@code setListeners} on it ends the gossip
+   *     FLOAT; a later {@code setListeners} on it ends the gossip, so use {@code addListeners}
    * @throws IllegalArgumentException if the network or the options do not fit the group
    * @throws StarlingException if the node cannot start, or the join times out
    */

@@ -35,11 +35,16 @@ import org.slf4j.LoggerFactory;
  * <p>The parameters are written only inside this class's methods, on the calling thread, and a step
  * touches only the fragments that are exchanged. Another thread reads the parameters when a
  * newcomer needs them, but only while a sample of them is as the last call has left it, so an
- * evaluation may swap other weights in. A member takes one copy of the parameters and some buffers,
- * off the heap; see docs/embed.md. If its threads fail, the error is logged and training goes on
- * alone. Not thread-safe.
+ * evaluation may swap other weights in. If the member's threads fail, the error is logged and
+ * training goes on alone. Not thread-safe.
  *
- * <p>The JVM must be started with {@code --add-opens java.base/jdk.internal.misc=ALL-UNNAMED}.
+ * <p>A member holds one copy of the parameters and two queues, off the heap, and a buffer for each
+ * request that it is answering. With one request, that is about 1.8 times the parameters' memory
+ * from 34 million parameters on, and up to about 100 MB beside the copy for a smaller model. {@link
+ * GroupOptions#equalWeight} adds one more copy.
+ *
+ * <p>The JVM must be started with {@code --add-opens java.base/jdk.internal.misc=ALL-UNNAMED}, and
+ * with a plain class path, as for {@link NodeOptions#among}.
  */
 public final class GroupMember implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
@@ -72,7 +77,8 @@ public final class GroupMember implements AutoCloseable {
    * Joins a group, and blocks until training may start. If the group has a model, that model
    * replaces the parameters.
    *
-   * @param parameters the values between position and limit; of the same length on all members
+   * @param parameters the values between position and limit; of the same length on all members;
+   *     must stay valid until the member is closed
    * @throws IllegalArgumentException if the parameters or the options do not fit the group
    * @throws StarlingException if the node cannot start, or the join times out
    */

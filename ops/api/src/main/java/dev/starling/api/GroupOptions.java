@@ -45,7 +45,7 @@ public final class GroupOptions {
   }
 
   /**
-   * Sets this machine's address as {@code HOST[:PORT]}. The member takes the first free one of 16
+   * Sets this machine's address as {@code HOST[:PORT]}. The member takes the first free one of 64
    * ports from PORT on, for TCP and UDP, and the TCP port 50 higher for models. The default is
    * 127.0.0.1:25600.
    */

@@ -53,7 +53,9 @@ public record NodeOptions(
   }
 
   /**
-   * Returns options for a node of a multi-machine cluster.
+   * Returns options for a node of a multi-machine cluster. The node starts the media driver as a
+   * separate process with the program's class path, so start the program with {@code java -cp}, not
+   * inside Maven or from a jar of nested jars. Such a node does not support certificates.
    *
    * @param host address of this machine
    * @param nodes all nodes of the cluster, in the format of {@link #joins}

@@ -2,7 +2,10 @@ package dev.starling.api;
 
 import java.util.concurrent.CompletionException;
 
-/** An operation failed for a reason other than invalid arguments. The message is a single line. */
+/**
+ * An operation failed for a reason other than invalid arguments. The message is a single line. A
+ * standalone node gives the whole message, while a node of a cluster keeps the details in its log.
+ */
 public final class StarlingException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

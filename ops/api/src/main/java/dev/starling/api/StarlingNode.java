@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionException;
 /**
  * A cluster node embedded in this JVM. Its learners train in this process, together with the
  * learners of the cluster's other nodes. The node runs until closed, and rejoins the cluster if the
- * other nodes lose it. Thread-safe.
+ * other nodes lose it. The JVM does not exit until the node is closed. Thread-safe.
  *
  * <p>The JVM must be started with {@code --add-opens java.base/jdk.internal.misc=ALL-UNNAMED}.
  */

@@ -37,7 +37,13 @@ import picocli.CommandLine.Parameters;
       "",
       "Writes each row with the model's prediction and, for classification, the"
           + " probability of each class. Columns are matched by name, in any order. Extra"
-          + " columns are ignored, and the target column may be absent.",
+          + " columns are passed through, and the target column may be absent. Without a header, the"
+          + " columns must be in the positions that they had in training.",
+      "",
+      "Missing values are imputed as in training. An unseen category is encoded as all zeros, or is"
+          + " pooled with the rare ones if the column has any. Rows are streamed, so the file need not fit"
+          + " in memory. In CSV output, text that a spreadsheet would run as a formula gets a leading"
+          + " apostrophe.",
       ""
     },
     mixinStandardHelpOptions = true,
