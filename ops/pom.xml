@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.starling</groupId>
     <artifactId>starling</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
   </parent>
   <artifactId>starling-ops</artifactId>
   <name>Starling ops</name>
@@ -123,7 +123,6 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <overWriteSnapshots>true</overWriteSnapshots>
               <outputDirectory>${dist.directory}/lib</outputDirectory>
             </configuration>
           </execution>

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 class ExampleProjectIT {
   private static final long TIMEOUT_SECONDS = 300;
-  private static final String VERSION = "0.1.0-SNAPSHOT";
+  private static final String VERSION = "0.4.0";
 
   @TempDir private Path folder;
 
