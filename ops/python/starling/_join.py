@@ -27,46 +27,111 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
          aeron_directory: str | os.PathLike[str] | None = None, replace: bool = True, **options: Any) -> Member:
     """Starts a node, joins a group, and mixes the peers' models into `model` before each optimizer step.
 
-    If the group already has members, `model` holds their parameters and buffers on return. None selects a default.
+    If the group already has members, `model` holds their parameters and buffers on return. Members that start
+    together take the model that has been trained longest, and on a tie that of the oldest member. For a keyword,
+    None selects the default.
 
     Args:
         model: a `torch.nn.Module`, a NumPy array, or a dict of NumPy arrays. Arrays must be updated in place.
         optimizer: the module's optimizer, or a list of its optimizers, which may step in any order.
             Without one, wrap each update in `Member.step`.
-        group: the group's name. Its members must have the same tensors, and equal frozen parameters.
-            It is required, except under torchrun or Slurm, where the default is the job's id.
-        nodes: HOST[:PORT] of machines on which to look for members; by default this machine, or with `bind` the
-            machines of the torchrun or Slurm job.
+        group: the group's name. Its members must have the same tensors, and equal frozen parameters. A group
+            has up to 64 members. The name is required, except under torchrun or Slurm.
+        nodes: HOST[:PORT] of machines on which to look for members; by default this machine. One machine that has a
+            member is enough.
         bind: HOST[:PORT] at which the others reach this member, or "auto" for the address that leads to `nodes`;
-            by default 127.0.0.1.
-        min_members: waits at the start for so many members; by default 1, or without `group` the job's processes.
+            by default 127.0.0.1. The member takes the first free port of 25600 to 25649 and 25700 to 25713, for TCP
+            and UDP, and the TCP port 50 higher for models.
+        min_members: waits at the start for so many members; by default 1.
         join_timeout: longest wait in seconds for the members and their model; by default 300.
-        state: a result of `Member.state_dict`, to resume a job. Load the model and the optimizer first.
-        exclude: names of tensors or submodules that are neither mixed, copied nor compared. `*` matches any text.
+        state: a result of `Member.state_dict`, to resume a job. Load the model and the optimizer first. Without it,
+            `progress` begins at 0, and the optimizer's step count tells how long the model has been trained. Weights
+            without either count as fresh.
+        exclude: names of tensors or submodules that are neither mixed, copied nor compared, such as
+            `["head", "*.cache"]`. All members must exclude the same, and a name that matches nothing is an error.
         buffers: whether buffers are copied at `join`, and the running statistics of BatchNorm layers are mixed.
-        staleness_target: steps of a peer that this model may lack on average; by default 2. It sets the gossip rate.
-        adam_correction: whether Adam's step is scaled up to √size, so that a learning rate tuned for DDP fits.
-        equal_weight: whether each member's data count equally, however fast the member is.
-        pushes_per_step: highest gossip rate, in models per step.
-        bits: bits per parameter sent to another machine: 8, 16 or 32; by default chosen for the link.
+            False keeps all buffers local.
+        staleness_target: steps of a peer that this model may lack on average, 1 or more; by default 2. It sets the
+            gossip rate, which grows with the logarithm of the group's size.
+        adam_correction: whether Adam's step is multiplied by √size, so that a learning rate tuned for DDP fits. The
+            factor ramps up over the first 300 steps. The weight decay per step is unchanged, and schedulers still see
+            their own learning rate.
+        equal_weight: whether each member's data count equally, however fast the member is. A slow member then moves
+            less in an exchange, and every member corrects its drift on non-IID data, which costs up to one pass over
+            the model per step. All members must agree.
+        pushes_per_step: highest gossip rate, in models sent per step; by default 2. A member begins at most half as
+            many exchanges per step, and never more than one.
+        bits: bits per parameter in a group that spans machines: 8, 16 or 32; by default 8 for a model of more than
+            1,024 parameters.
         max_lead: staleness bound: the member waits while it is so many steps ahead of the slowest; by default never.
         transport: protocol for models between machines; by default TCP, with UDP as the fallback.
-        mtu: largest payload of a packet in bytes, a multiple of 32; by default that of the interface.
+        mtu: largest payload of a packet in bytes, a multiple of 32; by default that of the interface. Lower it behind
+            a tunnel that drops large packets.
         tls: a folder with this member's key and certificate, and the authority's certificate.
         tls_key: this member's private key, in place of `tls`.
         tls_certificate: this member's certificate, in place of `tls`.
         tls_authority: the authority's certificate, in place of `tls`.
         web: [HOST:]PORT of the live page and the metrics, or 0 for a free port; by default there is no page.
-        directory: where to create the shared file; by default in anonymous memory.
-        aeron_directory: where Aeron keeps its buffers; by default /dev/shm.
+        directory: where to create the shared file; by default in anonymous memory. The file has no name, and only its
+            owner can read it.
+        aeron_directory: where Aeron keeps its buffers, which need at least 52 MiB; by default /dev/shm.
         replace: whether a member of the same group that this thread has joined earlier leaves first, as when a
             notebook cell runs again. With False, one thread can hold several members.
         **options: further options of `starling member`.
 
     Raises:
-        StarlingError: if the node is not installed, cannot start, or refuses the model or an option.
+        StarlingError: if the node is not installed, cannot start, or refuses the model or an option. If the tensors
+            differ from the group's, the message names the first such tensor.
         TypeError: if the model or the optimizer is of an unsupported kind, or `group` is missing.
         ValueError: if `state`, `exclude` or `adam_correction` does not fit the model or the optimizer.
+
+    Defaults from a launcher:
+        `starling-run` provides `nodes`, `bind` and `min_members`. Keywords of the script take precedence.
+        Under torchrun, `group` is `TORCHELASTIC_RUN_ID`, or else `MASTER_PORT`. With `bind`, `nodes` is `MASTER_ADDR`.
+            Without `group`, `min_members` is `WORLD_SIZE` with `bind`, and `LOCAL_WORLD_SIZE` without.
+        Under Slurm, `group` is `SLURM_JOB_ID`. With `bind`, `nodes` is the first four machines of the step. Without
+            `group`, `min_members` is the number of the step's tasks, but 1 for a step on several machines without
+            `bind`. If both launchers are in use, torchrun's variables count.
+        A script that names its `group` waits only if it passes `min_members`, because the processes of a sweep belong
+            to different groups.
+
+    What is shared:
+        Parameters with `requires_grad` at `join` are mixed, and so are `running_mean` and `running_var`. The
+            optimizer's state stays local.
+        Frozen parameters, as with LoRA, must be equal on all members, which `join` checks by a hash. After unfreezing
+            layers, leave and join a new group.
+        Other buffers are copied exactly whenever a member takes a peer's model, and stay local in between. Their
+            shapes at `join` must agree, so exclude a cache that differs. A buffer whose shape has changed since is
+            not copied.
+        An EMA teacher or a target network is copied like a buffer, if it is a frozen submodule with the same
+            parameter shapes as a trained sibling. Exclude any other frozen tensor that changes, or its hash refuses
+            later members.
+        The smallest tensors are copied, up to 128 MiB in all. Other buffers, and sparse ones, stay local with a
+            warning; a larger teacher is compared by its hash.
+        The limit is 536 million values, of which a copied tensor takes one for every two bytes.
+        Tensors of float32, bfloat16, float16 and float64, on any device, travel as float32. Rounding to bfloat16
+            loses small moves, so prefer float32 weights with autocast.
+        Tied weights, `channels_last` and other strides are kept. Members must have the same memory format at `join`.
+        `torch.compile`, `DataParallel`, DDP, and the optimizers of Accelerate, Lightning and Opacus are seen through.
+            Tensor names leave out these wrappers.
+        `state_dict`, `deepcopy`, `model.to(...)` and `share_memory()` work as before. Load a checkpoint before
+            `join`, and without `assign=True` afterwards.
+
+    Steps:
+        A step is a call of `optimizer.step()`, so gradient accumulation needs no setting.
+        With several optimizers, a new step begins when an optimizer steps again: critic, generator is one step, and
+            five steps of the critic are five.
+        Each call changes only its own optimizer's tensors, and those of an optimizer that has sat out the last 128
+            optimizer steps. `finish` and `leave` apply the moves that still wait.
+        If a step changes a tensor between a forward pass and its backward pass, autograd raises its error about an
+            in-place operation. Pass all optimizers to prevent that.
+
+    Warnings:
+        A warning names parameters that are trained but not shared, such as a layer that is unfrozen after `join`.
+        A warning names parameters that are shared but never trained: frozen after `join`, in no optimizer, or without
+            a gradient after 256 steps. With several optimizers, a parameter may be frozen during the others' steps.
+        The member checks for both at `join`, every 32 steps, and in `finish` and `leave`. It also warns of DDP around
+            the model, which brings the barrier back.
     """
     optimizers = unwrapped_optimizers(optimizer)
     if adam_correction:

@@ -30,6 +30,9 @@ class Member:
 
     As a context manager it leaves the group on exit. It also leaves when the process ends. In a forked child, a
     member behaves as after `leave`, and the parent's membership is untouched.
+
+    In a signal handler, only set a flag. If the handler has interrupted the optimizer's hook, `finish` and `paused`
+    raise `StarlingError`.
     """
 
     def __init__(self, parameters: Parameters, observer: Observer, directory: str | os.PathLike[str] | None,
@@ -175,7 +178,19 @@ class Member:
                 time.sleep(SLEEP_SECONDS)
 
     def stats(self) -> dict[str, float]:
-        """Returns this member's counters and gauges, which docs/pytorch.md lists."""
+        """Returns this member's counters and gauges.
+
+        Keys:
+            steps: this member's optimizer steps since `join`.
+            progress, rank, size: as the method and the attributes of these names.
+            staleness_steps: steps of a peer that this model does not contain yet, averaged over the peers.
+            pushes_sent, pushes_received, pushes_applied, pushes_rejected: requests and replies. Applied ones have
+                reached the model.
+            bytes_sent, bytes_received: the traffic.
+            bits, pushes_per_step: the current precision and gossip rate.
+            hook_seconds, wait_seconds: time that steps spent in the hook, and waiting at `max_lead`.
+            node_pid, node_starts: the node's process, and how often a node has started.
+        """
         return {
             "steps": self._steps, "progress": self.progress(), "rank": self.rank, "size": self.size,
             **{name: self._words[index] for name, index in header.INTEGER_STATS.items()},
@@ -196,7 +211,10 @@ class Member:
 
     @contextlib.contextmanager
     def paused(self) -> Iterator[None]:
-        """Neither sends nor mixes inside the block, so that it may swap other weights in for evaluation."""
+        """Neither sends nor mixes inside the block, so that it may swap other weights in for evaluation.
+
+        Without a pause, a member that makes no steps still gives its model to a newcomer, from a background thread.
+        """
         if self._queues:
             self._queues.refuse_reentry("paused()")
         self._pause_depth += 1
@@ -213,8 +231,13 @@ class Member:
         """Waits until all live members have called `finish`, and sets the model to the mean of their models.
 
         Returns the number of models averaged. After `timeout` seconds, or if the node stays down, it logs a warning
-        and returns 0 instead of raising, so that the script still saves its model. Until this member's next step,
-        the others then finish without it. Training may continue afterwards.
+        and returns 0 instead of raising, so that the script still saves its model. The member then has its own
+        model, or a mixture with its peers' models. The others finish without it, unless it steps or calls `finish`
+        again within 2 s. Training may continue afterwards.
+
+        If a member dies meanwhile, the others still end with equal models. If this member's node dies and the others
+        finish before it is back, the result is 0, or 1 if they have left too. Compare the result with the number of
+        members that you expect.
 
         The mean leaves out a model that has diverged, and replaces it. If all have diverged, the result is 0.
         Tensors that are only copied, such as most buffers, are taken from one member.

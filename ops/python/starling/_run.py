@@ -2,6 +2,13 @@
 
 The script's `starling.join` takes its defaults from the options. The exit code is 0 if every member has ended with 0,
 else that of the first member that failed for good, or 128 plus the number of the signal that stopped the job.
+
+A member is restarted after 1, 2, 4 and at most 30 s, and takes the model of the running members. It does not wait for
+them, because they may have finished; in that case it trains alone, from its checkpoint or from the start. Once a
+member has ended with 0 and none is running, training is over, and a failed member is not restarted.
+
+SIGINT, SIGTERM, SIGHUP and SIGQUIT go to all members and end the restarts. A second Ctrl-C kills the members. SIGUSR1
+and SIGUSR2 are only passed on. Members have no standard input.
 """
 from __future__ import annotations
 
@@ -13,6 +20,16 @@ from typing import Mapping, Sequence
 from ._job import Job
 
 MAX_MEMBERS = 64
+EPILOG = """\
+Variables in the script:
+  STARLING_LOCAL_RANK   the member's number on this machine, from 0; choose a device by it
+  STARLING_LOCAL_SIZE   --nproc
+  STARLING_RESTARTS     how often this member has been restarted
+  STARLING_NODES, STARLING_BIND, STARLING_MIN_MEMBERS
+                        the options of these names, which starling.join reads
+RANK, LOCAL_RANK and WORLD_SIZE are not set, because Lightning and Transformers would start DDP.
+
+Example: starling-run --nproc 2 -m starling.examples.char_gpt"""
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
@@ -25,9 +42,9 @@ def main(arguments: Sequence[str] | None = None) -> None:
 def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="starling-run", description=__doc__, usage="%(prog)s [options] SCRIPT [ARGUMENT ...]", allow_abbrev=False,
-        epilog="Example: starling-run --nproc 2 -m starling.examples.char_gpt")
+        epilog=EPILOG, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--nproc", "--nproc-per-node", "--nproc_per_node", type=int, default=1, metavar="N",
-                        help="members on this machine (default: 1)")
+                        help=f"members on this machine, up to {MAX_MEMBERS} (default: 1)")
     parser.add_argument("--nodes", type=lambda text: [node.strip() for node in text.split(",")], metavar="HOST,...",
                         help="the group's machines, separated by commas, each as HOST or HOST:PORT")
     parser.add_argument("--bind", metavar="HOST[:PORT]",

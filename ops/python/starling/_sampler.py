@@ -12,7 +12,8 @@ class GossipSampler:
         loader = DataLoader(dataset, batch_size=32, sampler=starling.GossipSampler(dataset, gossip))
 
     Each iteration is a new epoch with a new order. Members in the same epoch have disjoint shards, except for the few
-    examples that pad the shards to equal length. The length changes when members come and go.
+    examples that pad the shards to equal length. The length changes when members come and go. The callbacks for
+    Lightning and Transformers do not need this sampler.
 
     Args:
         dataset: the whole data set, which is the same on all members.

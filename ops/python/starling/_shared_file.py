@@ -1,4 +1,4 @@
-"""The trainer's side of the file that it shares with its node. docs/formats.md specifies the file."""
+"""The trainer's side of the file that it shares with its node, which dev.starling.ops.member specifies."""
 from __future__ import annotations
 
 import mmap

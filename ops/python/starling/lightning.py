@@ -41,6 +41,8 @@ class GossipCallback(_Callback):
 
     The callback joins when training starts, gives each member other batches, keeps the member's state in Lightning's
     checkpoints, logs staleness and traffic, and ends with the members' mean in the model and the final checkpoint.
+    It logs `gossip/size`, `gossip/progress`, `gossip/staleness_steps`, `gossip/bytes_sent` and `gossip/bytes_received`
+    at the trainer's own interval, and leaves the group when training ends or fails.
 
     Args:
         group: the group's name. It is required unless the launcher provides one, as for `starling.join`.
@@ -50,6 +52,15 @@ class GossipCallback(_Callback):
 
     Attributes:
         member: the member of the current or latest `fit`, or None before the first.
+
+    The final mean:
+        At `max_steps` or the last epoch, the mean precedes the last validation and the last checkpoint.
+        With early stopping, each member decides for itself and waits for the others. The last checkpoint is then
+            saved again.
+        With `ModelCheckpoint` without `monitor`, and with `save_last`, the last file holds the mean, also between two
+            saving intervals. With `monitor`, a file keeps the weights that earned its score, which may be one member's.
+        With `WeightAveraging` or `StochasticWeightAveraging`, the result is the mean of the members' averaged weights.
+            A member pauses during validation.
     """
 
     def __init__(self, group: str | None = None, *, shard: bool = True, finish_timeout: float | None = None,

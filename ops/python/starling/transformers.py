@@ -31,6 +31,8 @@ class GossipCallback(TrainerCallback):
 
     The callback joins when training starts, gives each member other batches, keeps the member's state in the Trainer's
     checkpoints, logs staleness and traffic, and ends with the members' mean in the model and the final checkpoint.
+    It logs `gossip/size`, `gossip/progress`, `gossip/staleness_steps`, `gossip/bytes_sent` and `gossip/bytes_received`
+    at the trainer's own interval, and leaves the group when training ends or fails.
 
     Args:
         group: the group's name. It is required unless the launcher provides one, as for `starling.join`.
@@ -40,6 +42,13 @@ class GossipCallback(TrainerCallback):
 
     Attributes:
         member: the member of the current or latest `train`, or None before the first.
+
+    The final mean:
+        At `max_steps` or the last epoch, the mean precedes the last evaluation and the last checkpoint.
+        With early stopping, each member decides for itself and waits for the others. The last checkpoint is then
+            saved again.
+        With `save_strategy="best"`, a checkpoint keeps the weights that earned its score, which may be one member's.
+        With `load_best_model_at_end`, each member ends with its own best checkpoint, so their models may differ.
     """
 
     def __init__(self, group: str | None = None, *, shard: bool = True, finish_timeout: float | None = None,

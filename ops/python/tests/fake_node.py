@@ -1,4 +1,4 @@
-"""A node in this process, which follows docs/formats.md and lets a test post the records."""
+"""A node in this process, which follows the protocol of dev.starling.ops.member and lets a test post the records."""
 import json
 import math
 import mmap

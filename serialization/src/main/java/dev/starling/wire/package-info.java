@@ -65,6 +65,10 @@
  *     20  node parameters         P     push         as 2, quantized; the length is in words
  * </pre>
  *
+ * <p>Kind 21 carries Adam's second moment. Kinds 22 and 23 are the request of an exchange between
+ * machines, 24 and 25 its reply, and 26 and 27 a move and its versions within a machine. In kinds
+ * 23, 25 and 26, the field of the integral term holds the drift correction's 1/T.
+ *
  * <p>A kind may be added without changing the protocol version: a reader rejects unknown kinds, and
  * a run sends a kind only if its settings enable it.
  *

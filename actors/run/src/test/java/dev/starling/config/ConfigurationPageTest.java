@@ -19,7 +19,7 @@ class ConfigurationPageTest {
   @Test
   void shouldListEveryKeyAsItIsDeclared() throws IOException {
     String page = Files.readString(PAGE);
-    assertThat(page).contains(MARKER);
+    assertThat(page).startsWith("<!-- generated").contains(MARKER);
     String expected = page.substring(0, page.indexOf(MARKER)) + MARKER + tables();
     Files.writeString(GENERATED, expected);
 

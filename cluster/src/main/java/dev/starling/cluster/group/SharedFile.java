@@ -23,7 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A {@link SharedModel} in a file that a trainer in another process maps too: the header, and then
- * several regions, each on a page boundary. docs/formats.md specifies both versions of the file.
+ * several regions, each on a page boundary. The package {@code dev.starling.ops.member} specifies
+ * both versions of the file.
  */
 public final class SharedFile implements AutoCloseable {
   public static final int VERSION = 2;

@@ -45,7 +45,7 @@ class Version1TrainerTest {
   /** Covers rounding, and the 2⁻¹⁰ of the latest steps that each move undoes. */
   private static final float TOLERANCE = STEP / 4;
 
-  // Byte offsets in the header, from docs/formats.md.
+  // Byte offsets in the header, from the package dev.starling.ops.member.
   private static final int ACTIVE = 13 * Long.BYTES;
   private static final int FILLED = 16 * Long.BYTES;
 

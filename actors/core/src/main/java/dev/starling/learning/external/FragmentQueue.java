@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A single-producer, single-consumer queue of fragments of θ, in memory that a node and its trainer
  * share. The node posts records, and the trainer serves them in order; two words of the header
- * count both. docs/formats.md specifies the layout.
+ * count both. The package {@code dev.starling.ops.member} specifies the layout.
  *
  * @param records a ring of records of {@value #RECORD_BYTES} bytes
  * @param values a ring of the records' values; each record's values are contiguous

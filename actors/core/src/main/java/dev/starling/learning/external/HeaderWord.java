@@ -2,8 +2,8 @@ package dev.starling.learning.external;
 
 /**
  * The 64-bit words in the header of a {@link SharedModel}. Clients in other languages use the
- * indexes, which docs/formats.md lists, so an index must never change. Each word has one writer,
- * because Python has no atomic operations.
+ * indexes, which the package {@code dev.starling.ops.member} lists, so an index must never change.
+ * Each word has one writer, because Python has no atomic operations.
  */
 public enum HeaderWord {
   /** Identifies the format and its version. */

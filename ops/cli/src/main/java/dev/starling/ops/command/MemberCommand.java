@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
       "",
       "The Python package starts this command; see docs/pytorch.md. The command reads the"
           + " model's layout from standard input, and runs until that input is closed."
-          + " docs/formats.md describes the protocol for clients in other languages.",
+          + " docs/formats.md points to the protocol for clients in other languages.",
       ""
     },
     abbreviateSynopsis = true,

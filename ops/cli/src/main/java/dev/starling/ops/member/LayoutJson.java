@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The line of JSON with which a trainer describes its model; see docs/formats.md.
+ * The line of JSON with which a trainer describes its model.
  *
  * @param version of the shared file that the trainer reads
  */

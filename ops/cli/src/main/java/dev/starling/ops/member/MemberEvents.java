@@ -12,7 +12,7 @@ import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Writes the lines of JSON that tell a trainer how its node starts; see docs/formats.md. */
+/** Writes the lines of JSON that tell a trainer how its node starts. */
 public final class MemberEvents {
   private final PrintStream out;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StoppedRunTest {
-  /** "SLRN" in the upper half; the lower half is the version (docs/formats.md). */
+  /** "SLRN" in the upper half; the lower half is the version. */
   private static final long STATE_MAGIC = 0x4E524C53L << Integer.SIZE;
 
   @TempDir private Path folder;
