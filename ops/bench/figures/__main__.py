@@ -1,7 +1,8 @@
-"""Measures the figures of docs/performance.md and README.md, and rewrites their tables.
+"""Takes the measurements, and writes docs/figures.md and the headline table of README.md.
 
-Build with `mvn -P bench package` first. STARLING_PYTHON selects the Python that has PyTorch. The measurements
-`links` and `lan-*` need root. Exits with 1 if a measurement failed or was left out for lack of time.
+Build with `mvn -P bench -DskipTests package` first. STARLING_PYTHON selects the Python that has PyTorch. The
+measurements `links` and `lan-*` need root. The results are saved to ops/bench/figures/results.json after each
+measurement. Exits with 1 if a measurement failed or was left out for lack of time; its figures read "not measured".
 """
 from __future__ import annotations
 
@@ -24,7 +25,8 @@ from processes import Failure, Session
 ROOT = Path(__file__).resolve().parents[3]
 LAUNCHER = ROOT / "ops/bin/starling"
 RESULTS = ROOT / "ops/bench/figures/results.json"
-PAGES = (ROOT / "docs/performance.md", ROOT / "README.md")
+PAGE = ROOT / "docs/figures.md"
+README = ROOT / "README.md"
 PREPARATION_SECONDS = 900
 LEAST_USEFUL_SECONDS = 15
 # A check of the commands need not wait for a quiet machine.
@@ -83,8 +85,8 @@ def take(measurement: Measurement, session: Session, quick: bool) -> dict[str, A
 
 def save(results: Results, elsewhere: Path | None) -> None:
     """Writes the results and the pages, in place or into another directory."""
-    texts = {RESULTS: json.dumps(results, indent=1, ensure_ascii=False) + "\n"}
-    texts.update({page: tables.rewrite(page.read_text(encoding="utf-8"), results) for page in PAGES})
+    texts = {RESULTS: json.dumps(results, indent=1, ensure_ascii=False) + "\n", PAGE: tables.page(results),
+             README: tables.with_headline(README.read_text(encoding="utf-8"), results)}
     for file, text in texts.items():
         target = elsewhere / file.name if elsewhere else file
         draft = target.with_name(target.name + ".new")
@@ -126,9 +128,7 @@ def main() -> int:
         if "error" in result:
             missing.append(name)
         else:
-            # The tables name PyTorch's version beside the comparisons with it, and `links` does not use PyTorch.
-            stated = {key: value for key, value in circumstances.items() if (name, key) != ("links", "torch")}
-            results[name] = {**result, "machine": stated}
+            results[name] = {**result, "machine": circumstances}
         save(results, elsewhere)
     if missing:
         print("To try again: python3 ops/bench/figures " + " ".join(missing))

@@ -51,17 +51,6 @@ class Figure:
     def text(self, form: Callable[[float], str] = digits, unit: str = "") -> str:
         return NOT_MEASURED if self.value is None else f"{form(self.value)} {unit}".strip()
 
-    def at_least(self, target: float, form: Callable[[float], str] = "{:g}".format) -> str:
-        return self._verdict(f"≥ {form(target)}", lambda value: value >= target)
-
-    def at_most(self, target: float, form: Callable[[float], str] = "{:g}".format) -> str:
-        return self._verdict(f"≤ {form(target)}", lambda value: value <= target)
-
-    def _verdict(self, target: str, is_met: Callable[[float], bool]) -> str:
-        if self.value is None:
-            return target
-        return f"{target}: met" if is_met(self.value) else f"{target}: **missed**"
-
 
 @dataclass(frozen=True)
 class Measured:
@@ -90,10 +79,6 @@ class Measured:
 
     def median(self, key: str) -> Figure:
         return self._figure(key, statistics.median)
-
-    def total(self, *keys: str) -> Figure:
-        values = [value for key in keys if (value := self.mean(key).value) is not None]
-        return Figure(sum(values) if len(values) == len(keys) else None)
 
     def ratio(self, contender: str) -> Figure:
         """Returns the median over the rounds of Starling's figure divided by the contender's."""

@@ -9,6 +9,7 @@ import re
 import shlex
 import signal
 import socket
+import statistics
 import tempfile
 import time
 from dataclasses import dataclass
@@ -27,6 +28,8 @@ SUMMARY_KEYS = (
     "departures.0.recoverySeconds")
 NOTE_FIGURES = {"cpuSecondsPerGb": r"([\d.]+) CPU seconds per GB", "medianAgeMs": r"median ([\d.]+) ms",
                 "p99AgeMs": r"99th percentile ([\d.]+) ms"}
+# The cost of one seed in a note of `bench lan`. Of two runs with one seed, the last has the straggler.
+SEED_COST = re.compile(r"([\d.]+) s and ([\d.]+) MB(?:;|$)")
 
 
 class Measurement(Protocol):
@@ -65,22 +68,28 @@ def read_bench(folder: Path) -> list[Record]:
     lines = (folder / "bench.txt").read_text(encoding="utf-8").splitlines()
     blas = next(line.removeprefix("blas").strip() for line in lines if line.startswith("blas"))
     records: list[Record] = [{**record, "blas": blas} for record in cases.values()]
-    # A run of `bench lan` that reaches its time limit counts with that limit. Only the note below it says so.
-    for line, note in zip(lines, lines[1:]):
-        if note.lstrip().startswith("seed ") and "more than " in note:
-            records[0][line.strip().split("  ")[0] + ".timedOut"] = True
     read_notes(lines, records)
     return records
 
 
 def read_notes(lines: list[str], records: list[Record]) -> None:
-    """Adds the figures that `bench transfer-lan` prints below a contender to the record of its case."""
+    """Adds the figures that `bench lan` and `transfer-lan` print below a contender to the record of its case."""
     record: Record = {}
     for line, note in zip(lines, lines[1:]):
         record = next((each for each in records if line.startswith(each["case"] + " (")), record)
+        contender = line.strip().split("  ")[0]
         for key, pattern in NOTE_FIGURES.items():
             if found := re.search(pattern, note):
-                record[line.strip().split("  ")[0] + "." + key] = float(found[1])
+                record[f"{contender}.{key}"] = float(found[1])
+        if costs := SEED_COST.findall(note):
+            times = [float(seconds) for seconds, _ in costs]
+            record.update({
+                f"{contender}.seconds": statistics.median(times), f"{contender}.secondsMin": min(times),
+                f"{contender}.secondsMax": max(times),
+                f"{contender}.bytes": 1e6 * statistics.median(float(megabytes) for _, megabytes in costs)})
+            # A run that reaches its time limit counts with that limit.
+            if "more than " in note:
+                record[f"{contender}.timedOut"] = True
 
 
 @dataclass(frozen=True)
@@ -259,44 +268,31 @@ class IdleNode:
 SHORT = "--seconds 0.5"
 LAN = "--rounds 3 --seconds 40"
 FORTY_EIGHT = ("--learners 48 --update-rate 6 --updates 180", "--learners 6 --update-rate 2 --updates 10")
-BURSTS = "simulate --learners 4 --no-bounds --set 'virtual.bursts=[0.5,0.5]'"
 
 # Each measurement with its timeout in seconds. The most important come first, in case the time runs out.
 MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
     "archive": (Archive(), 10),
+    "lan-iid": (Bench("lan", "100 Mbit/s, IID", LAN), 600),
+    "lan-skew": (Bench("lan", "100 Mbit/s, label skew", LAN), 600),
+    "lan-straggler": (Bench("lan", "straggler", LAN), 700),
     "mlp-32": (Bench("sgd", "hidden, batch 32"), 90),
     "mlp-128": (Bench("sgd", "hidden, batch 128"), 90),
     "lenet": (Bench("lenet"), 90),
     "gossip": (Bench("gossip"), 180),
-    "links": (Bench("transfer-lan"), 600),
-    "udp": (Bench("transfer-udp", "MTU 1472", SHORT), 150),
+    "links": (Bench("transfer-lan", "", "--rounds 3"), 600),
     "ipc": (Bench("transfer", "79,510", SHORT), 150),
     "killed": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT), signal.SIGKILL), 120),
     "million": (MillionLearners(), 120),
-    "udp-jumbo": (Bench("transfer-udp", "MTU 8960", SHORT), 150),
-    "lan-iid": (Bench("lan", "100 Mbit/s, IID", LAN), 600),
-    "lan-skew": (Bench("lan", "100 Mbit/s, label skew", LAN), 500),
     "default-run": (Run("train", "", "--learners 2 --updates 20", seeds=(7, 8, 9)), 120),
-    "three-nodes": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT)), 120),
-    "start": (Bench("start"), 90),
-    "simulated-48": (Run("simulate --no-bounds", *FORTY_EIGHT), 60),
-    "lan-straggler": (Bench("lan", "straggler", LAN), 500),
-    "softmax": (Bench("sgd", "softmax, batch 32", SHORT), 90),
-    "rounds": (Bench("rounds", "dsgd, 2 JVMs", SHORT), 120),
+    "start": (Bench("start", "", "--rounds 3"), 90),
     "thousand": (Run("train --model softmax --split iid --update-rate 1 --no-bounds --set versions.full-up-to=512"
                      " --set measuring.evaluation=10s --set measuring.grid=100ms",
                      "--learners 1000 --seconds 15", "--learners 4 --seconds 2", java_options="-Xmx1g"), 90),
-    "node": (Bench("node", "SGD and gossip", SHORT), 60),
-    "virtual-time": (Bench("virtual-time", "an SGD step per push", SHORT), 60),
-    "version-engine": (Bench("version-engine", "", SHORT), 60),
     "simulated-1000": (Run("simulate --model softmax --gossip-rate 1000 --no-bounds",
                            "--learners 1000 --updates 200", "--learners 4 --updates 5"), 60),
     "predict": (Prediction(), 60),
-    "allocation": (Bench("node", "all threads", SHORT), 60),
     "checkpoint": (Run("train --model mlp:384 --split iid --update-rate 10 --no-bounds --set checkpoint.dir=saved"
                        " --set checkpoint.interval=100ms", "--learners 8 --seconds 6", "--learners 2 --seconds 1"), 60),
     "idle": (IdleNode(), 60),
-    "lead-8": (Run(f"{BURSTS} --set clock.lead=8", "", "--updates 20", seeds=(1, 2, 3)), 60),
-    "lead-2": (Run(f"{BURSTS} --set clock.lead=2", "", "--updates 20", seeds=(1, 2, 3)), 60),
     "paused": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT), signal.SIGSTOP), 120),
 }

@@ -1,29 +1,30 @@
-"""Builds the tables from saved results, and replaces the text between their markers in a page."""
+"""Builds docs/figures.md and the headline table of the README from saved results."""
 from __future__ import annotations
 
 import re
 import statistics
 from typing import Callable
 
-from cells import NOT_MEASURED, Figure, Measured, Results, bandwidth, count, percent, seconds, size
+from cells import NOT_MEASURED, Measured, Results, bandwidth, count, percent, seconds, size
 from measurements import MEASUREMENTS
 
 # The first row is the header.
 Table = list[list[str]]
 
 OWN = "starling"
-BARE = "bare loop"
 TORCH = "PyTorch"
-GLOO = "PyTorch + gloo"
-TCP = "NIO sockets"
 LINK_TCP = "plain TCP"
 # The cases of `bench transfer-lan`, in its order.
 LINKS = ("no rate limit", "the same with certificates", "no rate limit, 1 % loss", "1 Gbit/s, 20 ms round trip",
          "1 Gbit/s, 80 ms round trip", "100 Mbit/s", "1 Gbit/s, 20 ms round trip, 1 % loss, without BBR")
 LAN_METHODS = {"DDP": "DDP", "DDP fp16": "DDP with the fp16 hook", "DDP PowerSGD": "DDP with the PowerSGD hook",
                "post-local SGD": "post-local SGD"}
+# By measurement: the title of the case, and the rivals that `bench lan` runs in it.
+LAN_CASES = {"lan-iid": ("100 Mbit/s, IID, to 85 %", list(LAN_METHODS)),
+             "lan-skew": ("100 Mbit/s, label skew, to 80 %", list(LAN_METHODS)),
+             "lan-straggler": ("one slow node, no rate limit, IID, to 85 %", ["DDP", "post-local SGD"])}
 RECOVERY = tuple(f"departures.0.{phase}Seconds" for phase in ("detection", "decision", "recovery"))
-MARKED = re.compile(r"(<!-- figures: ([a-z-]+) -->\n).*?(<!-- end of figures -->)", re.DOTALL)
+HEADLINE = re.compile(r"(<!-- figures: headline -->\n).*?(<!-- end of figures -->)", re.DOTALL)
 
 
 def distinct(values: list[str]) -> str:
@@ -45,32 +46,71 @@ def machine(results: Results) -> Table:
         ["Java", circumstance(results, "java")],
         ["BLAS", distinct([record["blas"] for result in taken for record in result["records"] if "blas" in record])],
         ["PyTorch", circumstance(results, "torch")],
-        ["Commit", circumstance(results, "commit")],
+        ["Number of different Starling builds measured", str(len({result["machine"]["commit"] for result in taken}))],
         ["Other load on the cores before each measurement", load.replace("%", " %")],
     ]
 
 
-def speed(results: Results) -> Table:
-    def row(title: str, name: str, unit: str, share: float = 0, rate: float = 0, case: int = 0,
-            reference: str = BARE) -> list[str]:
-        it = Measured.of(results, name, case)
-        targets = [rate and it.mean(OWN).at_least(rate, lambda value: f"{value / 1e6:g} million"),
-                   share and it.ratio(reference).at_least(share)]
-        return [title, it.mean(OWN).text(count, unit), it.ratio(reference).text(),
-                "; ".join(target for target in targets if isinstance(target, str)), it.label]
+def time_to_accuracy(it: Measured, contender: str) -> str:
+    return it.mean(f"{contender}.seconds").text(seconds) + (" (a run timed out)" if it.timed_out(contender) else "")
 
+
+def headline(results: Results) -> Table:
+    def cost(it: Measured, contender: str) -> str:
+        sent = it.mean(f"{contender}.bytes")
+        return time_to_accuracy(it, contender) + ("" if sent.value is None else f", {sent.text(size)}")
+
+    def row(name: str, title: str, rivals: list[str]) -> list[str]:
+        it = Measured.of(results, name)
+        times = {each: time for each in (OWN, *rivals) if (time := it.mean(f"{each}.seconds").value) is not None}
+        # A missing rival might have been the fastest.
+        if len(times) <= len(rivals):
+            return [title, cost(it, OWN), NOT_MEASURED, NOT_MEASURED, cost(it, "DDP")]
+        fastest = min(rivals, key=times.__getitem__)
+        ratio = "unknown" if it.timed_out(OWN) or it.timed_out(fastest) else f"{times[OWN] / times[fastest]:.2f}"
+        return [title, cost(it, OWN), f"{cost(it, fastest)} ({LAN_METHODS[fastest]})", ratio, cost(it, "DDP")]
+
+    return [["Case", "Starling", "Fastest PyTorch method", "Starling's time / that time", "Plain DDP"],
+            *(row(name, *case) for name, case in LAN_CASES.items())]
+
+
+def lan(results: Results) -> Table:
+    def row(it: Measured, title: str, contender: str) -> list[str]:
+        least, most = (it.mean(f"{contender}.seconds{end}") for end in ("Min", "Max"))
+        spread = NOT_MEASURED if least.value is None else f"{least.text(seconds)} to {most.text(seconds)}"
+        return [f"{title} ({it.label})" if contender == OWN else "", LAN_METHODS.get(contender, "Starling"),
+                time_to_accuracy(it, contender), spread, it.mean(f"{contender}.bytes").text(size)]
+
+    return [["Case", "Method", "Median time", "Range over the seeds", "Median bytes sent"],
+            *(row(Measured.of(results, name), title, contender)
+              for name, (title, rivals) in LAN_CASES.items() for contender in (OWN, *rivals))]
+
+
+def straggler(results: Results) -> Table:
+    it = Measured.of(results, "lan-straggler")
+    return [["Method", "Time with the slow node / time without it"],
+            *([LAN_METHODS.get(each, "Starling"), it.mean(each).text() + it.timed_out(each) * " (a run timed out)"]
+              for each in (OWN, *LAN_CASES[it.name][1]))]
+
+
+def throughput(results: Results) -> Table:
+    def row(title: str, name: str, form: Callable[[float], str], unit: str, others: dict[str, str]) -> Table:
+        it = Measured.of(results, name)
+        return [["", "", other, it.ratio_with_range(contender)] if index else
+                [f"{title} ({it.label})", it.mean(OWN).text(form, unit), other, it.ratio_with_range(contender)]
+                for index, (contender, other) in enumerate(others.items())]
+
+    sgd = {TORCH: TORCH, "DL4J": "DL4J", "GEMM alone": "the matrix products alone"}
     return [
-        ["Workload", "Throughput", "Relative to the bare loop", "Target", "Measurement"],
-        row("SGD, MLP 784-100-10, batch size 32", "mlp-32", "samples/s", reference="GEMM alone"),
-        row("the same, batch size 128", "mlp-128", "samples/s", reference="GEMM alone"),
-        row("SGD, softmax 784-10, batch size 32", "softmax", "samples/s", reference="GEMM alone"),
-        row("two JVMs with one learner each, one push per step; the reference does not gossip", "gossip", "steps/s",
-            0.8, reference="gossip off"),
-        row("one node with 4 learners, MLP 196-100-10, 1.8 pushes per step", "node", "steps/s", 0.95),
-        row("simulator, 100 learners, 57 parameters, one step per push", "virtual-time", "pushes/s", 0.45, 1e6),
-        row("the same, 4,140 learners", "virtual-time", "pushes/s", 0.3, 1e6, case=1),
-        row("staleness-only simulator, 1,000 learners", "version-engine", "events/s", rate=20e6),
-        row("the same, a million learners", "version-engine", "events/s", rate=3.5e6, case=1),
+        ["Workload", "Starling", "Compared with", "Starling / the other (range)"],
+        *row("SGD, MLP 784-100-10, batch size 32", "mlp-32", count, "samples/s", sgd),
+        *row("the same, batch size 128", "mlp-128", count, "samples/s", sgd),
+        *row("SGD, LeNet, batch size 32", "lenet", count, "samples/s", {TORCH: TORCH}),
+        *row("SGD with one push per step, two processes", "gossip", count, "steps/s",
+             {"PyTorch + gloo": "PyTorch with Gloo", "gossip off": "Starling without gossip"}),
+        *row("transfer of 79,510 parameters over shared memory", "ipc", bandwidth, "",
+             {"NIO sockets": "plain TCP on loopback", "Artery TCP + Kryo": "Akka remoting with Kryo",
+              "bare loop": "Aeron and mixing alone"}),
     ]
 
 
@@ -96,75 +136,6 @@ def fallback(results: Results) -> Table:
              it.ratio_with_range("starling, UDP"), it.label]]
 
 
-def transfer(results: Results) -> Table:
-    def row(title: str, name: str, reference: str, share: float) -> list[str]:
-        it = Measured.of(results, name)
-        encrypted = "–" if name == "ipc" else it.mean("starling, sealed").text(bandwidth)
-        return [title, it.mean(OWN).text(bandwidth), encrypted, it.mean(TCP).text(bandwidth), it.ratio(TCP).text(),
-                it.ratio(reference).text(), it.ratio(reference).at_least(share), it.label]
-
-    return [
-        ["Transport", "Starling", "Encrypted", "Plain TCP", "Relative to TCP", "Relative to Aeron alone", "Target",
-         "Measurement"],
-        row("UDP, packets of 1,472 bytes (Ethernet)", "udp", "raw Aeron", 0.7),
-        row("UDP, packets of 8,960 bytes (jumbo frames)", "udp-jumbo", "raw Aeron", 0.7),
-        row("shared memory", "ipc", BARE, 0.85),
-    ]
-
-
-def comparisons(results: Results) -> Table:
-    def row(title: str, name: str, contender: str, target: float, other: str = "") -> list[str]:
-        it = Measured.of(results, name)
-        return [title, other or contender, it.ratio_with_range(contender), it.ratio(contender).at_least(target),
-                it.label]
-
-    return [
-        ["Workload", "Compared with", "Ratio (range)", "Target", "Measurement"],
-        row("SGD, MLP 784-100-10, batch size 32", "mlp-32", TORCH, 2.8),
-        row("the same", "mlp-32", "DL4J", 5),
-        row("the same, batch size 128", "mlp-128", TORCH, 1.9),
-        row("SGD, softmax 784-10, batch size 32", "softmax", TORCH, 1),
-        row("the same", "softmax", "DL4J", 5),
-        row("SGD, [LeNet](dl4j.md#speed), batch size 32", "lenet", TORCH, 1),
-        row("SGD with one push per step, two processes", "gossip", GLOO, 5, "PyTorch with Gloo"),
-        row("synchronous neighbour averaging, two processes", "rounds", GLOO, 3, "PyTorch with Gloo"),
-        row("model transfer over shared memory", "ipc", "Artery TCP + Kryo", 20, "Akka remoting with Kryo"),
-    ]
-
-
-def lan(results: Results) -> Table:
-    cases = [Measured.of(results, name) for name in ("lan-iid", "lan-skew")]
-
-    def time(it: Measured, contender: str) -> str:
-        return ("more than " if it.timed_out(contender) else "") + it.mean(contender).text(seconds)
-
-    def share(it: Measured, contenders: list[str]) -> str:
-        ratios = [ratio for each in contenders if (ratio := it.ratio(each).value) is not None]
-        if len(ratios) < len(contenders):
-            return NOT_MEASURED
-        if it.timed_out(OWN):
-            return "timed out"
-        bound = "at most " if all(map(it.timed_out, contenders)) else ""
-        return f"{bound}{Figure(max(ratios)).text()}"
-
-    return [
-        ["Time at 100 Mbit/s", "IID, to 85 % (`lan-iid`)", "Label skew, to 80 % (`lan-skew`)"],
-        *([title, *(time(it, each) for it in cases)] for each, title in {OWN: "Starling", **LAN_METHODS}.items()),
-        ["Starling's time relative to DDP's", *(share(it, ["DDP"]) for it in cases)],
-        ["relative to the best other method's", *(share(it, list(LAN_METHODS)) for it in cases)],
-    ]
-
-
-def straggler(results: Results) -> Table:
-    it = Measured.of(results, "lan-straggler")
-
-    def slowdown(contender: str) -> str:
-        return it.mean(contender).text() + (" (a run timed out)" if it.timed_out(contender) else "")
-
-    return [["Starling's slowdown", "DDP's slowdown", "Ratio", "Measurement"],
-            [slowdown(OWN), slowdown("DDP"), it.ratio("DDP").text(), it.label]]
-
-
 def figure_row(results: Results, title: str, name: str, key: str, form: Callable[[float], str]) -> list[str]:
     it = Measured.of(results, name)
     return [title, it.mean(key).text(form), it.label]
@@ -175,36 +146,23 @@ def learning(results: Results) -> Table:
         ("worst of 16 learners, mean of three seeds", "default-run", "accuracy.min"),
         ("their centralised baseline", "default-run", "bounds.centralised"),
         ("their local-only baseline (median learner)", "default-run", "bounds.isolated.median"),
-        ("median of 48 learners on three nodes, a short run with one seed", "three-nodes", "accuracy.median"),
-        ("the same in virtual time", "simulated-48", "accuracy.median"),
     ]]
 
 
-def lead(results: Results) -> Table:
-    runs = {bound: Measured.of(results, f"lead-{bound}") for bound in (8, 2)}
-    return [["`clock.lead`", "Accuracy of the median learner", "Virtual time", "Measurement"]] + [
-        [str(bound), it.mean("accuracy.median").text(percent), it.mean("run.seconds").text(seconds), it.label]
-        for bound, it in runs.items()]
-
-
 def footprint(results: Results) -> Table:
-    def row(title: str, name: str, key: str, form: Callable[[float], str], most: float = 0, unit: str = "",
-            case: int | None = None) -> list[str]:
+    def row(title: str, name: str, key: str, form: Callable[[float], str], case: int | None = None) -> list[str]:
         it = Measured.of(results, name, case)
-        factor = 1e6 if unit == "MB" else 1
-        target = it.median(key).at_most(most * factor, lambda _: f"{most:g} {unit}") if most else ""
-        return [title, it.median(key).text(form), target, it.label]
+        return [title, it.median(key).text(form), it.label]
 
     return [
-        ["Quantity", "Result", "Target", "Measurement"],
-        row("the archive for Linux on x86-64", "archive", "bytes", size, 180, "MB"),
-        row("help text, which is generated at build time", "start", OWN, seconds, 0.3, "s", case=0),
-        row("time from `train` to every learner's first update", "start", OWN, seconds, 5, "s", case=1),
+        ["Quantity", "Result", "Measurement"],
+        row("the archive for Linux on x86-64", "archive", "bytes", size),
+        row("help text, which is generated at build time", "start", OWN, seconds, case=0),
+        row("time from `train` to every learner's first update", "start", OWN, seconds, case=1),
         row("inference for one row, mostly class loading", "predict", "wallSeconds", seconds),
         row("1,000 learners in one JVM: heap per learner", "thousand", "memory.heapBytesPerLearner", size),
         row("off-heap memory per learner in that run", "thousand", "memory.offHeapBytesPerLearner", size),
         row("Aeron log buffers per learner in that run", "thousand", "memory.logBytesPerLearner", size),
-        row("heap allocated per update", "allocation", OWN, size, 200, "bytes"),
         row("share of a core that an idle node and its media driver use", "idle", "coreShare", percent),
         row("checkpoint of 79,498 parameters; the default algorithm saves three such vectors", "checkpoint",
             "checkpoints.bytes", size),
@@ -219,12 +177,11 @@ def footprint(results: Results) -> Table:
 def recovery(results: Results) -> Table:
     def row(title: str, name: str) -> list[str]:
         it = Measured.of(results, name)
-        return [title, *(it.mean(key).text(seconds) for key in RECOVERY), it.mean("accuracy.median").text(percent),
-                it.label]
+        return [title, *(it.mean(key).text(seconds) for key in RECOVERY), it.label]
 
     return [
         ["Failure", "Time to detect", "Further time to down the node", "Further time until its learners run",
-         "Final accuracy of the median learner", "Measurement"],
+         "Measurement"],
         row("a node is killed", "killed"),
         row("a node stops responding", "paused"),
     ]
@@ -235,49 +192,36 @@ def commands(results: Results) -> Table:
         [f"`{name}`", measurement.describe()] for name, (measurement, _) in MEASUREMENTS.items()]
 
 
-def headline(results: Results) -> Table:
-    def of(name: str) -> Measured:
-        return Measured.of(results, name)
-
-    def link(case: int) -> Measured:
-        return Measured.of(results, "links", case)
-
-    torch = circumstance({name: result for name, result in results.items() if name == "mlp-32"}, "torch")
-    return [
-        ["Measurement", "Result"],
-        ["model transfer between two network namespaces, MTU 1,500", link(0).mean(OWN).text(bandwidth)],
-        ["the same over plain TCP, without Starling", link(0).mean(LINK_TCP).text(bandwidth)],
-        ["model transfer relative to plain TCP at 1 Gbit/s and a round trip of 20 ms", link(3).ratio(LINK_TCP).text()],
-        ["model transfer over shared memory", of("ipc").mean(OWN).text(bandwidth)],
-        [f"throughput relative to PyTorch ({torch}): a small MLP, batch size 32",
-         of("mlp-32").ratio(TORCH).text()],
-        ["the same MLP, batch size 128", of("mlp-128").ratio(TORCH).text()],
-        ["LeNet", of("lenet").ratio(TORCH).text()],
-        ["gossip SGD in two processes, against Gloo", of("gossip").ratio(GLOO).text()],
-        ["recovery of a killed node's learners", of("killed").total(*RECOVERY).text(seconds)],
-        ["staleness simulation of a million learners", of("million").mean("wallSeconds").text(seconds)],
-    ]
-
-
-TABLES: dict[str, Callable[[Results], Table]] = {table.__name__: table for table in (
-    machine, speed, links, fallback, transfer, comparisons, lan, straggler, learning, lead, footprint, recovery,
-    commands, headline)}
-
-
 def markdown(table: Table) -> str:
     lines = ["| " + " | ".join(cell.replace("|", r"\|") for cell in row) + " |" for row in table]
     return "\n".join([lines[0], "|---" * len(table[0]) + "|", *lines[1:]]) + "\n"
 
 
-def rewrite(page: str, results: Results) -> str:
-    """Replaces what stands between `<!-- figures: NAME -->` and `<!-- end of figures -->` with the table NAME."""
+INTRODUCTION = """<!-- generated by ops/bench/figures; do not edit -->
+# Figures
 
-    def replace(marked: re.Match[str]) -> str:
-        opening, name, closing = marked.groups()
-        if name not in TABLES:
-            raise ValueError(f'there is no table "{name}"; choose {", ".join(TABLES)}')
-        if marked.group().count("<!-- figures: ") > 1:
-            raise ValueError(f'the table "{name}" lacks its "{closing}"')
-        return f"{opening}\n{markdown(TABLES[name](results))}\n{closing}"
+This page is for readers who want the measured numbers. `sudo python3 ops/bench/figures` measured them on one machine,
+without a real network. [Performance](performance.md) explains the measurements and what limits them. A name such as
+`mlp-32` refers to the [commands](#commands) at the end.
+"""
+SECTIONS: dict[str, tuple[Callable[[Results], Table], ...]] = {
+    "Machine": (machine,), "Time to accuracy": (lan, straggler), "Throughput": (throughput,),
+    "Transfer between machines": (links,), "Transport fallback without BBR": (fallback,),
+    "Accuracy of the default run": (learning,), "Scale and footprint": (footprint,),
+    "Recovery from a lost node": (recovery,), "Commands": (commands,)}
 
-    return MARKED.sub(replace, page)
+
+def page(results: Results) -> str:
+    """Returns the text of docs/figures.md."""
+    parts = [INTRODUCTION]
+    for title, builders in SECTIONS.items():
+        parts += [f"## {title}\n", *(markdown(build(results)) for build in builders)]
+    return "\n".join(parts)
+
+
+def with_headline(readme: str, results: Results) -> str:
+    """Replaces what stands between `<!-- figures: headline -->` and `<!-- end of figures -->`."""
+    text, found = HEADLINE.subn(lambda marks: f"{marks[1]}\n{markdown(headline(results))}\n{marks[2]}", readme)
+    if found != 1:
+        raise ValueError(f"the README must have the markers of the headline table once, but has them {found} times")
+    return text

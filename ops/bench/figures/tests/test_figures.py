@@ -15,7 +15,7 @@ import tables  # noqa: E402
 from processes import Failure, Session  # noqa: E402
 
 MACHINE = {"processor": "2 cores", "system": "Linux", "java": "17", "torch": "2.10.0", "commit": "abc"}
-PAGES = [ROOT / "README.md", ROOT / "docs/performance.md"]
+README = "before\n<!-- figures: headline -->\n| old |\n<!-- end of figures -->\nafter\n"
 
 
 def result(*records, **machine):
@@ -26,73 +26,79 @@ def ratio(contender, median):
     return {f"{contender}.ratio": median, f"{contender}.ratioMin": median - 0.1, f"{contender}.ratioMax": median + 0.2}
 
 
-def page(name, content=""):
-    return f"before\n<!-- figures: {name} -->\n{content}<!-- end of figures -->\nafter\n"
-
-
 def text(name, results):
-    return tables.rewrite(page(name), results)
+    return tables.markdown(getattr(tables, name)(results))
 
 
-@pytest.mark.parametrize("file", PAGES, ids=lambda file: file.name)
-def test_the_pages_show_the_saved_results(file):
+def lan_result(folder, notes):
+    """Returns what is saved of a run of `bench lan` that prints these notes below the contenders."""
+    rows = "".join(f'"IID","{name}",2,1,1,1\n' for name in notes)
+    (folder / "bench.csv").write_text("case,contender,median,ratioMin,ratioMedian,ratioMax\n" + rows)
+    lines = "".join(f"  {name}    2 (2 to 2)\n    {note}\n" for name, note in notes.items())
+    (folder / "bench.txt").write_text("blas      OpenBLAS\nIID (seconds)\n" + lines)
+    return result(*measurements.read_bench(folder))
+
+
+def test_the_pages_show_the_saved_results():
     results = json.loads((FIGURES / "results.json").read_text(encoding="utf-8"))
-    written = file.read_text(encoding="utf-8")
-    assert written == tables.rewrite(written, results), "run: python3 ops/bench/figures --tables"
+    readme, page = ((ROOT / file).read_text(encoding="utf-8") for file in ("README.md", "docs/figures.md"))
+    assert readme == tables.with_headline(readme, results), "run: python3 ops/bench/figures --tables"
+    assert page == tables.page(results), "run: python3 ops/bench/figures --tables"
 
 
-def test_each_table_stands_once_and_each_measurement_has_a_figure():
-    written = "".join(file.read_text(encoding="utf-8") for file in PAGES)
-    assert sorted(re.findall("<!-- figures: (.*) -->", written)) == sorted(tables.TABLES)
-    cited = "".join(text(name, {}) for name in tables.TABLES if name != "commands")
+def test_the_page_is_marked_as_generated_and_has_a_figure_of_each_measurement():
+    page = tables.page({})
+    assert page.startswith("<!-- generated")
+    cited = page[page.index("## Machine"):page.index("## Commands")]
     assert set(re.findall("`([a-z0-9-]+)`", cited)) - {"train"} == set(measurements.MEASUREMENTS)
 
 
 def test_only_the_text_between_the_markers_changes():
-    results = {"lenet": result(ratio("PyTorch", 0.9))}
-    once = tables.rewrite(page("headline", "| old | 1 |\n"), results)
-    assert once.startswith("before\n<!-- figures: headline -->\n\n| Measurement | Result |\n|---|---|\n")
-    assert once.endswith("|\n\n<!-- end of figures -->\nafter\n")
-    assert "| LeNet | 0.900 |" in once and "old" not in once
-    assert tables.rewrite(once, results) == once
+    once = tables.with_headline(README, {})
+    assert once == README.replace("| old |\n", f"\n{text('headline', {})}\n")
+    assert tables.with_headline(once, {}) == once
 
 
-def test_an_unknown_or_unclosed_table_is_refused():
-    with pytest.raises(ValueError, match='no table "sped"'):
-        text("sped", {})
-    with pytest.raises(ValueError, match='"speed" lacks'):
-        tables.rewrite("<!-- figures: speed -->\nprose\n" + page("lan"), {})
+def test_a_readme_without_the_closing_marker_is_refused():
+    with pytest.raises(ValueError, match="has them 0 times"):
+        tables.with_headline(README.replace("end of", ""), {})
 
 
-def test_a_target_is_met_missed_or_left_open():
-    table = text("comparisons", {"mlp-32": result(ratio("PyTorch", 2.8)), "lenet": result(ratio("PyTorch", 0.99))})
-    assert "| PyTorch | 2.80 (2.70 to 3.00) | ≥ 2.8: met |" in table
-    assert "| PyTorch | 0.990 (0.890 to 1.19) | ≥ 1: **missed** |" in table
-    assert "| DL4J | not measured | ≥ 5 | `mlp-32` |" in table
+def test_a_ratio_has_its_range_or_is_not_measured():
+    table = text("throughput", {"mlp-32": result(ratio("PyTorch", 2.8))})
+    assert "| PyTorch | 2.80 (2.70 to 3.00) |" in table
+    assert "| DL4J | not measured |" in table
 
 
-def test_a_sum_or_mean_with_a_missing_part_is_not_measured():
-    phases = dict(zip(tables.RECOVERY, (1.0, 0.5, 2.0)))
-    assert "learners | 3.5 s |" in text("headline", {"killed": result(phases)})
-    del phases[tables.RECOVERY[2]]
-    assert "learners | not measured |" in text("headline", {"killed": result(phases)})
+def test_a_mean_with_a_missing_part_is_not_measured():
     assert "seeds | not measured |" in text("learning", {"default-run": result({"accuracy.min": 0.8}, {})})
 
 
 def test_results_of_two_commits_do_not_pass_for_one_set():
-    assert "| Commit | abc; def |" in text("machine", {"a": result(), "b": result(commit="def"), "c": result()})
+    assert "builds measured | 2 |" in text("machine", {"a": result(), "b": result(commit="def"), "c": result()})
 
 
-def test_a_run_that_timed_out_misses_its_target(tmp_path):
-    rows = [f'"IID","{name}",40,1,1,1\n' for name in ["starling", *tables.LAN_METHODS]]
-    (tmp_path / "bench.csv").write_text("case,contender,median,ratioMin,ratioMedian,ratioMax\n" + "".join(rows))
-    (tmp_path / "bench.txt").write_text(
-        "blas      OpenBLAS\n  starling    40 (40 to 40)\n    seed 1: more than 40 s\n"
-        "  DDP fp16    40 (40 to 40)\n    seed 1: 40 s\n")
-    table = text("lan", {"lan-iid": result(*measurements.read_bench(tmp_path))})
-    assert "| Starling | more than 40.0 s | not measured |" in table
-    assert "| DDP with the fp16 hook | 40.0 s |" in table
-    assert "method's | timed out |" in table
+def test_the_headline_shows_time_and_bytes_beside_a_faster_rival(tmp_path):
+    notes = {name: "seed 1: 9.00 s and 300.0 MB" for name in ["starling", *tables.LAN_METHODS]}
+    notes["starling"] = "seed 1: 4.00 s and 20.0 MB; seed 2: 3.00 s and 30.0 MB; seed 3: 1.00 s and 70.0 MB"
+    notes["DDP PowerSGD"] = "seed 1: 2.00 s and 5.0 MB"
+    results = {"lan-iid": lan_result(tmp_path, notes)}
+    assert ("| 3.0 s, 30.0 MB | 2.0 s, 5.00 MB (DDP with the PowerSGD hook) | 1.50 | 9.0 s, 300 MB |"
+            in text("headline", results))
+    assert "| Starling | 3.0 s | 1.0 s to 4.0 s | 30.0 MB |" in text("lan", results)
+
+
+def test_the_headline_names_no_fastest_rival_unless_all_were_measured(tmp_path):
+    notes = {name: "seed 1: 9.00 s and 300.0 MB" for name in ("starling", "DDP")}
+    assert "300 MB | not measured | not measured |" in text("headline", {"lan-iid": lan_result(tmp_path, notes)})
+
+
+def test_the_run_with_the_straggler_counts_and_a_timeout_gives_no_ratio(tmp_path):
+    notes = {"starling": "seed 1: 2.00 s and 1.0 MB, then more than 40.00 s and 8.0 MB",
+             "DDP": "seed 1: 1.00 s and 2.0 MB, then 5.00 s and 3.0 MB",
+             "post-local SGD": "seed 1: 0.50 s and 1.0 MB, then 6.00 s and 1.0 MB"}
+    table = text("headline", {"lan-straggler": lan_result(tmp_path, notes)})
+    assert "| 40.0 s (a run timed out), 8.00 MB | 5.0 s, 3.00 MB (DDP) | unknown |" in table
 
 
 def test_each_link_gets_the_figures_from_its_own_notes(tmp_path):

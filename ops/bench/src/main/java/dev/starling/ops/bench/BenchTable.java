@@ -3,11 +3,11 @@ package dev.starling.ops.bench;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.ComparisonResult;
 import dev.starling.ops.bench.comparison.Samples;
-import dev.starling.ops.bench.comparison.Target;
 import java.util.Locale;
 
 /** Formats results as text and CSV. Stateless. */
 final class BenchTable {
+  /** The last two columns are always empty, and remain for programs that read them. */
   private static final String CSV_HEAD =
       "benchmark,case,contender,unit,min,median,max,ratioMin,ratioMedian,ratioMax,rounds,target,"
           + "reached\n";
@@ -27,7 +27,7 @@ final class BenchTable {
               "  %-26s %-30s %s",
               line.contender(),
               line.figure().text(),
-              isFirst ? verdict(result) : "starling / this " + line.ratio().text()));
+              isFirst ? "" : "starling / this " + line.ratio().text()));
       isFirst = false;
       text.setLength(text.toString().stripTrailing().length());
       text.append(System.lineSeparator());
@@ -45,9 +45,6 @@ final class BenchTable {
   static String csv(ComparisonResult result, int rounds) {
     StringBuilder csv = new StringBuilder();
     for (ComparisonResult.Line line : result.lines()) {
-      boolean first = csv.isEmpty();
-      Target target = result.comparison().target();
-      boolean asked = first && !target.text().isEmpty();
       csv.append(result.benchmark())
           .append(',')
           .append(quoted(result.comparison().name()))
@@ -59,27 +56,9 @@ final class BenchTable {
           .append(numbers(line.ratio()))
           .append(',')
           .append(rounds)
-          .append(',')
-          .append(asked ? quoted(target.text()) : "")
-          .append(',')
-          .append(asked && isKnown(result) ? result.isReached() : "")
-          .append('\n');
+          .append(",,\n");
     }
     return csv.toString();
-  }
-
-  private static String verdict(ComparisonResult result) {
-    String target = result.comparison().target().text();
-    String answer = isKnown(result) ? result.isReached() ? "reached" : "missed" : "not measured";
-    return target.isEmpty() ? "" : target + ": " + answer;
-  }
-
-  /**
-   * Returns true if the verdict is certain. One missed part decides it, even if others were not
-   * measured.
-   */
-  private static boolean isKnown(ComparisonResult result) {
-    return !result.isReached() || result.comparison().target().isMeasured(result);
   }
 
   private static String numbers(Samples samples) {

@@ -3,15 +3,11 @@ package dev.starling.ops.bench;
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import dev.starling.ops.bench.process.ChildStart;
 import java.util.List;
 
 /** Measures start-up latency, of a short command and until the first training update. */
 final class StartBenchmark implements Benchmark {
-  private static final double HELP_SECONDS = 0.3;
-  private static final double UPDATE_SECONDS = 5;
-
   @Override
   public String name() {
     return "start";
@@ -26,27 +22,20 @@ final class StartBenchmark implements Benchmark {
   @Override
   public List<Comparison> comparisons(Pace pace) {
     if (pace.small()) {
-      return List.of(comparison("a JVM", 1, ChildStart.bareJava(), "JVM start-up"));
+      return List.of(comparison("a JVM", ChildStart.bareJava(), "JVM start-up"));
     }
     return List.of(
         comparison(
             "--help",
-            HELP_SECONDS,
             ChildStart.help(),
             "the launcher script; the help text is generated at build time"),
         comparison(
             "train, until each of 16 learners has made its first update",
-            UPDATE_SECONDS,
             ChildStart.training(),
             "loading Akka and BLAS, and joining the cluster"));
   }
 
-  private static Comparison comparison(String name, double target, ChildStart own, String limit) {
-    return new Comparison(
-        name,
-        "seconds",
-        () -> List.of(own, ChildStart.bareJava()),
-        new Target.AtMost(target),
-        limit);
+  private static Comparison comparison(String name, ChildStart own, String limit) {
+    return new Comparison(name, "seconds", () -> List.of(own, ChildStart.bareJava()), limit);
   }
 }

@@ -8,7 +8,6 @@ import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.ComparisonResult;
 import dev.starling.ops.bench.comparison.Pace;
 import dev.starling.ops.bench.comparison.Samples;
-import dev.starling.ops.bench.comparison.Target;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -71,8 +70,7 @@ class BenchRunTest {
   @Test
   void shouldDrawWhatAnUpdateCostsOverTheNumberOfLearnersBesideTheLaw() throws IOException {
     Comparison comparison =
-        new Comparison(
-            "λ = r·H(n−1), ratios of n = 16", "updates/s", List::of, new Target.None(), "");
+        new Comparison("λ = r·H(n−1), ratios of n = 16", "updates/s", List::of, "");
     Samples one = Samples.of(1);
     List<ComparisonResult.Line> lines =
         List.of(

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runs the pytest suite of ops/bench/figures, which writes the tables of docs/performance.md. */
+/** Runs the pytest suite of ops/bench/figures, which writes the tables of docs/figures.md. */
 class FiguresTest {
   private static final String PYTHON = "/usr/bin/python3";
 

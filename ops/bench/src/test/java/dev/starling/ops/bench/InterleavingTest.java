@@ -10,7 +10,6 @@ import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Interleaving;
 import dev.starling.ops.bench.comparison.Pace;
 import dev.starling.ops.bench.comparison.Samples;
-import dev.starling.ops.bench.comparison.Target;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ class InterleavingTest {
 
   @Test
   void shouldMeasureInTurnAndCloseAll() {
-    Comparison comparison = comparison(new Target.None(), named("a", 1), named("b", 1));
+    Comparison comparison = comparison(named("a", 1), named("b", 1));
 
     Interleaving.run("test", comparison, new Pace(2, 1, 1, true));
 
@@ -30,36 +29,22 @@ class InterleavingTest {
   @Test
   void shouldTakeTheRatioRoundByRound() {
     // A machine that gets twice as fast after each round: figures spread, their ratio does not.
-    Comparison comparison =
-        comparison(new Target.ShareOf("b", 0.5), named("a", 1, 2, 4), named("b", 2, 4, 8));
+    Comparison comparison = comparison(named("a", 1, 2, 4), named("b", 2, 4, 8));
 
     ComparisonResult result = Interleaving.run("test", comparison, new Pace(3, 0, 1, true));
 
     assertThat(result.own()).isEqualTo(new Samples(1, 2, 4));
     assertThat(result.lines().get(1).ratio()).isEqualTo(new Samples(0.5, 0.5, 0.5));
-    assertThat(result.isReached()).isTrue();
   }
 
   @Test
-  void shouldMissATargetThatTheMedianDoesNotReach() {
+  void shouldPrintTheMedianAndRangeAndKeepEveryCsvColumn() {
     ComparisonResult result =
-        Interleaving.run(
-            "test",
-            comparison(new Target.AtLeast(3), named("a", 1, 2, 9)),
-            new Pace(3, 0, 1, true));
+        Interleaving.run("test", comparison(named("a", 1, 2, 9)), new Pace(3, 0, 1, true));
 
-    assertThat(result.isReached()).isFalse();
-    assertThat(BenchTable.text(result)).contains("≥ 3: missed", "2 (1 to 9)");
-  }
-
-  @Test
-  void shouldCallNoTargetReachedWhoseContenderIsNotThere() {
-    Target target = new Target.Both(new Target.AtLeast(1), new Target.ShareOf("absent", 3));
-    ComparisonResult result =
-        Interleaving.run("test", comparison(target, named("a", 2)), new Pace(1, 0, 1, true));
-
-    assertThat(BenchTable.text(result)).contains("≥ 3 × absent: not measured");
-    assertThat(BenchTable.csv(result, 1).strip()).endsWith(",");
+    assertThat(BenchTable.text(result).lines().toList().get(1)).endsWith("2 (1 to 9)");
+    assertThat(BenchTable.csvHead()).endsWith(",rounds,target,reached\n");
+    assertThat(BenchTable.csv(result, 3)).endsWith(",3,,\n");
   }
 
   @Test
@@ -87,8 +72,8 @@ class InterleavingTest {
     assertThat(brought).extracting("contender", "note").containsExactly("bare loop", "");
   }
 
-  private static Comparison comparison(Target target, Contender... contenders) {
-    return new Comparison("case", "units/s", () -> List.of(contenders), target, "nothing");
+  private static Comparison comparison(Contender... contenders) {
+    return new Comparison("case", "units/s", () -> List.of(contenders), "nothing");
   }
 
   private Contender named(String name, double... figures) {

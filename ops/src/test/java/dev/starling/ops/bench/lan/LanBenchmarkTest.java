@@ -26,7 +26,8 @@ class LanBenchmarkTest {
     assertThat(result.lines())
         .hasSize(TorchLanTrainer.isInstalled() ? 5 : 1)
         .allSatisfy(
-            line -> assertThat(line.figure().median()).isStrictlyBetween(0.0, LIMIT_SECONDS));
+            line -> assertThat(line.figure().median()).isStrictlyBetween(0.0, LIMIT_SECONDS))
+        .allSatisfy(line -> assertThat(line.note()).endsWith(" MB").doesNotContain(" 0.0 MB"));
   }
 
   /** Returns whether this process may create network namespaces. */

@@ -9,8 +9,7 @@ import java.util.function.Supplier;
  * @param name the case's name, such as {@code n = 1,000}
  * @param unit unit of all measurements, such as {@code events/s}
  * @param contenders starts the implementations, Starling first; they are closed after measuring
- * @param target the performance goal for the first contender
  * @param limit one line on the first contender's bottleneck
  */
 public record Comparison(
-    String name, String unit, Supplier<List<Contender>> contenders, Target target, String limit) {}
+    String name, String unit, Supplier<List<Contender>> contenders, String limit) {}

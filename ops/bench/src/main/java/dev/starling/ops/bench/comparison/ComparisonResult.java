@@ -29,8 +29,4 @@ public record ComparisonResult(String benchmark, Comparison comparison, List<Lin
   public Samples own() {
     return lines.get(0).figure();
   }
-
-  public boolean isReached() {
-    return comparison.target().isReached(this);
-  }
 }

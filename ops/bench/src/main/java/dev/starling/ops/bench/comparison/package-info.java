@@ -1,5 +1,4 @@
 /**
- * The terms of a benchmark: cases, contenders and targets, and how contenders are measured in
- * alternation.
+ * The terms of a benchmark: cases and contenders, and how contenders are measured in alternation.
  */
 package dev.starling.ops.bench.comparison;

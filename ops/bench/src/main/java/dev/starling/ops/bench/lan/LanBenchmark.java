@@ -5,7 +5,6 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import dev.starling.ops.bench.lan.LanContender.Figure;
 import dev.starling.ops.bench.lan.TorchLanTrainer.Method;
 import java.util.ArrayList;
@@ -13,23 +12,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Measures the time to a target accuracy on three machines with rate-limited links, beside
- * PyTorch's data-parallel methods. All use plain SGD at a constant, tuned learning rate;
- * docs/performance.md gives the grid.
+ * Measures the time and the bytes to a target accuracy on three machines with rate-limited links,
+ * beside PyTorch's data-parallel methods.
+ *
+ * <p>All use plain SGD at a constant learning rate. PyTorch's rates were chosen by doubling, from
+ * 0.05 or 0.1 up to 0.4 (0.2 for post-local SGD with label skew), by the steps to the target in a
+ * single-process emulation with three seeds; fp16 takes the rate of DDP. Periods from 8 to 128 were
+ * tried. Starling takes the same rate, without tuning.
  */
 public final class LanBenchmark implements Benchmark {
   private static final int DEFAULT_ROUNDS = 3;
   private static final double DEFAULT_LIMIT_SECONDS = 120;
   private static final int UNLIMITED = 0;
-  private static final int TARGET_MEGABITS = 100;
-  private static final List<Integer> MEGABITS = List.of(UNLIMITED, 1000, TARGET_MEGABITS, 20);
+  private static final int FAST_ETHERNET_MEGABITS = 100;
+  private static final List<Integer> MEGABITS =
+      List.of(UNLIMITED, 1000, FAST_ETHERNET_MEGABITS, 20);
   private static final LanWorkload IID = new LanWorkload("fashion-mnist", false, 0.85);
   private static final LanWorkload SKEWED = new LanWorkload("fashion-mnist", true, 0.80);
 
   /** The best for every one of PyTorch's methods, with both partitionings. */
   private static final double LEARNING_RATE = 0.2;
 
-  private static final String DDP = "DDP";
+  private static final Method DDP = new Method("DDP", "ddp", 0, LEARNING_RATE);
 
   @Override
   public String name() {
@@ -38,7 +42,7 @@ public final class LanBenchmark implements Benchmark {
 
   @Override
   public String title() {
-    return "time to a target accuracy over shaped links, beside PyTorch (only if named; needs root)";
+    return "time and bytes to a target accuracy over shaped links, beside PyTorch (only if named; needs root)";
   }
 
   @Override
@@ -48,7 +52,7 @@ public final class LanBenchmark implements Benchmark {
 
   @Override
   public void requireEnvironment() {
-    new ShapedLan(1, TARGET_MEGABITS).close();
+    new ShapedLan(1, FAST_ETHERNET_MEGABITS).close();
   }
 
   @Override
@@ -65,19 +69,21 @@ public final class LanBenchmark implements Benchmark {
   @Override
   public List<Comparison> comparisons(Pace pace) {
     if (pace.small()) {
-      return List.of(times(new LanWorkload("fashion-mini", false, 0.3), TARGET_MEGABITS, pace));
+      return List.of(
+          times(new LanWorkload("fashion-mini", false, 0.3), FAST_ETHERNET_MEGABITS, pace));
     }
     List<Comparison> all = new ArrayList<>();
     for (int megabits : MEGABITS) {
       all.add(times(IID, megabits, pace));
       all.add(times(SKEWED, megabits, pace));
     }
+    // Compression gains nothing on unlimited links.
+    List<Method> uncompressed = List.of(DDP, postLocal(IID));
     all.add(
         new Comparison(
             "straggler at a quarter of the speed, unlimited links, IID",
             "slowdown",
-            () -> contenders(IID, UNLIMITED, methods(IID).subList(0, 1), Figure.SLOWDOWN, pace),
-            new Target.WithoutTimeout(new Target.AtMostShareOf(DDP, 0.5)),
+            () -> contenders(IID, UNLIMITED, uncompressed, Figure.SLOWDOWN, pace),
             "the straggler's fewer steps on its partition"));
     return all;
   }
@@ -92,31 +98,21 @@ public final class LanBenchmark implements Benchmark {
                 Math.round(100 * workload.accuracy())),
         "seconds",
         () -> contenders(workload, megabits, methods, Figure.SECONDS, pace),
-        megabits == TARGET_MEGABITS
-            ? new Target.WithoutTimeout(target(workload, methods))
-            : new Target.None(),
         "the CPU time of the steps; on a slow link, the further steps that stale models need");
-  }
-
-  /** Five times as fast as plain DDP, or three with label skew, and no slower than any method. */
-  private static Target target(LanWorkload workload, List<Method> methods) {
-    double shareOfDdp = workload.isSkewed() ? 1 / 3.0 : 1 / 5.0;
-    return methods.stream()
-        .<Target>map(
-            method ->
-                new Target.AtMostShareOf(
-                    method.label(), method.label().equals(DDP) ? shareOfDdp : 1))
-        .reduce(Target.Both::new)
-        .orElseThrow();
   }
 
   /** Returns PyTorch's methods with their tuned hyperparameters, plain DDP first. */
   private static List<Method> methods(LanWorkload workload) {
     return List.of(
-        new Method(DDP, "ddp", 0, LEARNING_RATE),
+        DDP,
         new Method("DDP fp16", "fp16", 0, LEARNING_RATE),
         new Method("DDP PowerSGD", "powersgd", 1, LEARNING_RATE),
-        new Method("post-local SGD", "post-local", workload.isSkewed() ? 32 : 128, LEARNING_RATE));
+        postLocal(workload));
+  }
+
+  private static Method postLocal(LanWorkload workload) {
+    return new Method(
+        "post-local SGD", "post-local", workload.isSkewed() ? 32 : 128, LEARNING_RATE);
   }
 
   private static List<Contender> contenders(

@@ -1,10 +1,10 @@
 package dev.starling.ops.bench.lan;
 
-import dev.starling.ops.bench.comparison.Amount;
 import dev.starling.ops.bench.comparison.Contender;
-import dev.starling.ops.bench.comparison.Target;
+import dev.starling.ops.bench.lan.LanTrainer.Cost;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
@@ -66,22 +66,28 @@ final class LanContender implements Contender {
   }
 
   private double time(LanTrainer trainer, int seed, double limitSeconds) {
-    double seconds = trainer.secondsToTarget(seed, false, limitSeconds);
-    notes.add("seed " + seed + ": " + text(seconds, limitSeconds));
-    return seconds;
+    Cost cost = trainer.costToTarget(seed, false, limitSeconds);
+    notes.add("seed " + seed + ": " + text(cost, limitSeconds));
+    return cost.seconds();
   }
 
   private double slowdown(LanTrainer trainer, int seed, double limitSeconds) {
-    double even = trainer.secondsToTarget(seed, false, limitSeconds);
-    double slowed = trainer.secondsToTarget(seed, true, limitSeconds);
+    Cost even = trainer.costToTarget(seed, false, limitSeconds);
+    Cost slowed = trainer.costToTarget(seed, true, limitSeconds);
     notes.add(
         "seed %d: %s, then %s"
             .formatted(seed, text(even, limitSeconds), text(slowed, limitSeconds)));
-    return slowed / even;
+    return slowed.seconds() / even.seconds();
   }
 
-  private static String text(double seconds, double limitSeconds) {
-    return (seconds >= limitSeconds ? Target.TIMED_OUT : "") + Amount.text(seconds) + " s";
+  /** Formats a cost as {@code ops/bench/figures} parses it. */
+  private static String text(Cost cost, double limitSeconds) {
+    return String.format(
+        Locale.ROOT,
+        "%s%.2f s and %.1f MB",
+        cost.seconds() >= limitSeconds ? "more than " : "",
+        cost.seconds(),
+        cost.sentBytes() / 1e6);
   }
 
   @Override

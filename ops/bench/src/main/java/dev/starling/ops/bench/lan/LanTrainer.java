@@ -3,13 +3,19 @@ package dev.starling.ops.bench.lan;
 /** A program that trains a {@link LanWorkload} on its own {@link ShapedLan}. Used by one thread. */
 interface LanTrainer extends AutoCloseable {
   /**
+   * The cost of reaching the target accuracy, or of training until the time limit.
+   *
+   * @param seconds the time since the first step; at most the limit
+   * @param sentBytes the bytes that all nodes sent since the run was started, with packet headers
+   */
+  record Cost(double seconds, long sentBytes) {}
+
+  /**
    * Trains a new model.
    *
    * @param hasStraggler whether the last node runs at a quarter of its speed
-   * @return seconds from the first step to the target accuracy; {@code limitSeconds} if the target
-   *     is not reached by then
    */
-  double secondsToTarget(int seed, boolean hasStraggler, double limitSeconds);
+  Cost costToTarget(int seed, boolean hasStraggler, double limitSeconds);
 
   @Override
   void close();

@@ -1,7 +1,10 @@
 package dev.starling.ops.bench.lan;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,6 +13,9 @@ import java.util.List;
  * left after a crash. Needs Linux, root and util-linux.
  */
 final class NetworkNamespace implements AutoCloseable {
+  /** In {@code /proc/net/dev}, a device's name is followed by eight counters of reception. */
+  private static final int SENT_BYTES_FIELD = 9;
+
   private final Process holder;
 
   NetworkNamespace() throws IOException {
@@ -47,6 +53,20 @@ final class NetworkNamespace implements AutoCloseable {
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {
       throw new IOException(command + ": " + output.strip());
+    }
+  }
+
+  /** Returns the kernel's count of the bytes that a device has sent, with packet headers. */
+  long sentBytes(String device) {
+    try {
+      return Files.readAllLines(Path.of("/proc/" + pid() + "/net/dev")).stream()
+          .map(line -> line.strip().split("[: ]+", -1))
+          .filter(fields -> fields[0].equals(device))
+          .mapToLong(fields -> Long.parseLong(fields[SENT_BYTES_FIELD]))
+          .findFirst()
+          .orElseThrow(() -> new IOException("the network namespace has no device " + device));
+    } catch (IOException fault) {
+      throw new UncheckedIOException(fault.getMessage(), fault);
     }
   }
 

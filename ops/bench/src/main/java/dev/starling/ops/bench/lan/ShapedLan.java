@@ -58,6 +58,13 @@ final class ShapedLan implements AutoCloseable {
     return namespaces.get(machine + 1).prefix();
   }
 
+  /** Returns the bytes that the first {@code machines} machines have sent over their links. */
+  long sentBytes(int machines) {
+    return namespaces.subList(1, 1 + machines).stream()
+        .mapToLong(namespace -> namespace.sentBytes("eth0"))
+        .sum();
+  }
+
   private NetworkNamespace addNamespace() throws IOException {
     NetworkNamespace namespace = new NetworkNamespace();
     namespaces.add(namespace);

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,6 +26,7 @@ final class StarlingLanTrainer implements LanTrainer {
   private static final int SUBMITTER = LanWorkload.NODES;
   private static final int MAX_STATUS_TRIES = 30;
   private static final long MAX_END_SECONDS = 10;
+  private static final long POLL_MILLIS = 20;
 
   /** An unmeasured first run lets the JIT compile the code, as on a long-running node. */
   private static final double WARM_UP_SECONDS = 15;
@@ -80,15 +83,18 @@ final class StarlingLanTrainer implements LanTrainer {
   }
 
   @Override
-  public double secondsToTarget(int seed, boolean hasStraggler, double limitSeconds) {
+  public Cost costToTarget(int seed, boolean hasStraggler, double limitSeconds) {
     ProcessHandle last = nodes.get(LanWorkload.NODES - 1).toHandle();
     List<String> until = List.of("--until", "accuracy:" + workload.accuracy());
     try (Throttle unused = hasStraggler ? Throttle.of(last) : null) {
-      return MetricsCsv.read(train(seed, limitSeconds, until).resolve("metrics.csv")).stream()
-          .filter(this::isAtTarget)
-          .mapToDouble(row -> Math.min(row.seconds(), limitSeconds))
-          .findFirst()
-          .orElse(limitSeconds);
+      Run run = train(seed, limitSeconds, until);
+      List<MetricsRow> rows = MetricsCsv.read(run.metrics());
+      for (int row = 0; row < rows.size(); row++) {
+        if (isAtTarget(rows.get(row))) {
+          return new Cost(Math.min(rows.get(row).seconds(), limitSeconds), run.sentBytesAt(row));
+        }
+      }
+      return new Cost(limitSeconds, run.sentBytesByFileSize().lastEntry().getValue());
     } catch (IOException fault) {
       throw new UncheckedIOException(fault.getMessage(), fault);
     }
@@ -99,8 +105,22 @@ final class StarlingLanTrainer implements LanTrainer {
     return worst != null && worst >= workload.accuracy();
   }
 
-  /** Returns the run directory. */
-  private Path train(int seed, double seconds, List<String> options) throws IOException {
+  /**
+   * A finished run. The nodes go on sending until the run has stopped, so the bytes to the target
+   * are those that had been sent when the target's row appeared in {@code metrics.csv}.
+   */
+  private record Run(Path metrics, NavigableMap<Long, Long> sentBytesByFileSize) {
+    long sentBytesAt(int row) throws IOException {
+      long fileSize =
+          Files.readAllLines(metrics).stream()
+              .limit(row + 2L) // The header comes first.
+              .mapToLong(line -> line.length() + 1)
+              .sum();
+      return sentBytesByFileSize.ceilingEntry(fileSize).getValue();
+    }
+  }
+
+  private Run train(int seed, double seconds, List<String> options) throws IOException {
     Path run = folder.resolve("run-" + runs++);
     List<String> words = new ArrayList<>(List.of("train", "--cluster", ShapedLan.address(0)));
     words.addAll(List.of("--no-bounds", "--out", run.toString(), "--seconds", "" + seconds));
@@ -113,11 +133,31 @@ final class StarlingLanTrainer implements LanTrainer {
             "measuring.evaluation=" + LanWorkload.EVALUATION_MILLIS + "ms",
             "output.report=false"));
     keys.forEach(key -> words.addAll(List.of("--set", key)));
-    int code = start(SUBMITTER, words, Path.of(run + ".log")).onExit().join().exitValue();
+    Path metrics = run.resolve("metrics.csv");
+    NavigableMap<Long, Long> sentBytesByFileSize = new TreeMap<>();
+    long bytesBefore = lan.sentBytes(LanWorkload.NODES);
+    Process submitter = start(SUBMITTER, words, Path.of(run + ".log"));
+    boolean hasExited = false;
+    while (!hasExited) {
+      hasExited = exitsSoon(submitter);
+      sentBytesByFileSize.computeIfAbsent(
+          metrics.toFile().length(), size -> lan.sentBytes(LanWorkload.NODES) - bytesBefore);
+    }
+    int code = submitter.exitValue();
     if (!Files.exists(run.resolve("summary.json"))) {
       throw new IOException("starling train exited with code " + code + ": see " + keepLogs());
     }
-    return run;
+    return new Run(metrics, sentBytesByFileSize);
+  }
+
+  private static boolean exitsSoon(Process process) throws IOException {
+    try {
+      return process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException interrupted) {
+      process.destroy();
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while starling train ran", interrupted);
+    }
   }
 
   private Process start(int machine, List<String> arguments, Path log) throws IOException {

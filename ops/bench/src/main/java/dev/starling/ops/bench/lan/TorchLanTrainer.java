@@ -42,7 +42,7 @@ final class TorchLanTrainer implements LanTrainer {
   }
 
   @Override
-  public double secondsToTarget(int seed, boolean hasStraggler, double limitSeconds) {
+  public Cost costToTarget(int seed, boolean hasStraggler, double limitSeconds) {
     int port = FIRST_PORT + runs++;
     List<List<String>> arguments =
         IntStream.range(0, LanWorkload.NODES)
@@ -54,8 +54,10 @@ final class TorchLanTrainer implements LanTrainer {
     }
     try (Throttle unused =
         hasStraggler ? Throttle.of(ranks.get(ranks.size() - 1).handle()) : null) {
+      long bytesBefore = lan.sentBytes(LanWorkload.NODES);
       ranks.forEach(rank -> rank.tell(limitSeconds));
-      return ranks.get(0).answer();
+      double seconds = ranks.get(0).answer();
+      return new Cost(seconds, lan.sentBytes(LanWorkload.NODES) - bytesBefore);
     } finally {
       CloseHelper.closeAll(ranks);
     }

@@ -4,7 +4,6 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +35,6 @@ public final class GossipBenchmark implements Benchmark {
             String.format("MLP of %,d parameters", parameters),
             "steps/s of both, each with a push mixed",
             () -> contenders(data, hidden, pace),
-            new Target.Both(new Target.ShareOf(GlooGroup.NAME, 5), new Target.ShareOf(SILENT, 0.8)),
             "the SGD step, plus two finiteness checks, a copy and a mix of the whole" + " model"));
   }
 

@@ -6,7 +6,6 @@ import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
 import dev.starling.ops.bench.comparison.Stopwatch;
-import dev.starling.ops.bench.comparison.Target;
 import dev.starling.ops.bench.lan.LinkShape;
 import dev.starling.ops.bench.lan.ShapedLink;
 import dev.starling.ops.bench.nodes.LinkContender.WarmUp;
@@ -105,7 +104,6 @@ public final class LanTransferBenchmark implements Benchmark {
                         each.name(),
                         "bytes of model/s",
                         () -> contenders(each, pace),
-                        new Target.None(),
                         each.limit()))
             .toList();
   }

@@ -4,7 +4,6 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +12,6 @@ public final class RoundsBenchmark implements Benchmark {
   private static final int CLASSES = 10;
   private static final int BATCH = 32;
   private static final int TESTS = 100;
-  private static final double LEAD = 3;
 
   @Override
   public String name() {
@@ -53,7 +51,6 @@ public final class RoundsBenchmark implements Benchmark {
           }
           return all;
         },
-        new Target.ShareOf(GlooGroup.NAME, LEAD),
         "the SGD step, and context switches between processes that wait for each other");
   }
 

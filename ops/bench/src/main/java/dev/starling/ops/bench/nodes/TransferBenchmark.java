@@ -4,7 +4,6 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,8 +32,6 @@ public final class TransferBenchmark implements Benchmark {
               each.name(),
               "bytes of model/s",
               () -> contenders(each, pace),
-              new Target.Both(
-                  new Target.ShareOf(BARE, 0.85), new Target.ShareOf(PeerPair.ARTERY, 20)),
               "the media driver's flow control; then copy, check, scale and add"));
     }
     return comparisons;

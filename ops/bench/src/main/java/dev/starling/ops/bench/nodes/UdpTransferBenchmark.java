@@ -6,7 +6,6 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,7 +42,6 @@ public final class UdpTransferBenchmark implements Benchmark {
               which.name() + ", MTU " + mtu,
               "bytes of model/s",
               () -> contenders(which, mtu),
-              new Target.ShareOf(RAW, 0.7),
               "the media drivers and the system calls, one for each packet"));
     }
     if (!pace.small()) {
@@ -52,7 +50,6 @@ public final class UdpTransferBenchmark implements Benchmark {
               which.name() + ", TCP",
               "bytes of model/s",
               () -> contendersOverTcp(which),
-              new Target.None(),
               "the copies into and out of the logs and the kernel"));
     }
     return comparisons;

@@ -7,7 +7,6 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import dev.starling.ops.bench.training.GeneratedData;
 import java.util.Arrays;
 import java.util.List;
@@ -22,8 +21,6 @@ public final class GrowthBenchmark implements Benchmark {
   private static final int[] FEW_LEARNERS = {4, 16};
   private static final int[] ENGINES = {1_000, 10_000, 100_000, 1_000_000};
   private static final int[] SMALL_ENGINES = {100, 1_000};
-  private static final double FLAT = 1.5;
-  private static final double ENGINE_FALL = 9;
   private static final double NEVER = 1e-6;
   private static final String LABEL = "n = ";
   private static final String FIXED = "λ = r, an update per push";
@@ -59,7 +56,6 @@ public final class GrowthBenchmark implements Benchmark {
             FIXED,
             "pushes/s",
             sizes,
-            FLAT,
             (n, data) -> new Grown(n, data, 1, 1),
             List.of(),
             "cache misses on models and version vectors"),
@@ -67,7 +63,6 @@ public final class GrowthBenchmark implements Benchmark {
             ALONE,
             "pushes/s",
             sizes,
-            FLAT,
             (n, data) -> new Grown(n, data, NEVER, 1),
             List.of(last(sizes), sizes[0]),
             "cache misses, and version vectors with one entry per learner up to 1,024"
@@ -76,7 +71,6 @@ public final class GrowthBenchmark implements Benchmark {
             LAW,
             "updates/s",
             sizes,
-            harmonic(last(sizes)) / harmonic(sizes[0]) * FLAT,
             (n, data) -> new Grown(n, data, 1, harmonic(n)),
             List.of(),
             "pushes, H(n−1) for each update"),
@@ -84,7 +78,6 @@ public final class GrowthBenchmark implements Benchmark {
             "heap, with all that the run keeps",
             "learners/MB",
             sizes,
-            0,
             (n, data) -> new HeapOfLearners(label(n), last(sizes), crowd(n, 1, 1), data),
             List.of(),
             "version vectors: one entry per learner up to 1,024 learners, and 64"
@@ -93,7 +86,6 @@ public final class GrowthBenchmark implements Benchmark {
             "version engine",
             "events/s",
             engines,
-            ENGINE_FALL,
             (n, data) -> new VersionEngine(label(n), n),
             List.of(),
             "the version rows: 256 kB in total fit the L2 cache, 256 MB fit no cache"));
@@ -108,18 +100,10 @@ public final class GrowthBenchmark implements Benchmark {
   /**
    * Builds a comparison of the largest size against the smaller ones.
    *
-   * @param fall target: the largest size is at most this many times slower than the smallest; 0 for
-   *     no target
    * @param bare model counts for which a bare loop is measured too
    */
   private static Comparison comparison(
-      String name,
-      String unit,
-      int[] sizes,
-      double fall,
-      Maker maker,
-      List<Integer> bare,
-      String limit) {
+      String name, String unit, int[] sizes, Maker maker, List<Integer> bare, String limit) {
     int most = last(sizes);
     return new Comparison(
         name + ", ratios of " + label(most),
@@ -131,7 +115,6 @@ public final class GrowthBenchmark implements Benchmark {
                   .mapToObj(n -> maker.make(n, data));
           return Stream.concat(grown, bare.stream().map(GrowthBenchmark::bare)).toList();
         },
-        fall == 0 ? new Target.None() : new Target.ShareOf(label(sizes[0]), 1 / fall),
         limit);
   }
 

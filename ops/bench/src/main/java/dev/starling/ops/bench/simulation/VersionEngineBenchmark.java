@@ -3,7 +3,6 @@ package dev.starling.ops.bench.simulation;
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import dev.starling.sim.staleness.StalenessExperiment;
 import java.util.List;
 import java.util.Locale;
@@ -29,18 +28,15 @@ public final class VersionEngineBenchmark implements Benchmark {
     return List.of(
         comparison(
             pace.size(FEW, 100),
-            20e6,
             "sampling event times, senders and receivers; the rows fit in the cache"),
-        comparison(
-            pace.size(MANY, 1_000), 3.5e6, "cache misses: each event reads two rows of 64 bytes"));
+        comparison(pace.size(MANY, 1_000), "cache misses: each event reads two rows of 64 bytes"));
   }
 
-  private static Comparison comparison(int learners, double target, String limit) {
+  private static Comparison comparison(int learners, String limit) {
     return new Comparison(
         String.format(Locale.ROOT, "n = %,d", learners),
         "events/s",
         () -> List.of(new VersionEngine(learners), new BareGossip(learners, ORIGINS)),
-        new Target.AtLeast(target),
         limit);
   }
 }

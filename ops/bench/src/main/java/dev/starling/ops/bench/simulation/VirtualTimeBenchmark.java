@@ -4,8 +4,6 @@ import dev.starling.data.DataSet;
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
-import dev.starling.ops.bench.training.BareTraining;
 import dev.starling.ops.bench.training.GeneratedData;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +17,6 @@ public final class VirtualTimeBenchmark implements Benchmark {
   /** The model has one more weight than this, for the bias. */
   private static final int FEATURES = 56;
 
-  private static final double TARGET = 1e6;
-  private static final double SHARE_IN_CACHE = 0.45;
-  private static final double SHARE_BEYOND = 0.3;
   private static final double NEVER = 1e-6;
   private static final int[] LEARNERS = {100, 4_140};
   private static final int[] FEW_LEARNERS = {10, 20};
@@ -60,12 +55,6 @@ public final class VirtualTimeBenchmark implements Benchmark {
                 new VirtualLearners(
                     new VirtualLearners.Crowd(learners, "logistic", 1, stepsPerPush, 1), data),
                 new BareLearners(learners, data, learns)),
-        learns
-            ? new Target.Both(
-                new Target.AtLeast(TARGET),
-                new Target.ShareOf(
-                    BareTraining.NAME, learners < LEARNERS[1] ? SHARE_IN_CACHE : SHARE_BEYOND))
-            : new Target.AtLeast(TARGET),
         learns
             ? "two events per push, whose clocks, versions and checks outweigh the arithmetic"
             : "clocks, versions and checks, which outweigh the mixing of "

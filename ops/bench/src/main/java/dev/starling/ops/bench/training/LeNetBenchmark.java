@@ -5,7 +5,6 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +30,6 @@ public final class LeNetBenchmark implements Benchmark {
             "batch " + BATCH,
             "samples/s",
             () -> contenders(pace),
-            new Target.ShareOf(TorchSteps.NAME, 1),
             "matrix multiplications in OpenBLAS, and unfolding the images for them"));
   }
 

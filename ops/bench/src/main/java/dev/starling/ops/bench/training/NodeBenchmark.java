@@ -5,7 +5,6 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +39,6 @@ public final class NodeBenchmark implements Benchmark {
                 List.of(
                     node(Contender.STARLING, run, done -> done.steps() / done.seconds()),
                     new BareTraining(run, HARMONIC)),
-            new Target.ShareOf(BareTraining.NAME, 0.95),
             "the SGD steps and mixes, plus clocks, frames and one mailbox run per step"),
         new Comparison(
             "anchored gossip",
@@ -49,7 +47,6 @@ public final class NodeBenchmark implements Benchmark {
                 List.of(
                     node(Contender.STARLING, anchored, done -> done.steps() / done.seconds()),
                     node(PLAIN, run, done -> done.steps() / done.seconds())),
-            new Target.ShareOf(PLAIN, 0.8),
             "each step and each mix also reads and writes the anchor and the pending steps"),
         new Comparison(
             "heap allocated by the lanes",
@@ -60,7 +57,6 @@ public final class NodeBenchmark implements Benchmark {
                         Contender.STARLING,
                         run,
                         done -> (double) done.laneBytes() / done.updates())),
-            new Target.None(),
             "the actors' mailbox, one message per mini-batch: frames allocate nothing"),
         new Comparison(
             "heap allocated by all threads",
@@ -71,7 +67,6 @@ public final class NodeBenchmark implements Benchmark {
                         Contender.STARLING,
                         run,
                         done -> (double) done.allBytes() / done.updates())),
-            new Target.AtMost(200),
             "the same mailbox"));
   }
 

@@ -5,7 +5,6 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +14,6 @@ public final class SgdBenchmark implements Benchmark {
   private static final int CLASSES = 10;
   private static final int[] BATCHES = {32, 128};
   private static final int[] HIDDEN = {100, 0};
-
-  /** Batch size at which the target is {@link #DL4J_SHARE} times the throughput of DL4J. */
-  private static final int DL4J_BATCH = 32;
-
-  private static final double DL4J_SHARE = 5;
-  private static final double TORCH_SHARE_SMALL_BATCH = 2.8;
-  private static final double TORCH_SHARE_LARGE_BATCH = 1.9;
 
   @Override
   public String name() {
@@ -49,16 +41,7 @@ public final class SgdBenchmark implements Benchmark {
         (hidden == 0 ? "softmax" : "MLP, " + hidden + " hidden") + ", batch " + batch,
         "samples/s",
         () -> contenders(hidden, batch, pace),
-        target(hidden, batch),
         "matrix multiplications in OpenBLAS, and gathering the mini-batch");
-  }
-
-  private static Target target(int hidden, int batch) {
-    double mlpShare = batch == BATCHES[0] ? TORCH_SHARE_SMALL_BATCH : TORCH_SHARE_LARGE_BATCH;
-    Target torch = new Target.ShareOf(TorchSteps.NAME, hidden == 0 ? 1 : mlpShare);
-    return batch == DL4J_BATCH
-        ? new Target.Both(torch, new Target.ShareOf(Dl4jSteps.NAME, DL4J_SHARE))
-        : torch;
   }
 
   private static List<Contender> contenders(int hidden, int batch, Pace pace) {

@@ -2,44 +2,41 @@ package dev.starling.ops.bench.lan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.ops.bench.comparison.Comparison;
-import dev.starling.ops.bench.comparison.Contender;
-import dev.starling.ops.bench.comparison.Interleaving;
-import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.Target;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LanContenderTest {
+  private static final double LIMIT_SECONDS = 20;
+
   @Test
-  void shouldNotCountARunThatTimedOutAsReachingTheTarget() {
-    assertThat(isSlowdownTargetReached(12)).isTrue();
-    // The slowdown is at least 2, which would meet the target, but its true value is unknown.
-    assertThat(isSlowdownTargetReached(20)).isFalse();
+  void shouldNoteTheTimeAndBytesOfEachSeed() {
+    LanContender contender = contender(LanContender.Figure.SECONDS, 2);
+
+    assertThat(contender.measure(LIMIT_SECONDS)).isEqualTo(10);
+    assertThat(contender.note())
+        .isEqualTo("seed 1: 10.00 s and 1.5 MB; seed 2: 10.00 s and 3.0 MB");
   }
 
-  /** DDP slows down from 1 s to 5 s, and Starling from 10 s; the limit is 20 s. */
-  private static boolean isSlowdownTargetReached(double slowedSeconds) {
-    Pace pace = new Pace(1, 0, 20, false);
-    List<Comparison> cases = new LanBenchmark().comparisons(pace);
-    Target target = cases.get(cases.size() - 1).target();
-    List<Contender> contenders =
-        List.of(slowed(Contender.STARLING, 10, slowedSeconds), slowed("DDP", 1, 5));
-    return Interleaving.run("lan", new Comparison("", "", () -> contenders, target, ""), pace)
-        .isReached();
+  @Test
+  void shouldMarkARunThatReachedTheTimeLimit() {
+    LanContender contender = contender(LanContender.Figure.SLOWDOWN, 1);
+
+    assertThat(contender.measure(LIMIT_SECONDS)).isEqualTo(2);
+    assertThat(contender.note())
+        .isEqualTo("seed 1: 10.00 s and 1.5 MB, then more than 20.00 s and 1.5 MB");
   }
 
-  private static Contender slowed(String name, double evenSeconds, double slowedSeconds) {
+  /** Needs 10 s, and times out with a straggler. */
+  private static LanContender contender(LanContender.Figure figure, int rounds) {
     LanTrainer trainer =
         new LanTrainer() {
           @Override
-          public double secondsToTarget(int seed, boolean hasStraggler, double limitSeconds) {
-            return hasStraggler ? slowedSeconds : evenSeconds;
+          public Cost costToTarget(int seed, boolean hasStraggler, double limitSeconds) {
+            return new Cost(hasStraggler ? limitSeconds : 10, seed * 1_500_000L);
           }
 
           @Override
           public void close() {}
         };
-    return new LanContender(name, () -> trainer, LanContender.Figure.SLOWDOWN, 1, () -> {});
+    return new LanContender("a", () -> trainer, figure, rounds, () -> {});
   }
 }
