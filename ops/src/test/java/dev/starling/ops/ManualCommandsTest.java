@@ -78,14 +78,24 @@ class ManualCommandsTest {
     List<List<String>> commands = ManualPage.read(Path.of("../README.md")).commands();
     assertThat(commands).isNotEmpty();
     for (List<String> typed : commands) {
+      if (typed.get(0).equals("node") || typed.contains("--sites")) {
+        // These need processes of their own; shouldBeUnderstood parses them.
+        continue;
+      }
       List<String> words = new ArrayList<>(withDataFromHere(typed));
+      int cluster = words.indexOf("--cluster");
+      if (cluster > 0) {
+        words.subList(cluster, cluster + 2).clear();
+      }
       words.replaceAll(word -> word.equals("runs/plants") ? "" + folder.resolve("plants") : word);
       words.replaceAll(word -> word.equals("new.csv") ? "" + folder.resolve("plants.csv") : word);
       if (MAKING_RUNS.contains(words.get(0))) {
         words.addAll(List.of("--updates", "20", "--no-bounds"));
-        if (!words.contains("--out")) {
-          words.addAll(List.of("--out", folder.resolve("run").toString()));
-        }
+      } else if (words.get(0).equals("experiment")) {
+        words.addAll(List.of("--set", "sweep.run.seconds=100"));
+      }
+      if (!words.contains("--out") && !words.get(0).equals("predict")) {
+        words.addAll(List.of("--out", folder.resolve(words.get(0)).toString()));
       }
       Capture run = Capture.of(words.toArray(new String[0]));
       assertThat(run.exit()).as("%s: %s", words, run.err()).isEqualTo(ExitCode.OK);

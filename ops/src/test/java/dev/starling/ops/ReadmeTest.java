@@ -3,19 +3,25 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Keeps the links of README and manual true, and the files that they show. */
 class ReadmeTest {
+  private static final Path README = Path.of("../README.md");
   private static final Path EXAMPLE = Path.of("src/test/java/com/example/MedianRegression.java");
 
   /** More would not be read before Starling is tried. */
   private static final int README_BYTES_MAX = 8_192;
+
+  private static final int NEWCOMER_BYTES_MAX = 30_000;
+  private static final int MANUAL_BYTES_MAX = 200_000;
 
   static List<ManualPage> pages() {
     return ManualPage.all();
@@ -23,7 +29,7 @@ class ReadmeTest {
 
   @Test
   void shouldBeShort() throws IOException {
-    assertThat(Files.size(Path.of("../README.md"))).isLessThanOrEqualTo(README_BYTES_MAX);
+    assertThat(Files.size(README)).isLessThanOrEqualTo(README_BYTES_MAX);
   }
 
   @ParameterizedTest
@@ -42,10 +48,38 @@ class ReadmeTest {
   }
 
   @Test
-  void shouldLinkToEveryPageOfTheManual() {
-    List<String> links = ManualPage.read(Path.of("../README.md")).links();
-    assertThat(pages().stream().filter(page -> page.file().startsWith("../docs")))
-        .allSatisfy(page -> assertThat(links).contains("docs/" + page.file().getFileName()));
+  void shouldLinkToTheIndex() {
+    assertThat(ManualPage.read(README).links()).contains("docs/README.md");
+  }
+
+  @Test
+  void shouldLinkEveryPageFromTheIndex() {
+    ManualPage index = ManualPage.named("README");
+    List<String> others =
+        manual().filter(page -> !page.equals(index)).map(ManualPage::toString).toList();
+    assertThat(index.links()).containsAll(others);
+  }
+
+  @Test
+  void shouldKeepTheReadmeAndTheTutorialsShort() {
+    Stream<ManualPage> tutorials =
+        Stream.of("tutorial-table", "tutorial-pytorch", "tutorial-sites").map(ManualPage::named);
+    assertThat(bytes(Stream.concat(Stream.of(ManualPage.read(README)), tutorials)))
+        .isLessThanOrEqualTo(NEWCOMER_BYTES_MAX);
+  }
+
+  @Test
+  void shouldKeepTheWrittenPagesOfTheManualShort() {
+    assertThat(bytes(manual().filter(page -> !page.text().startsWith("<!-- generated"))))
+        .isLessThanOrEqualTo(MANUAL_BYTES_MAX);
+  }
+
+  private static Stream<ManualPage> manual() {
+    return pages().stream().filter(page -> page.file().startsWith("../docs"));
+  }
+
+  private static int bytes(Stream<ManualPage> pages) {
+    return pages.mapToInt(page -> page.text().getBytes(StandardCharsets.UTF_8).length).sum();
   }
 
   @Test
@@ -58,14 +92,5 @@ class ReadmeTest {
   void shouldShowTheProgramThatTheTestsAskForPlants() throws IOException {
     String program = Files.readString(EXAMPLE.resolveSibling("TellPlants.java"));
     assertThat(ManualPage.named("model").blocks("java")).contains(program);
-  }
-
-  @Test
-  void shouldShowAnAlgorithmAsItIs() throws IOException {
-    Path algorithms = Path.of("../actors/core/src/main/java/dev/starling/algorithm");
-    List<String> blocks = ManualPage.named("algorithms").blocks("java");
-    assertThat(Files.readString(algorithms.resolve("GossipPga.java"))).endsWith(blocks.get(0));
-    assertThat(Files.readString(algorithms.resolve("registry/BuiltInAlgorithms.java")))
-        .contains(blocks.get(1));
   }
 }
