@@ -12,7 +12,6 @@ public final class GossipBenchmark implements Benchmark {
   private static final int CLASSES = 10;
   private static final int BATCH = 32;
   private static final int TESTS = 100;
-  private static final String SILENT = "gossip off";
 
   @Override
   public String name() {
