@@ -58,7 +58,8 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
             their own learning rate.
         equal_weight: whether each member's data count equally, however fast the member is. A slow member then moves
             less in an exchange, and every member corrects its drift on non-IID data, which costs up to one pass over
-            the model per step. All members must agree.
+            the model per step. All members must agree. Under SGD, the group then minimises the sum of the members'
+            losses; by default each loss is weighted by its member's speed.
         pushes_per_step: highest gossip rate, in models sent per step; by default 2. A member begins at most half as
             many exchanges per step, and never more than one.
         bits: bits per parameter in a group that spans machines: 8, 16 or 32; by default 8 for a model of more than
@@ -126,7 +127,9 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
         If a step changes a tensor between a forward pass and its backward pass, autograd raises its error about an
             in-place operation. Pass all optimizers to prevent that.
 
-    Warnings:
+    Logging:
+        The logger `starling` writes to standard error unless logging is configured. Its level WARNING hides the
+            lines about the join and about members that come and go.
         A warning names parameters that are trained but not shared, such as a layer that is unfrozen after `join`.
         A warning names parameters that are shared but never trained: frozen after `join`, in no optimizer, or without
             a gradient after 256 steps. With several optimizers, a parameter may be frozen during the others' steps.

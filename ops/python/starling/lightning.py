@@ -44,6 +44,11 @@ class GossipCallback(_Callback):
     It logs `gossip/size`, `gossip/progress`, `gossip/staleness_steps`, `gossip/bytes_sent` and `gossip/bytes_received`
     at the trainer's own interval, and leaves the group when training ends or fails.
 
+    Gradient accumulation and autocast need no setting. Sharding follows the members as they come and go, and with equal
+    seeds the members together see each example once per pass. Members that share an output folder lock the file
+    `.starling.lock` in it, and each sets its `dirpath` to the folder that it has taken.
+    The callback works with the packages `lightning` and `pytorch_lightning`.
+
     Args:
         group: the group's name. It is required unless the launcher provides one, as for `starling.join`.
         shard: whether each member takes other batches of the training loaders. Pass False if each has its own data.
