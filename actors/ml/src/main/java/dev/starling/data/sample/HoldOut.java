@@ -22,7 +22,7 @@ public final class HoldOut {
    * Assigns each sample to a set: 0 for training, 1 for validation, 2 for test. No sample goes to a
    * set whose flag is false, because that set comes from another file.
    */
-  static byte[] parts(String name, int size, long seed, boolean validates, boolean tests) {
+  public static byte[] parts(String name, int size, long seed, boolean validates, boolean tests) {
     if (size < 1 + (validates ? 1 : 0) + (tests ? 1 : 0)) {
       throw new DataException(
           name + " has " + size + " samples; at least 3 are needed to train, validate and test");

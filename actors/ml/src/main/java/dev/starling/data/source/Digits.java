@@ -2,44 +2,57 @@ package dev.starling.data.source;
 
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
-import dev.starling.data.SourceSpec;
-import dev.starling.data.sample.SampleReader;
-import dev.starling.data.table.TableFile;
-import dev.starling.data.text.TextFile;
-import java.util.ArrayList;
+import dev.starling.data.sample.HoldOut;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/** Loads the embedded handwritten digits, scaling pixel counts of 0 to 16 to features in [0, 1]. */
+/**
+ * Loads the embedded handwritten digits, scaling pixel counts of 0 to 16 to features in [0, 1]. The
+ * file's format is known, so the table reader is not used: it takes 20 times as long to infer it.
+ */
 final class Digits {
   static final int CLASSES = 10;
+  private static final String NAME = "digits";
+  private static final int PIXELS = 64;
   private static final int BRIGHTEST = 16;
 
   private Digits() {}
 
   static DataSplit open(long seed) {
-    SourceSpec spec = SourceSpec.parse("csv:digits?header=no&classes=" + CLASSES);
-    TextFile text =
-        TextFile.of("digits", () -> DataSources.resource("digits/digits.csv.gz"), "UTF-8");
-    DataSplit counts;
-    try (TableFile table = new TableFile(text)) {
-      counts = SampleReader.split(table.open(spec, new ArrayList<>()), seed, List.of());
-    }
+    DataSet all = read();
+    byte[] partOf = HoldOut.parts(NAME, all.size(), seed, true, true);
     return new DataSplit(
-        bright(counts.train()),
-        bright(counts.validation()),
-        bright(counts.test()),
-        IdxFolder.pixels(counts.train().features(), BRIGHTEST, CLASSES));
+        all.subset(NAME + " train", rowsOf(0, partOf)),
+        all.subset(NAME + " validation", rowsOf(1, partOf)),
+        all.subset(NAME + " test", rowsOf(2, partOf)),
+        IdxFolder.pixels(PIXELS, BRIGHTEST, CLASSES));
   }
 
-  private static DataSet bright(DataSet counts) {
-    float[] scaled = counts.featureArray().clone();
-    float[] targets = new float[counts.size()];
-    for (int i = 0; i < scaled.length; i++) {
-      scaled[i] /= BRIGHTEST;
+  private static int[] rowsOf(int part, byte[] partOf) {
+    return IntStream.range(0, partOf.length).filter(row -> partOf[row] == part).toArray();
+  }
+
+  /** Each line has the pixel counts of one image and then its class, separated by commas. */
+  private static DataSet read() {
+    List<String> lines;
+    try (InputStream in = DataSources.resource("digits/digits.csv.gz")) {
+      lines = new String(in.readAllBytes(), StandardCharsets.US_ASCII).lines().toList();
+    } catch (IOException error) {
+      throw new UncheckedIOException("cannot read the digits: " + error.getMessage(), error);
     }
+    float[] features = new float[lines.size() * PIXELS];
+    float[] targets = new float[lines.size()];
     for (int row = 0; row < targets.length; row++) {
-      targets[row] = counts.target(row);
+      String[] cells = lines.get(row).split(",", -1);
+      for (int pixel = 0; pixel < PIXELS; pixel++) {
+        features[row * PIXELS + pixel] = (float) Integer.parseInt(cells[pixel]) / BRIGHTEST;
+      }
+      targets[row] = Integer.parseInt(cells[PIXELS]);
     }
-    return new DataSet(counts.name(), counts.features(), CLASSES, scaled, targets);
+    return new DataSet(NAME, PIXELS, CLASSES, features, targets);
   }
 }
