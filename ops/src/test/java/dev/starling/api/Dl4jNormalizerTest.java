@@ -243,7 +243,8 @@ final class Dl4jNormalizerTest {
   }
 
   private TrainedModel train(TrainingPlan plan) {
-    return node.train(plan.learners(1).updates(2).keepIn(folder.resolve("run"))).await().model();
+    TrainingPlan brief = plan.learners(1).updates(2).set("output.report", "false");
+    return node.train(brief.keepIn(folder.resolve("run"))).await().model();
   }
 
   private File exported() {

@@ -65,6 +65,7 @@ class GossipAloneTest {
   private RunSummary train(String name, String... more) {
     List<String> arguments = new ArrayList<>(List.of("train", "--no-bounds", "--quiet"));
     arguments.addAll(List.of("--out", folder.resolve(name).toString()));
+    arguments.addAll(List.of("--set", "output.report=false"));
     List<String> settings = new ArrayList<>(RUN);
     settings.addAll(List.of(more));
     settings.forEach(setting -> arguments.addAll(List.of("--set", setting)));

@@ -182,6 +182,7 @@ class OlderBehaviourTest {
     arguments.addAll(List.of("--set", "run.learners=4", "--set", "clock.kind=paced"));
     arguments.addAll(List.of("--set", "clock.update-rate=20"));
     arguments.addAll(List.of("--set", "network.latency=fixed:0.005"));
+    arguments.addAll(List.of("--set", "output.report=false"));
     for (String key : keys) {
       arguments.addAll(List.of("--set", key));
     }

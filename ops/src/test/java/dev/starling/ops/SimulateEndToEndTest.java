@@ -180,7 +180,7 @@ class SimulateEndToEndTest {
 
   private static RunSummary summaryOf(Path out, String... more) {
     List<String> all = new ArrayList<>(List.of(more));
-    all.add("--no-bounds");
+    all.addAll(List.of("--no-bounds", "--set", "output.report=false"));
     Capture run = simulate(out, all.toArray(String[]::new));
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     return RunDirectory.open(out).readSummary();
@@ -188,6 +188,7 @@ class SimulateEndToEndTest {
 
   private static Capture shortly(Path out, String... more) {
     List<String> all = new ArrayList<>(List.of("--updates", "100", "--no-bounds"));
+    all.addAll(List.of("--set", "output.report=false"));
     all.addAll(List.of(more));
     Capture run = simulate(out, all.toArray(String[]::new));
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);

@@ -3,6 +3,7 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.starling.config.RunConfig;
 import dev.starling.run.LearningRates;
 import dev.starling.run.RunAssembly;
@@ -78,17 +79,26 @@ class AnchoredGossipTest {
     assertThat(worstAccuracy(keys + "auto")).isGreaterThan(worstAccuracy(keys + "gossip"));
   }
 
-  /** Plain gossip is still a little better here, as docs/algorithms.md states. */
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "run.learners=2 virtual.bursts=[0.5,0.5]",
         "run.learners=3 virtual.bursts=[0.33,0.33,0.33]",
         "run.learners=4 virtual.bursts=[0.5,0.5]",
         "run.learners=4 virtual.bursts=[0.5,0.5] data.split=sorted",
         "run.learners=16 virtual.bursts=[0.5,0.5] data.split=sorted clock.lead=8 run.updates=800"
       })
-  void shouldLearnOnMachinesThatRunAlternately(String machines) {
+  @Tag("system")
+  void shouldLearnOnMoreMachinesThatRunAlternately(String machines) {
+    assertLearnsAlternately(machines);
+  }
+
+  @Test
+  void shouldLearnOnTwoMachinesThatRunAlternately() {
+    assertLearnsAlternately("run.learners=2 virtual.bursts=[0.5,0.5]");
+  }
+
+  /** Plain gossip is still a little better here, as docs/algorithms.md states. */
+  private static void assertLearnsAlternately(String machines) {
     String keys = "run.seed=1 measuring.evaluation=1h " + machines;
     double plain = worstAccuracy(keys + " algorithm.name=gossip");
     assertThat(worstAccuracy(keys)).isGreaterThan(plain - 0.05);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import org.junit.jupiter.api.Tag;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
 import dev.starling.random.RandomStream;
@@ -28,7 +29,18 @@ class MachinesTest {
   private static final String THREE = TINY + "run.learners=15 machines.count=3 ";
 
   static IntStream seeds() {
-    return IntStream.rangeClosed(1, 24);
+    return IntStream.rangeClosed(1, 6);
+  }
+
+  static IntStream furtherSeeds() {
+    return IntStream.rangeClosed(7, 24);
+  }
+
+  @ParameterizedTest
+  @MethodSource("furtherSeeds")
+  @Tag("system")
+  void shouldHoldTheTargetAndTheAmountOfWorkInFurtherRandomClusters(int seed) {
+    shouldHoldTheTargetAndTheAmountOfWorkInARandomCluster(seed);
   }
 
   @ParameterizedTest

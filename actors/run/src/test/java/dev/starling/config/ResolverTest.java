@@ -2,6 +2,8 @@ package dev.starling.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Tag;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ResolverTest {
   private static final long SEED = 46;
   private static final int RUNS_PER_DATA = 6;
+  private static final int QUICK_RUNS_PER_DATA = 2;
 
   /** The exceptions in "Training defaults": without a stated optimizer, these keys select one. */
   private static final Set<Key<?>> SELECT_THE_OPTIMIZER = Set.of(Keys.STEP_SIZE, Keys.MOMENTUM);
@@ -85,9 +88,8 @@ class ResolverTest {
         """);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
+  static Stream<String> sources() {
+    return Stream.of(
         "data.source=fashion-mini",
         "data.source=digits data.split=iid",
         "data.source=synthetic:linear",
@@ -98,16 +100,34 @@ class ResolverTest {
         "data.source=@/classes.csv data.schema=@/schema.json privacy.epsilon=2",
         "data.source=@/numbers.csv run.model=linear",
         "data.source=@/words.svm run.model=logistic",
-        "data.source=@/sites"
-      })
+        "data.source=@/sites");
+  }
+
+  @ParameterizedTest
+  @MethodSource("sources")
   void shouldChangeNothingWhenAKeyIsStatedAtItsResolvedValue(String data) throws IOException {
+    assertStatingChangesNothing(data, 0, QUICK_RUNS_PER_DATA);
+  }
+
+  @ParameterizedTest
+  @MethodSource("sources")
+  @Tag("system")
+  void shouldChangeNothingInFurtherRandomRuns(String data) throws IOException {
+    assertStatingChangesNothing(data, QUICK_RUNS_PER_DATA, RUNS_PER_DATA);
+  }
+
+  private static void assertStatingChangesNothing(String data, int firstRun, int endRun)
+      throws IOException {
     Random random = new Random(SEED + data.hashCode());
-    for (int run = 0; run < RUNS_PER_DATA; run++) {
+    for (int run = 0; run < endRun; run++) {
       List<String> given = new ArrayList<>(split(data));
       for (List<String> choices : SETTINGS) {
         if (run > 0 && random.nextBoolean()) {
           given.add(choices.get(random.nextInt(choices.size())));
         }
+      }
+      if (run < firstRun) {
+        continue;
       }
       RunConfig config = RunConfig.load(Optional.empty(), given);
       Map<String, String> resolved = values(config);

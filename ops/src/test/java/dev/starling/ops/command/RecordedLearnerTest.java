@@ -68,6 +68,7 @@ class RecordedLearnerTest {
         new ArrayList<>(List.of("train", "--data", "digits", "--model", "softmax", "--no-bounds"));
     arguments.addAll(List.of("--learners", "4", "--updates", "150", "--out", run.toString()));
     arguments.addAll(List.of("--record", "" + RECORDED, "--set", "clock.update-rate=150"));
+    arguments.addAll(List.of("--set", "output.report=false"));
     for (String key : keys) {
       arguments.addAll(List.of("--set", key));
     }

@@ -3,6 +3,7 @@ package dev.starling.sim.staleness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.junit.jupiter.api.Tag;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,20 +26,16 @@ class StalenessEngineTest {
     "push, 10, 0, 1000, 1.229",
     "push, 100, 1, 150, 5.177",
     "push, 100, 0, 60, 1.124",
-    "push, 1000, 1, 60, 7.484",
-    "push, 1000, 0, 25, 1.083",
     "pull, 100, 0, 60, 1.124",
     "exchange, 100, 0, 60, .562",
     "own-model, 10, 0, 1500, 3.909",
     "own-model, 100, 0, 600, 21.50",
     "own-model, 100, 100, 60, .990",
-    "own-model, 1000, 1000, 8, .999",
     "freshest, 10, 0, 1500, 3.909",
     "freshest, 100, 0, 600, 21.50",
     "last-updater, 10, 0, 1000, 1.229",
     "last-updater, 100, 0, 60, 1.124",
-    "last-updater, 100, 1, 150, 5.177",
-    "last-updater, 1000, 0, 20, 1.083"
+    "last-updater, 100, 1, 150, 5.177"
   })
   void shouldMeetTheMeanStalenessOfTheScheme(
       String scheme, int n, double rate, double duration, double mean) {
@@ -107,7 +104,27 @@ class StalenessEngineTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100, 1.897, 40", "1000, 1.855, 8", "10000, 1.827, 2"})
+  @CsvSource({
+    // scheme, n, lambda, duration, E[S]
+    "push, 1000, 1, 60, 7.484",
+    "push, 1000, 0, 25, 1.083",
+    "own-model, 1000, 1000, 8, .999",
+    "last-updater, 1000, 0, 20, 1.083"
+  })
+  @Tag("system")
+  void shouldMeetTheMeanStalenessOfTheSchemeWithAThousandLearners(
+      String scheme, int n, double rate, double duration, double mean) {
+    shouldMeetTheMeanStalenessOfTheScheme(scheme, n, rate, duration, mean);
+  }
+
+  @Test
+  @Tag("system")
+  void shouldAgeWithEachHopByItsDelayAmongTenThousandLearners() {
+    shouldAgeWithEachHopByItsDelay(10_000, 1.827, 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 1.897, 40", "1000, 1.855, 8"})
   void shouldAgeWithEachHopByItsDelay(int n, double age, double duration) {
     // When one item that spreads from its origin reaches another learner, in the mean, with a delay
     // of 1/λ: simulated with an event queue of its own, s.e. 0.002, 0.003 and 0.004.
