@@ -32,7 +32,10 @@
     <!-- Half of the CPU time where nodes start often and compute little; processes that such tests start take them
          over. Long computations need the slower compiler. -->
     <short.lived.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</short.lived.jvm.flags>
-    <test.jvm.flags />
+    <!-- Two JVMs share the cores, which leaves none for a concurrent collector. -->
+    <test.jvm.flags>-XX:+UseSerialGC -Xms512m</test.jvm.flags>
+    <!-- Bytecode verification slows every start. The tests of the archive and the wheel keep it. -->
+    <unverified.jvm.flags>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</unverified.jvm.flags>
     <test.blas.kernels>Haswell</test.blas.kernels>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -440,19 +443,8 @@
             <compilerArgs>
               <!-- Of "try": a node or a client may only have to be there while others work. -->
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <!-- EnumOrdinal: counters and figures lie in arrays by the ordinal of what they count, and logs
-                   have it as a byte, under a version of the format. -->
-              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:ThreadPriorityCheck:OFF</arg>
             </compilerArgs>
             <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
               <path>
                 <groupId>io.soabase.record-builder</groupId>
                 <artifactId>record-builder-processor</artifactId>
@@ -466,7 +458,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${starling.jvm.flags} ${test.jvm.flags} -Xmx3g -Dorg.bytedeco.javacpp.maxbytes=4g</argLine>
+            <argLine>${starling.jvm.flags} ${unverified.jvm.flags} ${test.jvm.flags} -Xmx3g -Dorg.bytedeco.javacpp.maxbytes=4g</argLine>
             <forkCount>${test.processes}</forkCount>
             <!-- The tag alone decides the tier, so that no class falls between the two. -->
             <includes>
@@ -596,14 +588,6 @@
             <removeUnusedImports />
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>de.thetaphi</groupId>
@@ -751,6 +735,48 @@
         <test.tags>any() | none()</test.tags>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
+    </profile>
+    <profile>
+      <!-- mvn clean test-compile -P lint: checks the format, and compiles with Error Prone, which triples the time
+           of compiling. .ci/run uses it. -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <!-- EnumOrdinal: counters and figures lie in arrays by the ordinal of what they count, and logs
+                     have it as a byte, under a version of the format. -->
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:ThreadPriorityCheck:OFF</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- mvn verify -P system: runs the tests with @Tag("system"), and no others. -->

@@ -216,6 +216,34 @@
         <!-- Nodes in network namespaces need both cores to meet their timeouts. -->
         <test.processes>1</test.processes>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludedGroups>concurrent</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Classes with @Tag("concurrent") assert nothing that depends on speed, so two run at a time. -->
+                <id>concurrent</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>concurrent &amp; system</groups>
+                  <forkCount>2</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Every module's src/jmh/java, compiled here beside the tests: what benchmarks need is on the class path of

@@ -56,7 +56,7 @@ def test_an_invalid_transport_or_mtu_is_named(group, options, message):
 def test_a_full_directory_is_an_error_and_not_a_signal(group, tmp_path, keyword, message):
     mount = ["mount", "-t", "tmpfs", "-o", "size=512k", "tmpfs", str(tmp_path)]
     if not shutil.which("mount") or subprocess.run(mount, capture_output=True).returncode:
-        pytest.skip("mounting a small file system needs root")
+        pytest.skip("platform: needs the right to mount a file system")
     try:
         with pytest.raises(starling.StarlingError, match=message):
             starling.join(np.zeros(1_000_000), **{keyword: tmp_path}, **group)

@@ -130,7 +130,7 @@ def test_a_failed_command_is_reported_with_its_exit_code(tmp_path):
         Session(Path("/bin/sh"), tmp_path, 600).run("-c 'exit 3'")
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
+@pytest.mark.skipif(sys.platform != "linux", reason="platform: reads /proc")
 def test_a_timeout_ends_the_command_and_its_children(tmp_path):
     session = Session(Path("/bin/sh"), tmp_path, 0)
     program = session.start("-c 'sleep 600 & wait'")

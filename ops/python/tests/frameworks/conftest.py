@@ -9,10 +9,19 @@ import torch
 
 import starling._join
 
-if not all(importlib.util.find_spec(name) for name in ("lightning", "transformers", "accelerate", "peft")):
-    collect_ignore_glob = ["test_*.py"]
-
+MISSING = [name for name in ("lightning", "transformers", "accelerate", "peft") if not importlib.util.find_spec(name)]
 CONSENSUS = 0.125
+
+
+class SkippedModule(pytest.Module):
+    def collect(self):
+        pytest.skip(f"needs {', '.join(MISSING)}")
+
+
+def pytest_pycollect_makemodule(module_path, parent):
+    """Without the frameworks, reports each module as skipped instead of importing it."""
+    if MISSING and module_path.name.startswith("test_"):
+        return SkippedModule.from_parent(parent, path=module_path)
 
 
 class FakeMember:

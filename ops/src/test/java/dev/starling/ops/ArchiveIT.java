@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Unpacks the archive where its path has a space, and uses nothing but it and Java. */
 @Tag("system")
+@Tag("concurrent")
 class ArchiveIT {
   private static final String JARS = "  Jars: ";
 
@@ -139,7 +140,7 @@ class ArchiveIT {
       int avx, String build, @TempDir Path own) throws IOException, InterruptedException {
     assumeTrue(
         isLinuxX86() && Files.readString(Path.of("/proc/cpuinfo")).contains(" avx2 "),
-        "needs Linux on x86-64 with AVX2");
+        "platform: needs Linux on x86-64 with AVX2");
     Path cache = own.resolve("natives");
     List<String> command = new ArrayList<>(List.of(installation.command().toString()));
     command.addAll(ShellLine.words("simulate --data fashion-mini --model lenet:dl4j --learners 2"));

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.bytedeco.javacpp.Loader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the archive for linux-arm64 under qemu, as {@code .ci/run} prepares it. */
 @Tag("system")
+@Tag("concurrent")
 class ArmArchiveIT {
   private static final String JAVA_VARIABLE = "ARM64_JAVA_HOME";
 
@@ -31,6 +33,9 @@ class ArmArchiveIT {
   @Test
   void shouldSimulateTheSameTraceAsThisMachine() throws IOException, InterruptedException {
     String java = System.getenv(JAVA_VARIABLE);
+    assumeTrue(
+        java != null || Loader.getPlatform().equals("linux-x86_64"),
+        "platform: the emulation is set up on Linux on x86-64 only");
     assumeTrue(
         java != null,
         JAVA_VARIABLE

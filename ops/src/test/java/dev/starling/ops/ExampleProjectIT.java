@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * would install. That lies in a repository of its own, whose other libraries are those of the user.
  */
 @Tag("system")
+@Tag("concurrent")
 class ExampleProjectIT {
   private static final long TIMEOUT_SECONDS = 300;
   private static final String VERSION = "0.4.0";

@@ -34,7 +34,7 @@ class PythonPackageIT {
   void shouldPassItsWholeSuiteWithACurrentPyTorch() throws IOException, InterruptedException {
     assumeFalse(CURRENT.isEmpty(), "STARLING_TEST_PYTHON is not set");
 
-    Installation.Answer answer = pytest(CURRENT, List.of("tests"));
+    Installation.Answer answer = pytest("current", CURRENT, List.of("tests"));
 
     assertThat(answer.code()).as(answer.text()).isZero();
     assertThat(answer.text()).doesNotContainPattern("SKIPPED.*tests/(frameworks|test_install)");
@@ -49,14 +49,17 @@ class PythonPackageIT {
                 == 0,
         SYSTEM + " needs numpy, pip, pytest, setuptools and torch");
 
-    Installation.Answer answer = pytest(SYSTEM, CURRENT.isEmpty() ? List.of("tests") : WITH_BOTH);
+    Installation.Answer answer =
+        pytest("system", SYSTEM, CURRENT.isEmpty() ? List.of("tests") : WITH_BOTH);
 
     assertThat(answer.code()).as(answer.text()).isZero();
   }
 
-  private Installation.Answer pytest(String python, List<String> paths)
+  private Installation.Answer pytest(String name, String python, List<String> paths)
       throws IOException, InterruptedException {
-    Stream<String> options = Stream.of("-m", "pytest", "-q", "-rfEs", "-p", "no:cacheprovider");
+    Path report = Path.of("target/pytest-reports/TEST-" + name + ".xml").toAbsolutePath();
+    Stream<String> options =
+        Stream.of("-m", "pytest", "-q", "-rfEs", "-p", "no:cacheprovider", "--junitxml=" + report);
     return run(python, Stream.concat(options, paths.stream()).toList());
   }
 

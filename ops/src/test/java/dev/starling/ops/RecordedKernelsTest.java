@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Stored results of other BLAS kernels than the fastest. A JVM loads only one set of kernels. */
 @Tag("system")
+@Tag("concurrent")
 class RecordedKernelsTest {
   private static final String OLDER = "Sandybridge";
   private static final String UNSET = "";
@@ -25,7 +26,7 @@ class RecordedKernelsTest {
 
   @BeforeEach
   void requireTwoSetsOfKernels() {
-    assumeTrue(KernelSet.HASWELL.missingOn(Processor.here()).isEmpty(), "needs AVX2");
+    assumeTrue(KernelSet.HASWELL.missingOn(Processor.here()).isEmpty(), "platform: needs AVX2");
   }
 
   @Test

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Every algorithm in rounds on real lanes, over two JVMs: its models are those of virtual time,
  * whose numbers are known.
  */
+@Tag("concurrent")
 class RoundsOnNodesTest {
   private static final int LEARNERS = 5;
   private static final long TIMEOUT_SECONDS = 120;

@@ -30,7 +30,7 @@ class SmallSharedMemoryTest {
 
   @Test
   void shouldFinishARunOnThreeNodesWithTheLanesThatDoctorAnnounces() throws Exception {
-    assumeTrue(run(List.of("true")) == 0, "a mount namespace can be made");
+    assumeTrue(run(List.of("true")) == 0, "platform: needs the right to make a mount namespace");
 
     run(starling("doctor"));
     assertThat(output()).containsPattern("warning +driver directory .* a node runs 6 lanes");

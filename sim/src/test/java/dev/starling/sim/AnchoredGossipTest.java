@@ -3,7 +3,6 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import dev.starling.config.RunConfig;
 import dev.starling.run.LearningRates;
 import dev.starling.run.RunAssembly;
@@ -12,6 +11,7 @@ import dev.starling.summary.AnchorSummary;
 import dev.starling.summary.RunSummariser;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

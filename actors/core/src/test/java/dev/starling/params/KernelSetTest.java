@@ -53,7 +53,7 @@ final class KernelSetTest {
   @Test
   void shouldLearnTheFeaturesFromTheJvmWhereLinuxDoesNotTellThem() {
     Processor here = Processor.here();
-    assumeTrue(KernelSet.HASWELL.missingOn(here).isEmpty(), "needs AVX2");
+    assumeTrue(KernelSet.HASWELL.missingOn(here).isEmpty(), "platform: needs AVX2");
     Processor asked = Processor.askJvm();
 
     // HotSpot hides AVX-512 on the first Skylake servers, so it may know less, but never more.

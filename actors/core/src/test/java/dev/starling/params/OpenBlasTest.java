@@ -40,7 +40,7 @@ final class OpenBlasTest {
   @Test
   void shouldLoadTheFastestKernelsWithoutNd4jAndLeaveTheEnvironmentAsItWas() throws Exception {
     KernelSet fastest = KernelSet.fastest(Processor.here()).orElse(null);
-    assumeTrue(fastest != null, "needs AVX2");
+    assumeTrue(fastest != null, "platform: needs AVX2");
     String withoutBackend =
         Arrays.stream(CLASS_PATH.split(File.pathSeparator, -1))
             .filter(entry -> !entry.contains("nd4j-native"))
@@ -52,7 +52,7 @@ final class OpenBlasTest {
 
   @Test
   void shouldLetTheUsersVariableWin() throws Exception {
-    assumeTrue(KernelSet.NEHALEM.missingOn(Processor.here()).isEmpty(), "needs x86-64");
+    assumeTrue(KernelSet.NEHALEM.missingOn(Processor.here()).isEmpty(), "platform: needs x86-64");
 
     assertThat(run(CLASS_PATH, Map.of(OpenBlas.VARIABLE, "NEHALEM")))
         .contains("kernels Nehalem,")

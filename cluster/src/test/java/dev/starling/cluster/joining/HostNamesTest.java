@@ -33,7 +33,8 @@ class HostNamesTest {
   @Test
   void shouldFindANodeAtAnyAddressOfItsName() throws IOException {
     InetAddress second = InetAddress.getAllByName("::1")[0];
-    Assumptions.assumeTrue(NetworkInterface.getByInetAddress(second) != null, "no IPv6 here");
+    Assumptions.assumeTrue(
+        NetworkInterface.getByInetAddress(second) != null, "platform: needs IPv6");
     try (ServerSocket node = new ServerSocket(0, 1, second)) {
       HostPort typed = new HostPort("localhost", node.getLocalPort());
       assertThat(JoinProbe.require(typed, Optional.empty(), 1000).host())

@@ -106,7 +106,7 @@ class LanDiscoveryTest {
       }
     }
     System.err.println("SKIPPED: discovery is not tested, no network here carries multicast");
-    Assumptions.abort("no multicast");
+    Assumptions.abort("platform: needs a network that carries multicast");
     return "";
   }
 

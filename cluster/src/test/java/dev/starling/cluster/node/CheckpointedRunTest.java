@@ -108,7 +108,7 @@ class CheckpointedRunTest {
     Path small = Files.createDirectory(folder.resolve("small"));
     assumeTrue(
         succeeds("mount", "-t", "tmpfs", "-o", "size=16k", "starling-test", small.toString()),
-        "a file system of 16 KiB can be mounted");
+        "platform: needs the right to mount a file system");
     try (ClusterNode node = TestRun.startNode(1)) {
       RunDescription run = run("full", 60, new Checkpoints(small.toString(), 0.1));
       RunResult result = TestRun.resultOf(new TestRun().run(node, run));

@@ -23,7 +23,7 @@ class FullDriverDirectoryTest {
     Path small = Files.createDirectory(folder.resolve("small"));
     assumeTrue(
         succeeds("mount", "-t", "tmpfs", "-o", "size=64m", "starling-test", small.toString()),
-        "a file system of 64 MiB can be mounted");
+        "platform: needs the right to mount a file system");
     NodeSettings settings =
         NodeSettings.singleNode("starling", "127.0.0.1").aeronDirectory(small).build();
     try (ClusterNode node =

@@ -24,7 +24,7 @@ record CertificatesForTests(Path folder) {
     if (!present) {
       System.err.println("SKIPPED: TLS is not tested, there is no openssl on this machine");
     }
-    Assumptions.assumeTrue(present, "openssl");
+    Assumptions.assumeTrue(present, "needs openssl");
     return new CertificatesForTests(folder);
   }
 

@@ -179,7 +179,7 @@ class GroupMemberTest {
   @Test
   @Tag("system")
   void shouldQuantizeAndEncryptBetweenMachines(@TempDir Path folder) throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "openssl");
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "needs openssl");
     for (String command :
         List.of(
             "req -x509 -newkey rsa:2048 -nodes -subj /CN=ca -keyout ca.key -out ca.pem",

@@ -26,7 +26,7 @@ class FashionMiniTest {
         IdxFolder.TEST_LABELS
       })
   void shouldBeWhatItsProgramMakesOutOfTheOriginal(String fileName) throws IOException {
-    assumeThat(ORIGINAL).isDirectory();
+    assumeThat(ORIGINAL).as("needs dataset-fashion-mnist").isDirectory();
 
     assertThat(FashionMini.make(ORIGINAL, fileName).toBytes()).isEqualTo(embedded(fileName));
   }

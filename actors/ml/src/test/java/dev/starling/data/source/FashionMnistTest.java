@@ -28,7 +28,7 @@ class FashionMnistTest {
 
   @Test
   void shouldTakeTheFirstPlaceThatHoldsIt(@TempDir Path empty) {
-    assumeThat(INSTALLED).isDirectory();
+    assumeThat(INSTALLED).as("needs dataset-fashion-mnist").isDirectory();
 
     DataSplit split = FashionMnist.open(List.of(empty, INSTALLED), 7);
 

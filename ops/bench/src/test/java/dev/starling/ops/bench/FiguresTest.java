@@ -21,7 +21,9 @@ class FiguresTest {
         Files.isExecutable(Path.of(PYTHON)) && python("-c", "import pytest").waitFor() == 0,
         PYTHON + " needs pytest");
 
-    Process pytest = python("-m", "pytest", "-q", "-p", "no:cacheprovider", "figures/tests");
+    String report = "--junitxml=target/pytest-reports/TEST-figures.xml";
+    Process pytest =
+        python("-m", "pytest", "-q", "-p", "no:cacheprovider", report, "figures/tests");
     String output = new String(pytest.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(pytest.waitFor()).as(output).isZero();
