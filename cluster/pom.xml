@@ -12,6 +12,8 @@
 
   <properties>
     <test.jvm.flags>${short.lived.jvm.flags}</test.jvm.flags>
+    <!-- These tests mostly wait for gossip rounds and paced learners. -->
+    <test.processes>3</test.processes>
   </properties>
 
   <dependencies>
@@ -83,4 +85,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>system</id>
+      <properties>
+        <!-- The failure scenarios have timeouts to meet. -->
+        <test.processes>2</test.processes>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BuildTest {
@@ -80,6 +81,7 @@ class BuildTest {
   }
 
   @Test
+  @Tag("system")
   void shouldSayThatNobodyAnswered() throws Exception {
     CompletableFuture<NodeException> told = new CompletableFuture<>();
     try (TestMember alone = new TestMember(TestMember.IMPATIENT.withFallback(OURS.config()));

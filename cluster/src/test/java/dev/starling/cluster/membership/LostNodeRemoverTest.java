@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node whose process has ended is given up at once, one that is only silent is not. */
@@ -71,6 +72,7 @@ class LostNodeRemoverTest {
   }
 
   @Test
+  @Tag("system")
   void shouldGiveUpNobodyWhenFewerThanHalfAreThereThoughOnlyOneIsMissedYet()
       throws InterruptedException {
     try (TestMember first = new TestMember(PATIENT).form();

@@ -67,6 +67,7 @@ class RunOverOwnDataTest {
    * Alone on one class a learner answers that class: had it read a row of another, it would not.
    */
   @Test
+  @Tag("system")
   void shouldNeverReadTheDataOfAnotherNode() {
     try (ClusterNode first = nodeOver(OwnDataFiles.ofClass(place, "three", 3), "three");
         ClusterNode second = nodeOver(OwnDataFiles.ofClass(place, "eight", 8), "eight", first);
