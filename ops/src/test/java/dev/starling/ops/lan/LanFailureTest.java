@@ -143,8 +143,8 @@ class LanFailureTest {
    * @param forgotten updates of a learner that nobody may know of but who was killed
    */
   private void killInMidRun(int victim, int forgotten) {
-    // The test stops the run. The fresh node first waits 10 s for the data port, which the killed
-    // node's media driver holds until its client timeout, and then starts beside the running nodes.
+    // The test stops the run. The killed node's media driver holds the data port for 10 s, and the
+    // fresh node's start takes up to half a minute while the other nodes use the same cores.
     int updates = enoughUpdates(3_000);
     LanRun run = cluster.train(cluster.otherThan(victim), options(updates));
     run.awaitUpdates(MID_RUN, 30);
