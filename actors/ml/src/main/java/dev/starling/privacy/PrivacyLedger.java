@@ -3,19 +3,12 @@ package dev.starling.privacy;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.starling.platform.Platform;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.concurrent.EpochClock;
@@ -25,8 +18,7 @@ import org.agrona.concurrent.EpochClock;
  * per line. A line is on disk before the release that it pays for is computed, so a crash can waste
  * budget but never hide a release.
  *
- * <p>The ledger keeps no state in memory. Each operation locks and reads the file, so processes
- * that share a ledger cannot overspend together. Thread-safe.
+ * <p>The ledger keeps no state in memory. Thread-safe.
  */
 public final class PrivacyLedger {
   /** The steps of a run are charged in about this many blocks; a crash wastes at most one. */
@@ -34,10 +26,7 @@ public final class PrivacyLedger {
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  /** File locks exclude other processes, but throw if two threads of one process meet. */
-  private static final Object IN_PROCESS = new Object();
-
-  private final Path file;
+  private final LedgerStore store;
   private final EpochClock clock;
 
   /**
@@ -63,7 +52,11 @@ public final class PrivacyLedger {
    * @param file created, with its directory, at the first charge
    */
   public PrivacyLedger(Path file, EpochClock clock) {
-    this.file = file.toAbsolutePath();
+    this(new LedgerFile(file), clock);
+  }
+
+  public PrivacyLedger(LedgerStore store, EpochClock clock) {
+    this.store = store;
     this.clock = clock;
   }
 
@@ -169,78 +162,28 @@ public final class PrivacyLedger {
   }
 
   private List<Entry> entries() {
-    synchronized (IN_PROCESS) {
-      // Files.notExists is false if the answer is unknown, so an unreadable ledger is not empty.
-      if (Files.notExists(file)) {
-        return List.of();
-      }
-      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-        channel.lock(0, Long.MAX_VALUE, true);
-        return parse(completeLines(channel));
-      } catch (IOException e) {
-        throw new UncheckedIOException("cannot read the privacy ledger " + file + ": " + e, e);
-      }
-    }
+    return parse(store.lines());
   }
 
   /** Appends the entry that {@code next} derives from the earlier ones, if the budget allows. */
   private Optional<Entry> append(Function<List<Entry>, Entry> next, Optional<PrivacyBudget> total) {
-    synchronized (IN_PROCESS) {
-      try (FileChannel channel = openForWriting()) {
-        channel.lock();
-        ByteBuffer lines = completeLines(channel);
-        long end = lines.remaining();
-        List<Entry> entries = parse(lines);
-        Entry entry = next.apply(entries);
-        RdpAccountant after = accountant(entries).plus(entry.mechanism());
-        if (entry.steps() == 0 || !total.map(after::isWithin).orElse(true)) {
-          return Optional.empty();
-        }
-        channel.truncate(end).position(end);
-        String separator = end > 0 && lines.get((int) end - 1) != '\n' ? "\n" : "";
-        ByteBuffer line =
-            StandardCharsets.UTF_8.encode(separator + JSON.writeValueAsString(entry) + "\n");
-        while (line.hasRemaining()) {
-          channel.write(line);
-        }
-        channel.force(true);
-        if (end == 0) {
-          Platform.current().forceDirectory(file.getParent());
-        }
-        return Optional.of(entry);
-      } catch (IOException e) {
-        throw new UncheckedIOException("cannot write the privacy ledger " + file + ": " + e, e);
-      }
-    }
+    AtomicReference<Entry> appended = new AtomicReference<>();
+    store.append(
+        lines -> {
+          List<Entry> entries = parse(lines);
+          Entry entry = next.apply(entries);
+          RdpAccountant after = accountant(entries).plus(entry.mechanism());
+          if (entry.steps() == 0 || !total.map(after::isWithin).orElse(true)) {
+            return Optional.empty();
+          }
+          appended.set(entry);
+          return Optional.of(JSON.valueToTree(entry).toString());
+        });
+    return Optional.ofNullable(appended.get());
   }
 
-  private FileChannel openForWriting() throws IOException {
-    Files.createDirectories(file.getParent());
-    return FileChannel.open(
-        file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-  }
-
-  /**
-   * Reads the file without a torn last line. The write of such a line never returned, so nothing
-   * was released for it. A last line that lacks only its newline, as an editor may leave it,
-   * counts.
-   */
-  private static ByteBuffer completeLines(FileChannel channel) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(channel.size()));
-    int read = 0;
-    while (bytes.hasRemaining() && read >= 0) {
-      read = channel.read(bytes);
-    }
-    int end = bytes.position();
-    while (end > 0 && bytes.get(end - 1) != '\n' && bytes.get(end - 1) != '}') {
-      end--;
-    }
-    return bytes.position(0).limit(end);
-  }
-
-  private List<Entry> parse(ByteBuffer bytes) {
+  private List<Entry> parse(List<String> lines) {
     List<Entry> entries = new ArrayList<>();
-    List<String> lines = StandardCharsets.UTF_8.decode(bytes).toString().lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       try {
         Entry entry = JSON.readValue(lines.get(i), Entry.class);
@@ -251,7 +194,7 @@ public final class PrivacyLedger {
       } catch (JsonProcessingException | IllegalArgumentException e) {
         throw new IllegalStateException(
             "%s:%d: the privacy ledger is damaged, so the spent budget is unknown; restore the file from a backup"
-                .formatted(file, i + 1),
+                .formatted(store, i + 1),
             e);
       }
     }

@@ -91,7 +91,7 @@ final class ControlRules {
   private ControlRules() {}
 
   /** Returns what resolved settings leave to a controller that is on. */
-  static ControlSettings read(Settings settings, String betweenMachines) {
+  static ControlSettings read(Settings settings, String betweenMachines, boolean isAtSites) {
     if (betweenMachines.equals(EXCHANGE)) {
       double steps = settings.get(MAX_STALENESS);
       return ControlSettings.ofExchange(
@@ -100,7 +100,8 @@ final class ControlRules {
     }
     boolean isNatural = settings.get(CLOCK).equals("natural");
     boolean isIid = RunRules.isIid(settings.get(SPLIT), settings.get(PLACEMENT));
-    boolean mayLengthen = isNatural && settings.unlessAuto(TAU).isEmpty() && !settings.get(ATOMIC);
+    boolean mayLengthen =
+        (isNatural || isAtSites) && settings.unlessAuto(TAU).isEmpty() && !settings.get(ATOMIC);
     return new ControlSettings(
         true,
         settings.unlessAuto(COMPRESSION).isEmpty(),
@@ -129,7 +130,7 @@ final class ControlRules {
       }
       return null;
     }
-    if (missing.isEmpty() && in.is(CLOCK, "natural")) {
+    if (missing.isEmpty() && (in.is(CLOCK, "natural") || in.sites().isPresent())) {
       return Choice.of(ON, "a controller holds the staleness target between machines").keptAuto();
     }
     String needed = missing.isEmpty() ? "clock.kind = natural" : missing;

@@ -253,7 +253,8 @@ final class DescriptionReader {
         settings.get(Keys.GOSSIP_TIMEOUT),
         resolver.get(Keys.CONTROL).equals(ControlRules.OFF)
             ? ControlSettings.OFF
-            : ControlRules.read(settings, resolver.get(Keys.BETWEEN_MACHINES)));
+            : ControlRules.read(
+                settings, resolver.get(Keys.BETWEEN_MACHINES), resolver.isAtSites()));
   }
 
   private GossipMixingRule mixing() {

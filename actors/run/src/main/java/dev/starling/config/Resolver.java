@@ -50,6 +50,10 @@ final class Resolver {
     return choice(key).map(choice -> (T) choice.value()).orElseGet(() -> given.get(key));
   }
 
+  boolean isAtSites() {
+    return sites.isPresent();
+  }
+
   /** Returns the derived values in the order of {@link Keys}. */
   List<DerivedValue> derived() {
     return Keys.all().stream()

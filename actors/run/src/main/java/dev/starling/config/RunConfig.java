@@ -133,6 +133,11 @@ public final class RunConfig {
     return new VirtualConfig(settings);
   }
 
+  /** Returns a key's stated, derived or default value, as a user would type it. */
+  public String text(String key) {
+    return settings.text(key);
+  }
+
   public String clusterName() {
     return settings.get(Keys.CLUSTER_NAME);
   }

@@ -111,9 +111,21 @@ public final class SitePrivacy {
     if (policy.releases(Release.ROWS, isPrivate())) {
       return rows;
     }
-    Optional<NoisyCount> earlier =
-        total.isPresent() ? ledger.firstRowCount() : ledger.rowCountOf(run.id());
-    return earlier.orElseGet(() -> count(rows)).rows();
+    return earlierCount().orElseGet(() -> count(rows)).rows();
+  }
+
+  /**
+   * Returns the number that {@link #statedRows} has given, and charges nothing; 0 if there is none.
+   */
+  public int statedRowsSoFar(int rows) {
+    if (policy.releases(Release.ROWS, isPrivate())) {
+      return rows;
+    }
+    return earlierCount().map(NoisyCount::rows).orElse(0);
+  }
+
+  private Optional<NoisyCount> earlierCount() {
+    return total.isPresent() ? ledger.firstRowCount() : ledger.rowCountOf(run.id());
   }
 
   private NoisyCount count(int rows) {
@@ -137,12 +149,8 @@ public final class SitePrivacy {
     if (!isPrivate()) {
       return Optional.empty();
     }
+    requireDpSgdIfBudgeted();
     PrivacySettings asked = run.privacy();
-    if (!asked.isEnabled()) {
-      throw new RefusedException(
-          Rule.PRIVACY_BUDGET,
-          "this site trains only with DP-SGD, and the run has no --dp-epsilon");
-    }
     int stated = statedRows(rows);
     SampledGaussian steps = steps(asked.samplingRate(stated, run.steps().batch()));
     DpSgdPlan plan = new DpSgdPlan(steps, asked.clipNorm(), stated);
@@ -158,6 +166,15 @@ public final class SitePrivacy {
             return ledger.account(run.id(), steps, total);
           }
         });
+  }
+
+  /** Refuses a run without DP-SGD if the policy has a budget. */
+  public void requireDpSgdIfBudgeted() {
+    if (total.isPresent() && !run.privacy().isEnabled()) {
+      throw new RefusedException(
+          Rule.PRIVACY_BUDGET,
+          "this site trains only with DP-SGD, and the run has no --dp-epsilon");
+    }
   }
 
   /** Returns the run's steps with the least noise that both budgets allow. */

@@ -4,7 +4,7 @@ package dev.starling.federation;
  * The result of a run at one site.
  *
  * @param trainRows 0 if withheld
- * @param steps mini-batches that the site trained on since its node last started
+ * @param steps mini-batches that the site trained on
  * @param together the final model on the site's test rows
  * @param alone the local-only baseline on the same rows
  * @param isDataChanged whether the site's tables changed during the run

@@ -3,9 +3,10 @@ package dev.starling.federation;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.starling.summary.SummaryJson;
-import dev.starling.summary.TransportSummary;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Writes a site's {@code report.json} and the submitter's {@code sites.json}. Stateless. */
 public final class SiteReportJson {
@@ -15,40 +16,96 @@ public final class SiteReportJson {
    * Returns {@code report.json}.
    *
    * @param mixed the sites whose models were averaged into the final model
+   * @param withheld why the submitter gets no model; empty if it gets one
+   * @param sites every site that took part, this one included
    */
   public static String ofSite(
       String runId,
       String submitter,
       List<String> mixed,
+      String withheld,
       SiteReport report,
+      List<Participation> sites,
       List<String> warnings) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("run", runId);
     json.put("submitter", submitter);
     mixed.forEach(json.putArray("mixed")::add);
+    if (!withheld.isEmpty()) {
+      json.put("withheld", withheld);
+    }
     put(json, report);
+    ArrayNode array = json.putArray("sites");
+    sites.forEach(site -> put(array.addObject(), site));
     warnings.forEach(json.putArray("warnings")::add);
-    return json.toPrettyString().replace(System.lineSeparator(), "\n") + "\n";
+    return text(json);
   }
 
-  /** Returns {@code sites.json}; {@code mixed} is empty if the model was withheld. */
+  /**
+   * One entry of {@code sites.json}.
+   *
+   * @param report empty if the site has sent none
+   * @param part empty if the site has not trained
+   */
+  public record Entry(
+      String site, Optional<SiteReport> report, Optional<Participation> part, SiteFault fault) {}
+
+  /**
+   * Returns {@code sites.json}.
+   *
+   * @param mixed empty if the model was withheld
+   * @param observer the site whose view the absences are; empty if there is none
+   */
   public static String ofRun(
       String runId,
       List<String> mixed,
-      List<SiteReport> reports,
-      List<String> warnings,
-      TransportSummary transport) {
+      List<Entry> entries,
+      String observer,
+      List<String> warnings) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("run", runId);
     mixed.forEach(json.putArray("mixed")::add);
     ArrayNode sites = json.putArray("sites");
-    reports.forEach(report -> put(sites.addObject(), report));
+    for (Entry entry : entries) {
+      ObjectNode site = sites.addObject().put("site", entry.site());
+      entry.report().ifPresent(report -> put(site, report));
+      entry.part().ifPresent(part -> put(site, part));
+      if (!entry.fault().isNone()) {
+        site.putObject("fault").put("kind", entry.fault().kind()).put("text", entry.fault().text());
+      }
+    }
+    if (!observer.isEmpty()) {
+      json.put("absencesSeenBy", observer);
+    }
+    List<SiteReport> reports = entries.stream().flatMap(entry -> entry.report().stream()).toList();
     ObjectNode all = json.putObject("all");
     TestScore together = TestScore.pooled(reports.stream().map(SiteReport::together).toList());
     all.put("aucRows", together.histogram().rows());
     put(all, "together", together);
     put(all, "alone", TestScore.pooled(reports.stream().map(SiteReport::alone).toList()));
-    json.set("transport", SummaryJson.tree(transport));
     warnings.forEach(json.putArray("warnings")::add);
+    return text(json);
+  }
+
+  private static String text(ObjectNode json) {
     return json.toPrettyString().replace(System.lineSeparator(), "\n") + "\n";
+  }
+
+  private static void put(ObjectNode json, Participation part) {
+    SiteProgress progress = part.progress();
+    json.put("site", part.site()).put("steps", progress.steps());
+    json.putObject("exchanges")
+        .put("sent", progress.pushesSent())
+        .put("mixed", progress.pushesMixed())
+        .put("bytesSent", progress.bytesSent())
+        .put("bits", progress.bits());
+    json.put("waitedSeconds", TimeUnit.NANOSECONDS.toMillis(progress.waitedNs()) / 1e3);
+    ArrayNode absences = json.putArray("absences");
+    for (Participation.Absence absence : part.absences()) {
+      absences
+          .addObject()
+          .put("from", Instant.ofEpochMilli(absence.fromMs()).toString())
+          .put("to", Instant.ofEpochMilli(absence.toMs()).toString())
+          .put("returned", absence.hasReturned());
+    }
   }
 
   private static void put(ObjectNode json, SiteReport report) {

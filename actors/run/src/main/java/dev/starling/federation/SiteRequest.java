@@ -2,61 +2,132 @@ package dev.starling.federation;
 
 import dev.starling.config.RunConfig;
 import dev.starling.config.SiteConfig;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
+import dev.starling.policy.AuditLog;
+import dev.starling.policy.RunKeys;
 import dev.starling.policy.SitePolicy;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Everything that the submitter of a run among sites decides. The submitter signs the request, and
- * each site derives the run's description from it. Inputs travel as content, so a site opens no
- * path.
+ * Everything that the submitter decides about a run among sites. A site derives the run from the
+ * request alone. Inputs travel as content, so a site opens no path.
  *
- * @param settings the configuration keys that the user has set, as {@code key=value}
- * @param sites the sites that start the run
- * @param schema the agreed schema as JSON; empty until the sites' statistics are merged
+ * <p>A request grows in three stages. The survey has only what the submitter chose. The {@link
+ * #outline} adds names, but nothing that the sites have computed from their rows, so a site that
+ * refuses it has learned nothing of the others' data. The complete request is signed.
+ *
+ * @param settings the configuration keys that the user has set
+ * @param defaults the values that the submitter's build has resolved for all other keys that a run
+ *     may set, so that sites with other defaults train alike
+ * @param sites the sites that start the run; in a survey, those that are asked
+ * @param schema as JSON; empty until the sites' statistics are merged
  * @param isSchemaDeclared whether the schema was written down, instead of merged from statistics
- * @param start the initial θ; empty to let the model initialize it
- * @param isSealed false if the submitter asked for unencrypted frames
+ * @param columns the names of the features; empty in a survey
+ * @param start the initial θ, or the θ to evaluate; empty to let the model initialize it
+ * @param startSha256 the {@link #digest} of that θ, also while the request travels without it
+ * @param isSealed false if the submitter asked for unencrypted models
  * @param joiners the sites that may join later, or "*" for any. Every site that takes part must
- *     accept them all, since any one site can hand a joiner the key of the frames
+ *     accept them all, since any one site can hand a joiner the request
+ * @param excluded sites that may not join although {@code joiners} covers them
+ * @param quorum the least number of sites with which the run goes on; 0 in a survey
+ * @param waitSeconds how long the run waits while it has fewer sites
  */
+@RecordBuilder
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record SiteRequest(
     String runId,
-    List<String> settings,
+    Map<String, String> settings,
+    Map<String, String> defaults,
     List<Participant> sites,
     String schema,
     boolean isSchemaDeclared,
+    List<String> columns,
     float[] start,
+    String startSha256,
     boolean isSealed,
-    List<String> joiners) {
-
+    List<String> joiners,
+    List<String> excluded,
+    int quorum,
+    int waitSeconds)
+    implements SiteRequestBuilder.With {
   /** Learner slots for sites that join after the start. */
   public static final int SPARE_SLOTS = 8;
 
-  /** Largest θ, so that a model and its schema fit one control message. */
+  /** Largest θ, so that a model and its schema fit one message. */
   public static final int MAX_PARAMETERS = 500_000;
 
+  public static final int DEFAULT_WAIT_SECONDS = 600;
+
+  /** A shorter wait would not cover the time in which the sites start. */
+  public static final int MIN_WAIT_SECONDS = 10;
+
+  public static final int MAX_WAIT_SECONDS = 86_400;
+
+  /** The resolved keys on which a policy decides, and which depend on no row. */
+  private static final Set<String> OUTLINED_KEYS =
+      Set.of(Keys.MODEL.name(), Keys.DP_EPSILON.name(), Keys.DP_DELTA.name());
+
   public SiteRequest {
-    settings = List.copyOf(settings);
+    settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+    defaults = Collections.unmodifiableMap(new TreeMap<>(defaults));
     sites = List.copyOf(sites);
+    columns = List.copyOf(columns);
     joiners = List.copyOf(joiners);
+    excluded = List.copyOf(excluded);
   }
 
-  /** Creates a request that no site may join later. */
-  public SiteRequest(
-      String runId,
-      List<String> settings,
-      List<Participant> sites,
-      String schema,
-      boolean isSchemaDeclared,
-      float[] start,
-      boolean isSealed) {
-    this(runId, settings, sites, schema, isSchemaDeclared, start, isSealed, List.of());
+  /**
+   * A site that starts the run.
+   *
+   * @param address {@code HOST:PORT}, at which the others find the site after a restart
+   * @param rows its training rows; 0 before the survey, or if the site withholds the number
+   */
+  public record Participant(String name, String address, int rows) {}
+
+  /** Returns the request of a survey, without a schema or a start model. */
+  public static SiteRequest of(
+      String runId, Map<String, String> settings, List<Participant> sites) {
+    return SiteRequestBuilder.builder()
+        .runId(runId)
+        .settings(settings)
+        .defaults(Map.of())
+        .sites(sites)
+        .schema("")
+        .columns(List.of())
+        .start(new float[0])
+        .startSha256(digest(new float[0]))
+        .isSealed(true)
+        .joiners(List.of())
+        .excluded(List.of())
+        .waitSeconds(DEFAULT_WAIT_SECONDS)
+        .build();
+  }
+
+  /** Returns a copy with a schema that was written down. */
+  public SiteRequest declaring(String schemaJson) {
+    return with().schema(schemaJson).isSchemaDeclared(true).build();
+  }
+
+  /** Returns a copy with a start model. */
+  public SiteRequest startingFrom(float[] theta) {
+    return with().start(theta).startSha256(digest(theta)).build();
+  }
+
+  /** Returns the SHA-256 of θ as big-endian float32. */
+  public static String digest(float[] theta) {
+    ByteBuffer bytes = ByteBuffer.allocate(theta.length * Float.BYTES);
+    bytes.asFloatBuffer().put(theta);
+    return AuditLog.sha256(bytes.array());
   }
 
   /**
@@ -65,44 +136,55 @@ public record SiteRequest(
    * @param peers the {@code peers} of each site's policy
    */
   public SiteRequest openTo(List<List<String>> peers) {
-    List<String> common =
+    return withJoiners(
         peers.stream()
             .flatMap(List::stream)
             .distinct()
             .filter(name -> peers.stream().allMatch(list -> includes(list, name)))
-            .toList();
-    return new SiteRequest(
-        runId, settings, sites, schema, isSchemaDeclared, start, isSealed, common);
+            .toList());
+  }
+
+  /** Returns a copy in which {@link #defaults} has every key that a run may set. */
+  public SiteRequest resolved() {
+    RunConfig config = configure(RunKeys.admit(keys()));
+    Map<String, String> all = new TreeMap<>();
+    RunKeys.allowed().forEach(key -> all.put(key, config.text(key)));
+    all.values().removeIf(String::isEmpty);
+    return withDefaults(all);
+  }
+
+  /** Returns a copy without the start model, and without any figure of a site's rows. */
+  public SiteRequest outline() {
+    Map<String, String> outlined = new TreeMap<>(defaults);
+    outlined.keySet().retainAll(OUTLINED_KEYS);
+    return with()
+        .defaults(outlined)
+        .sites(sites.stream().map(site -> new Participant(site.name, site.address, 0)).toList())
+        .schema(isSchemaDeclared ? schema : "")
+        .start(new float[0])
+        .build();
   }
 
   /** Returns whether a site starts the run or may join it. */
   public boolean admits(String site) {
-    return siteNames().contains(site) || includes(joiners, site);
+    return siteNames().contains(site) || (includes(joiners, site) && !excluded.contains(site));
   }
 
-  private static boolean includes(List<String> names, String name) {
+  /** Returns whether a list of names, which may hold "*", covers a name. */
+  public static boolean includes(List<String> names, String name) {
     return names.contains(name) || names.contains(SitePolicy.ANY);
   }
-
-  /**
-   * A site that starts the run.
-   *
-   * @param rows its training rows; 0 before the survey, or if the site withholds the number
-   */
-  public record Participant(String name, int rows) {}
 
   /** Returns the names of the sites that start the run, in the order of their learners. */
   public List<String> siteNames() {
     return sites.stream().map(Participant::name).toList();
   }
 
-  /** Returns the values of {@link #settings} by key. */
+  /** Returns the user's values, and the submitter's defaults for keys that are unset or auto. */
   public Map<String, String> keys() {
-    Map<String, String> keys = new TreeMap<>();
-    for (String setting : settings) {
-      String[] parts = setting.split("=", 2);
-      keys.put(parts[0], parts.length == 1 ? "" : parts[1]);
-    }
+    Map<String, String> keys = new TreeMap<>(settings);
+    defaults.forEach(
+        (key, value) -> keys.merge(key, value, (set, other) -> set.equals(Key.AUTO) ? other : set));
     return keys;
   }
 

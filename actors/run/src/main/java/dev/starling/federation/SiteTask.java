@@ -3,25 +3,24 @@ package dev.starling.federation;
 import dev.starling.learning.LocalTask;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A site's task: samples with a seed of the site's own, counts its steps, and reveals no hash of
+ * A site's task: samples with a seed of the site's own, reports its steps, and reveals no hash of
  * its draws. With the run's seed, the submitter would know which rows each update comes from. Used
  * by one thread.
  */
 final class SiteTask implements LocalTask {
   private final LocalTask task;
   private final RandomStream order;
-  private final AtomicLong steps;
+  private final Runnable onStep;
 
   /**
-   * @param steps counts the mini-batches; other threads may read it
+   * @param onStep runs before each mini-batch
    */
-  SiteTask(LocalTask task, RandomStream order, AtomicLong steps) {
+  SiteTask(LocalTask task, RandomStream order, Runnable onStep) {
     this.task = task;
     this.order = order;
-    this.steps = steps;
+    this.onStep = onStep;
   }
 
   @Override
@@ -41,7 +40,7 @@ final class SiteTask implements LocalTask {
 
   @Override
   public double nextBatch(ParameterVector theta, RandomStream ofRun) {
-    steps.incrementAndGet();
+    onStep.run();
     return task.nextBatch(theta, order);
   }
 

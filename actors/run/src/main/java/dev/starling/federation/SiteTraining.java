@@ -1,12 +1,12 @@
 package dev.starling.federation;
 
 import dev.starling.baseline.LocalOnlyBaseline;
-import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
-import dev.starling.data.ShareableText;
 import dev.starling.data.schema.SiteData;
+import dev.starling.privacy.DpSgdPlan;
+import dev.starling.privacy.StepAccount;
 import dev.starling.random.RandomStream;
 import dev.starling.run.PrivacyPlans;
 import dev.starling.run.RunAssembly;
@@ -21,9 +21,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * One site's share of a run: builds its learner, and evaluates models on its test rows. The lanes
- * get the validation rows at most, so no score on other rows can reach a report to the coordinator.
- * Thread-safe.
+ * One site's share of a run: builds its learner, and evaluates models on its test rows. The learner
+ * gets the validation rows at most. Thread-safe.
  */
 public final class SiteTraining {
   /** One row in so many is held out for early stopping. */
@@ -31,7 +30,6 @@ public final class SiteTraining {
 
   private final RunDescription run;
   private final ModelDescription model;
-  private final Optional<SavedModel> start;
   private final DataSplit split;
   private final Optional<DataSet> test;
   private final boolean isValidated;
@@ -41,7 +39,6 @@ public final class SiteTraining {
 
   /**
    * @param run as the site's policy admitted it
-   * @param start the initial θ; empty for none
    * @param validationRows rows to hold out of the training set; 0 for none
    * @param seeds the site's own source of seeds, which nobody else can predict
    * @param privacyPlans from {@link SitePrivacy#plan}
@@ -49,26 +46,14 @@ public final class SiteTraining {
   public SiteTraining(
       RunDescription run,
       ModelDescription model,
-      float[] start,
       SiteData data,
       int validationRows,
       LongSupplier seeds,
       Optional<PrivacyPlans> privacyPlans) {
-    if (start.length > 0 && start.length != model.parameters()) {
-      throw ShareableText.attach(
-          new DataException("the start model does not fit the run's model and schema"),
-          "the start model has %d parameters, and the run's model %d",
-          start.length,
-          model.parameters());
-    }
     this.run = run;
     this.model = model;
-    this.start =
-        start.length == 0
-            ? Optional.empty()
-            : Optional.of(new SavedModel(Path.of(""), model, start));
     this.seeds = seeds;
-    this.privacyPlans = privacyPlans;
+    this.privacyPlans = privacyPlans.map(this::counting);
     test = data.test();
     isValidated = validationRows > 0;
     split = split(data.train(), validationRows, model.data(), seeds.getAsLong());
@@ -100,17 +85,46 @@ public final class SiteTraining {
         schema);
   }
 
-  /** Returns the assembly from which the site's lanes build its learner. */
-  public RunAssembly assembly() {
-    return assembly(steps);
+  /**
+   * Counts the steps that the ledger has paid for, since DP-SGD reads no row in any other. All
+   * incarnations of the learner share one account, so that a new one wastes no budget.
+   */
+  private PrivacyPlans counting(PrivacyPlans plans) {
+    StepAccount account = plans.accountOf(0, 0);
+    return new PrivacyPlans() {
+      @Override
+      public DpSgdPlan planOf(int learner) {
+        return plans.planOf(learner);
+      }
+
+      @Override
+      public StepAccount accountOf(int learner, int incarnation) {
+        return () -> {
+          boolean isPaid = account.charge();
+          steps.addAndGet(isPaid ? 1 : 0);
+          return isPaid;
+        };
+      }
+    };
   }
 
-  private RunAssembly assembly(AtomicLong counted) {
+  /**
+   * Returns the assembly from which the site builds its learner.
+   *
+   * @param theta the learner's first θ; empty to let the model initialize it
+   */
+  public RunAssembly assembly(float[] theta) {
+    return assembly(theta, privacyPlans.isPresent() ? () -> {} : steps::incrementAndGet);
+  }
+
+  private RunAssembly assembly(float[] theta, Runnable onStep) {
     return RunAssembly.ofSite(
         run,
         split,
-        start,
-        task -> new SiteTask(task, RandomStream.named(seeds.getAsLong(), "data-order", 0), counted),
+        theta.length == 0
+            ? Optional.empty()
+            : Optional.of(new SavedModel(Path.of(""), model, theta)),
+        task -> new SiteTask(task, RandomStream.named(seeds.getAsLong(), "data-order", 0), onStep),
         privacyPlans);
   }
 
@@ -118,12 +132,12 @@ public final class SiteTraining {
     return model;
   }
 
-  /** Returns whether rows are held out, so that the lanes' validation scores mean something. */
+  /** Returns whether rows are held out, so that validation scores mean something. */
   public boolean isValidated() {
     return isValidated;
   }
 
-  /** Returns the number of mini-batches that the site's learner has trained on. */
+  /** Returns the number of mini-batches that learners of this object have trained on. */
   public long steps() {
     return steps.get();
   }
@@ -131,20 +145,29 @@ public final class SiteTraining {
   /**
    * Evaluates the final model, and beside it the local-only baseline, which is trained here for as
    * many steps as the site made in the run and then discarded. Blocks.
+   *
+   * @param start the run's initial θ; empty for none
+   * @param stepsMade the site's steps in the run, also before restarts
    */
-  public SiteReport report(String site, float[] theta, double seconds, boolean isDataChanged) {
+  public SiteReport report(
+      String site,
+      float[] start,
+      float[] theta,
+      long stepsMade,
+      double seconds,
+      boolean isDataChanged) {
     int rows = split.train().size();
     if (test.isEmpty()) {
       return new SiteReport(
-          site, rows, steps(), TestScore.NONE, TestScore.NONE, isDataChanged, "no test.csv");
+          site, rows, stepsMade, TestScore.NONE, TestScore.NONE, isDataChanged, "no test.csv");
     }
-    RunAssembly isolated = assembly(new AtomicLong());
-    long updates = steps() / run.steps().perUpdate();
+    RunAssembly isolated = assembly(start, () -> {});
+    long updates = stepsMade / run.steps().perUpdate();
     float[] alone = new LocalOnlyBaseline(isolated, seconds).model(0, updates);
     return new SiteReport(
         site,
         rows,
-        steps(),
+        stepsMade,
         TestScore.of(model, theta, test.get()),
         TestScore.of(model, alone, test.get()),
         isDataChanged,

@@ -28,7 +28,7 @@ public record TestScore(
   private static final int BATCH_ROWS = 256;
 
   /** Evaluates θ on {@code test}. */
-  static TestScore of(ModelDescription description, float[] parameters, DataSet test) {
+  public static TestScore of(ModelDescription description, float[] parameters, DataSet test) {
     try (Model model = description.create(BATCH_ROWS);
         ParameterVector theta = ParameterVector.allocate(parameters.length);
         Batch batch = Batch.allocate(BATCH_ROWS, test.features())) {

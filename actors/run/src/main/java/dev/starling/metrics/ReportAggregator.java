@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
@@ -51,7 +50,6 @@ public final class ReportAggregator {
   private final Map<String, NodeReport> whileRunning = new HashMap<>();
 
   private final Map<String, ScoredModels> scores = new HashMap<>();
-  private final Map<String, Integer> validationRows = new HashMap<>();
   private final ModelRanking ranking = new ModelRanking();
 
   /** Departed nodes; their later reports are ignored. */
@@ -99,7 +97,6 @@ public final class ReportAggregator {
     if (!gone.contains(node)) {
       forgetOthers(scores.put(node, scored), scored.scores());
       samples = Math.max(samples, setSize);
-      validationRows.put(node, setSize);
       for (LearnerScore each : scored.scores()) {
         ranking.add(
             each.learner(), each.accuracy(), each.loss(), each.updates(), each.quarantined());
@@ -298,27 +295,7 @@ public final class ReportAggregator {
     if (isSharedLimitReached(progress)) {
       return Optional.of(RunEnd.UPDATES);
     }
-    if (run.data().isAtSites()) {
-      return earlyEnd
-          .after(pooled(LearnerScore::accuracy), pooled(LearnerScore::loss))
-          .map(RunEnd::of);
-    }
     return earlyEnd.after(progress.accuracyMin(), progress.lossMax()).map(RunEnd::of);
-  }
-
-  /** Returns a score over the validation rows of all sites; NaN if none releases its score. */
-  private double pooled(ToDoubleFunction<LearnerScore> figure) {
-    double sum = 0;
-    double rows = 0;
-    for (Map.Entry<String, ScoredModels> site : scores.entrySet()) {
-      for (LearnerScore score : site.getValue().scores()) {
-        if (!score.quarantined() && Double.isFinite(figure.applyAsDouble(score))) {
-          sum += validationRows.get(site.getKey()) * figure.applyAsDouble(score);
-          rows += validationRows.get(site.getKey());
-        }
-      }
-    }
-    return sum / rows;
   }
 
   /** Returns whether every node with learners has ended its burn-in; false for one learner. */

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.agrona.concurrent.EpochClock;
 
 /**
@@ -32,8 +33,8 @@ import org.agrona.concurrent.EpochClock;
  * writes before it releases never releases without a record. Every method throws an {@link
  * UncheckedIOException} if the file cannot be read or written.
  *
- * <p>The log is also the site's memory of finished runs and used requests, which protects against
- * replay across restarts. Thread-safe.
+ * <p>The log is also the site's memory of finished runs, which protects against replay across
+ * restarts. Thread-safe.
  */
 public final class AuditLog {
   public static final String FILE = "audit.jsonl";
@@ -41,24 +42,32 @@ public final class AuditLog {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String EVENT = "event";
   private static final String RUN = "run";
-  private static final String REQUEST = "request";
   private static final String ENDED = "ended";
 
-  private final Path file;
+  private final Consumer<String> appender;
   private final EpochClock clock;
   private final Set<String> endedRuns = new HashSet<>();
-  private final Set<String> usedRequests = new HashSet<>();
 
-  /** Reads the existing log, if any. */
+  /** Opens the log in a site's directory, and reads what it holds already. */
   public AuditLog(Path siteDirectory, EpochClock clock) {
-    file = siteDirectory.resolve(FILE);
-    this.clock = clock;
-    if (Files.exists(file)) {
-      readBack();
+    this(List.of(), line -> append(siteDirectory.resolve(FILE), line), clock);
+    if (Files.exists(siteDirectory.resolve(FILE))) {
+      readBack(siteDirectory.resolve(FILE));
     }
   }
 
-  private void readBack() {
+  /**
+   * Opens a log that is kept elsewhere.
+   *
+   * @param appender must store a line durably, or throw
+   */
+  public AuditLog(List<String> earlierLines, Consumer<String> appender, EpochClock clock) {
+    this.appender = appender;
+    this.clock = clock;
+    earlierLines.forEach(line -> remember(parse(line)));
+  }
+
+  private void readBack(Path file) {
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
@@ -82,9 +91,6 @@ public final class AuditLog {
   private void remember(JsonNode entry) {
     if (entry.path(EVENT).asText().equals(ENDED)) {
       endedRuns.add(entry.path(RUN).asText());
-    }
-    if (entry.has(REQUEST)) {
-      usedRequests.add(entry.get(REQUEST).asText());
     }
   }
 
@@ -115,24 +121,25 @@ public final class AuditLog {
     record(ENDED, runId, Map.of("outcome", outcome));
   }
 
+  public synchronized boolean hasEnded(String runId) {
+    return endedRuns.contains(runId);
+  }
+
   /** Refuses a run that has ended at this site. A site that only left a run may return to it. */
-  public synchronized void requireNotEnded(String runId) {
-    if (endedRuns.contains(runId)) {
+  public void requireNotEnded(String runId) {
+    if (hasEnded(runId)) {
       throw new RefusedException(
           Rule.REPLAY, "run " + RefusedException.quote(runId) + " has already ended at this site");
     }
   }
 
   /**
-   * Records a request that counts only once.
+   * Records a request.
    *
-   * @throws RefusedException if the log already holds {@code requestId}
+   * @param requestId the same in every copy of the request
    */
-  public synchronized void recordOnce(String event, String runId, String requestId, String who) {
-    if (usedRequests.contains(requestId)) {
-      throw new RefusedException(Rule.REPLAY, "this site has received the same request before");
-    }
-    record(event, runId, Map.of(REQUEST, requestId, "from", who));
+  public void requested(String event, String runId, String requestId, String who) {
+    record(event, runId, Map.of("request", requestId, "from", who));
   }
 
   /**
@@ -148,11 +155,11 @@ public final class AuditLog {
     details.keySet().stream()
         .sorted()
         .forEach(name -> entry.putIfAbsent(name, JSON.valueToTree(details.get(name))));
-    append(entry.toString());
+    appender.accept(entry.toString());
     remember(entry);
   }
 
-  private void append(String line) {
+  private static void append(Path file, String line) {
     // Unlike a channel, a RandomAccessFile completes its write if the thread is interrupted.
     try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
       boolean isAtLineStart = out.length() == 0;
@@ -175,14 +182,23 @@ public final class AuditLog {
 
   /** Returns the SHA-256 of a file in hexadecimal, as {@code sha256sum} prints it. */
   public static String sha256(Path file) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-        in.transferTo(OutputStream.nullOutputStream());
-      }
-      return HexFormat.of().formatHex(digest.digest());
+    MessageDigest digest = newDigest();
+    try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+      in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException unreadable) {
       throw new UncheckedIOException("cannot read " + file, unreadable);
+    }
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  /** Returns the SHA-256 of some bytes in hexadecimal. */
+  public static String sha256(byte[] bytes) {
+    return HexFormat.of().formatHex(newDigest().digest(bytes));
+  }
+
+  private static MessageDigest newDigest() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException absent) {
       throw new IllegalStateException("every JDK has SHA-256", absent);
     }

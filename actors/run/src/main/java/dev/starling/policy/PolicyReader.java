@@ -46,6 +46,8 @@ final class PolicyReader {
           min-count = 5
           release.statistics = true
           release.scores = true
+          release.evaluation = false
+          require-approval = false
           privacy.public = []
           """);
 
@@ -134,6 +136,8 @@ final class PolicyReader {
         count("min-count"),
         flag("release.statistics"),
         flag("release.scores"),
+        flag("release.evaluation"),
+        flag("require-approval"),
         budget(),
         declaredPublic(),
         config.hasPath(MAPPING) ? config.getConfig(MAPPING) : ConfigFactory.empty());

@@ -12,17 +12,22 @@ public enum Rule {
   MIN_STEPS("min-steps"),
   MIN_SITES("min-sites"),
   RELEASE_STATISTICS("release.statistics"),
+  RELEASE_SCORES("release.scores"),
+  RELEASE_EVALUATION("release.evaluation"),
+  REQUIRE_APPROVAL("require-approval"),
   PRIVACY_BUDGET("privacy.budget"),
   /** DP-SGD requires a declared schema. */
   PRIVACY_SCHEMA("privacy.schema"),
   /** A run sets only the keys of the allow-list. */
   RUN_KEYS("run-keys"),
-  /** Frames between sites are encrypted. */
+  /** Models between sites are encrypted. */
   SEAL("seal"),
   /** A request is signed with a certificate of the site's authority. */
   SIGNATURE("signature"),
-  /** A request counts once. */
+  /** A run takes place once. */
   REPLAY("replay"),
+  /** A site takes part in one run at a time. */
+  BUSY("busy"),
   /** Only the site's own certificate stops the site, and only its submitter stops a run. */
   STOP("stop");
 

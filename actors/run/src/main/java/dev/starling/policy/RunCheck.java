@@ -5,6 +5,7 @@ import static dev.starling.policy.RefusedException.quote;
 import dev.starling.algorithm.Setting;
 import dev.starling.keys.Keys;
 import dev.starling.run.RunDescription;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -57,7 +58,8 @@ public final class RunCheck {
     }
   }
 
-  private void requireModel(String model) {
+  /** Checks the kind of a model. */
+  public void requireModel(String model) {
     String kind = model.split(":", 2)[0];
     if (!policy.models().contains(model) && !policy.models().contains(kind)) {
       throw new RefusedException(
@@ -66,7 +68,46 @@ public final class RunCheck {
     }
   }
 
-  /** Requires encrypted frames. */
+  /** Checks that the site scores a submitter's model, and may release the scores. */
+  public void requireEvaluation() {
+    if (!policy.releasesEvaluation()) {
+      throw new RefusedException(
+          Rule.RELEASE_EVALUATION,
+          "this site scores no model of a submitter, because such a model can reveal rows; its"
+              + " owner can set release.evaluation = true");
+    }
+    if (!policy.releasesScores()) {
+      throw new RefusedException(Rule.RELEASE_SCORES, "this site releases no scores");
+    }
+    if (!policy.releases(Release.SCORES, false)) {
+      throw new RefusedException(
+          Rule.PRIVACY_BUDGET,
+          "this site has a privacy budget, and releases scores only if privacy.public lists them");
+    }
+  }
+
+  /**
+   * Checks the other sites of a run.
+   *
+   * @param names may hold {@value SitePolicy#ANY}, which only a policy that accepts all peers
+   *     allows
+   */
+  public void requirePeers(Collection<String> names, String ownName) {
+    for (String name : names) {
+      if (!policy.allowsPeer(name) && !name.equals(ownName)) {
+        throw new RefusedException(Rule.PEERS, "this site does not train with " + quote(name));
+      }
+    }
+  }
+
+  /** Checks the least number of sites with which a run goes on. */
+  public void requireQuorum(int quorum) {
+    if (quorum < policy.minSites()) {
+      throw tooFew(Rule.MIN_SITES, "the run goes on with " + quorum + " sites", policy.minSites());
+    }
+  }
+
+  /** Requires encrypted models. */
   public void requireSealed(boolean isSealed) {
     if (!isSealed) {
       throw new RefusedException(

@@ -88,6 +88,11 @@ public final class RunKeys {
     return admitted;
   }
 
+  /** Returns the keys that a run may set, in alphabetical order. */
+  public static List<String> allowed() {
+    return ALLOWED.stream().sorted().toList();
+  }
+
   static boolean isDenseModel(String name) {
     return DENSE_MODEL.matcher(name).matches();
   }

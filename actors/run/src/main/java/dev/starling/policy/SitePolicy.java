@@ -21,6 +21,8 @@ import java.util.Set;
  * @param minSites least number of sites in a run, including this one
  * @param minCount least number of rows behind a released category, and of each class behind a
  *     released AUC
+ * @param releasesEvaluation whether a submitter may have a model of its own scored on the test rows
+ * @param requiresApproval whether the site's owner must approve each request by hand
  * @param budget privacy budget of all runs together; if present, every run uses DP-SGD
  * @param declaredPublic figures that may leave without noise, even under differential privacy
  * @param mapping the site's own names, spellings and units; not validated here
@@ -38,6 +40,8 @@ public record SitePolicy(
     int minCount,
     boolean releasesStatistics,
     boolean releasesScores,
+    boolean releasesEvaluation,
+    boolean requiresApproval,
     Optional<Budget> budget,
     Set<Release> declaredPublic,
     Config mapping) {

@@ -11,12 +11,9 @@ public final class BestModel {
   private double lowestLoss = Double.POSITIVE_INFINITY;
   private float[] theta;
 
-  /**
-   * Returns whether a run keeps its best models. A stage holds no model that could be scored, and a
-   * site would keep the model that suits its own rows best.
-   */
+  /** Returns whether a run keeps its best models. A stage holds no model that could be scored. */
   public static boolean isKeptIn(RunDescription run) {
-    return run.limits().patience() > 0 && !run.isStaged() && !run.data().isAtSites();
+    return run.limits().patience() > 0 && !run.isStaged();
   }
 
   /** Copies {@code model} if {@code loss} is the lowest so far; ignores NaN. */

@@ -38,7 +38,9 @@ public final class LearningRates {
    */
   public static OptimizerSettings ofBaselines(RunAssembly assembly) {
     RunDescription run = assembly.description();
-    return assembly.data().train().isSparse() ? run.steps().optimizer() : ofBaselines(run);
+    // Under DP-SGD no choice may depend on the rows, and their density does.
+    boolean isSparse = !run.privacy().isEnabled() && assembly.data().train().isSparse();
+    return isSparse ? run.steps().optimizer() : ofBaselines(run);
   }
 
   /**

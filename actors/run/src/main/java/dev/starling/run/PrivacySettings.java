@@ -1,10 +1,12 @@
 package dev.starling.run;
 
+import dev.starling.algorithm.Setting;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.privacy.PrivacyBudget;
 import dev.starling.privacy.RdpAccountant;
+import java.util.Optional;
 
 /**
  * Settings of DP-SGD, one for each key of the section {@code privacy}.
@@ -35,6 +37,18 @@ public record PrivacySettings(
 
   public boolean isEnabled() {
     return epsilon > 0;
+  }
+
+  /**
+   * Returns a warning if δ is at least 1 / rows. The definition then allows a mechanism to publish
+   * whole rows (Dwork and Roth 2014, section 2.3). The text does not state the number of rows.
+   */
+  public Optional<String> weakDeltaWarning(long rows) {
+    return isEnabled() && delta * rows >= 1
+        ? Optional.of(
+            "δ = %s is not below 1 / rows, so the guarantee allows whole rows to be revealed: lower --dp-delta"
+                .formatted(Setting.format(delta)))
+        : Optional.empty();
   }
 
   /** Returns the budget. Requires {@link #isEnabled}. */

@@ -185,7 +185,7 @@ public record RunDescription(
       Check.text("data.split", split);
     }
 
-    /** Returns whether the run is among sites, which take nothing from the coordinator on trust. */
+    /** Returns whether the run is among sites. */
     public boolean isAtSites() {
       return source.equals(SITES) && placement.isLocal();
     }

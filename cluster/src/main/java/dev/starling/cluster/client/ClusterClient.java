@@ -11,7 +11,6 @@ import akka.pattern.Patterns;
 import com.typesafe.config.Config;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
-import dev.starling.cluster.admission.Credentials;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
@@ -23,7 +22,6 @@ import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
-import dev.starling.cluster.site.SiteCalls;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.measure.LinkGathering;
 import dev.starling.measure.LinkPart;
@@ -32,8 +30,6 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -67,9 +63,6 @@ public final class ClusterClient implements AutoCloseable {
   private final HostPort contact;
   private volatile Runnable onWait = () -> {};
   private volatile boolean isSealing;
-
-  /** Gates of further nodes, which stand in for the contact node; see {@link #alsoContact}. */
-  private volatile List<ActorRef<CoordinatorMessage>> otherGates = List.of();
 
   private ClusterClient(
       ActorSystem<Void> system,
@@ -168,40 +161,7 @@ public final class ClusterClient implements AutoCloseable {
    * coordinator does not answer.
    */
   public ClusterStatus status() {
-    Iterator<ActorRef<CoordinatorMessage>> others = otherGates.iterator();
-    for (ActorRef<CoordinatorMessage> asked = gate; ; asked = others.next()) {
-      try {
-        return ask(asked, CoordinatorMessage.GetStatus::new);
-      } catch (NodeException silence) {
-        if (!others.hasNext() || Thread.currentThread().isInterrupted()) {
-          throw silence;
-        }
-      }
-    }
-  }
-
-  /**
-   * Lets {@link #status} and {@link #endRun} reach the cluster through these nodes too, in case the
-   * contact node leaves.
-   */
-  public void alsoContact(List<ClusterStatus.NodeStatus> nodes) {
-    otherGates =
-        nodes.stream()
-            .map(node -> HostPort.parse(node.address(), 0))
-            .filter(node -> !node.equals(contact))
-            .map(node -> NodeGate.path(system.name(), node))
-            .map(ActorRefResolver.get(system)::<CoordinatorMessage>resolveActorRef)
-            .toList();
-  }
-
-  /** Returns the means to call the cluster's sites as the holder of {@code credentials}. */
-  public SiteCalls sites(Credentials credentials) {
-    return new SiteCalls(system, credentials);
-  }
-
-  /** Returns whether the contact node runs as a site. */
-  public boolean isAtSite() {
-    return awaited(sites(Credentials.of(Optional.empty())).isSite(contact.toString(), TIMEOUT));
+    return ask(gate, CoordinatorMessage.GetStatus::new);
   }
 
   /** Informs the contact node of another node of its cluster. */
@@ -283,9 +243,7 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Asks the coordinator to end a run early, with a result; "" means the run in progress. */
   public void endRun(String runId) {
-    CoordinatorMessage end = new CoordinatorMessage.EndRun(runId);
-    gate.tell(end);
-    otherGates.forEach(other -> other.tell(end));
+    gate.tell(new CoordinatorMessage.EndRun(runId));
   }
 
   /** Asks the named node to leave the cluster, or all nodes for "". */

@@ -1,19 +1,15 @@
 package dev.starling.cluster.coordinator;
 
 import dev.starling.cluster.messages.CoordinatorMessage;
-import dev.starling.cluster.messages.RunBackup;
 import dev.starling.run.DataPlacement;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Pins learners to the nodes that hold their data. The assignment follows from each node's sample
@@ -59,31 +55,6 @@ final class DataAffinity {
     }
     placement = DataPlacement.divide(learners, byName);
     return Optional.of(placement);
-  }
-
-  /** Gives a site that joins a run among sites the first spare slot, if one is left. */
-  void admit(String site) {
-    if (placement.of(site).isEmpty()) {
-      IntStream.range(0, learners)
-          .filter(learner -> placement.owner(learner).isEmpty())
-          .findFirst()
-          .ifPresent(learner -> pin(site, learner));
-    }
-  }
-
-  /** Restores the spare slots that a previous coordinator gave to sites. */
-  void resume(RunBackup record) {
-    for (int learner = 0; learner < learners; learner++) {
-      if (record.nodeByLearner()[learner] >= 0 && placement.owner(learner).isEmpty()) {
-        pin(record.names().get(record.nodeByLearner()[learner]), learner);
-      }
-    }
-  }
-
-  private void pin(String site, int learner) {
-    List<DataPlacement.Share> shares = new ArrayList<>(placement.shares());
-    shares.add(new DataPlacement.Share(site, learner, 1, 0));
-    placement = new DataPlacement(true, shares);
   }
 
   /** Notes that a learner has left {@code node}; for a pinned learner, the node is leaving too. */

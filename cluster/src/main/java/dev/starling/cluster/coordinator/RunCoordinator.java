@@ -23,14 +23,12 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.WholeMessages;
 import dev.starling.cluster.placement.LearnerPlacement;
 import dev.starling.cluster.reporter.NodeReporter;
-import dev.starling.cluster.reporter.SiteControl;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.agrona.concurrent.NanoClock;
@@ -59,7 +57,6 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
 
   private final CoordinatorContext coordinator;
   private final CoordinatedShutdown ending;
-  private final Optional<SiteControl> site;
   private final BackupQuery backupQuery = new BackupQuery();
   private Set<ActorRef<ReporterMessage>> all = Set.of();
   private Set<ActorRef<ReporterMessage>> reachable = Set.of();
@@ -81,12 +78,8 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
   /** The membership events of the current run, or else of the last one. */
   private MembershipLog membershipLog = new MembershipLog(MembershipEvents.NONE);
 
-  private RunCoordinator(
-      ActorContext<CoordinatorMessage> context,
-      CoordinatorContext coordinator,
-      Optional<SiteControl> site) {
+  private RunCoordinator(ActorContext<CoordinatorMessage> context, CoordinatorContext coordinator) {
     super(context);
-    this.site = site;
     this.coordinator = coordinator;
     ending = CoordinatedShutdown.get(context.getSystem());
     ActorRef<Receptionist.Listing> listings =
@@ -99,21 +92,15 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     context.getSystem().receptionist().tell(Receptionist.subscribe(NodeReporter.KEY, listings));
   }
 
-  /**
-   * @param site present if the coordinator runs on a site, which screens each run first
-   */
   public static Behavior<CoordinatorMessage> create(
-      LearnerPlacement learners,
-      Membership membership,
-      NanoClock clock,
-      Optional<SiteControl> site) {
+      LearnerPlacement learners, Membership membership, NanoClock clock) {
     return WholeMessages.joined(
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
                     timers ->
                         new RunCoordinator(
-                            context, parts(context, timers, learners, membership, clock), site))));
+                            context, parts(context, timers, learners, membership, clock)))));
   }
 
   private static CoordinatorContext parts(
@@ -204,7 +191,6 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     boolean isNew = !backupQuery.isOver();
     backupQuery
         .conclude()
-        .filter(record -> refusalBySite(record.run()).isEmpty())
         .ifPresent(
             record -> {
               membershipLog = new MembershipLog(record.membershipEvents());
@@ -220,16 +206,9 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     return this;
   }
 
-  private Optional<String> refusalBySite(RunDescription run) {
-    return site.flatMap(control -> control.refusal(run));
-  }
-
   private Behavior<CoordinatorMessage> onSubmit(CoordinatorMessage.Submit submit) {
     String id = submit.run().id();
-    Optional<String> bySite = refusalBySite(submit.run());
-    if (bySite.isPresent()) {
-      submit.submitter().tell(new RunEvent.Refused(bySite.get()));
-    } else if (stopping) {
+    if (stopping) {
       submit.submitter().tell(new RunEvent.Refused("the cluster is shutting down"));
     } else if (lifecycle != null) {
       String refusal =
@@ -322,18 +301,10 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
       coordinator.timers().startSingleTimer(request, ASK_AGAIN);
       return this;
     }
-    if (site.isPresent() && (request.runId().isEmpty() || !site.get().mayEnd(request.runId()))) {
-      return this;
-    }
     return during(request.runId(), RunLifecycle::stop);
   }
 
   private Behavior<CoordinatorMessage> onStopNodes(CoordinatorMessage.StopNodes request) {
-    if (request.node().isEmpty() && site.isPresent()) {
-      // No site would leave, and the coordinator would refuse every later run.
-      site.get().refuseToLeave();
-      return this;
-    }
     if (request.node().isEmpty()) {
       stopping = true;
       during("", RunLifecycle::stopAndShutDown);

@@ -174,9 +174,6 @@ final class RunLifecycle {
                 return;
               }
               node.prepared(prepared.route());
-              if (run.isAtSites()) {
-                run.admitSite(node);
-              }
               run.stageAffinity().hear(node, prepared);
               run.spared().hear(node, prepared);
               run.statistics().welcome(node.name());
@@ -249,9 +246,6 @@ final class RunLifecycle {
       }
     }
     if (!isOver && run.isOver()) {
-      if (run.isAtSites()) {
-        run.tellNodes(run.mixMessage());
-      }
       run.tell(new RunEvent.Finished(run.result()));
       forget();
     }
@@ -262,10 +256,6 @@ final class RunLifecycle {
     coordinator.log().info("run {}: clocks start", run.id());
     clock.start(run.description().checkpoints().fromSeconds());
     run.nodes().forEach(this::beginOn);
-    if (run.isAtSites()) {
-      run.releaseUnplaced(clock.nowSeconds());
-      run.tellNodes(run.change(clock.nowSeconds()));
-    }
     tellBegun();
     records.send();
     timers.awaitEnd();
@@ -433,10 +423,7 @@ final class RunLifecycle {
   }
 
   void onTooSlow(TimerMessage.TooSlow slow) {
-    if (run.isAtSites() && run.phase() == RunPhase.ENDING) {
-      run.tellNodes(run.mixMessage());
-    }
-    abort("timed out " + slow.what() + missingAnswers(), false);
+    fail("timed out " + slow.what() + missingAnswers(), false);
   }
 
   /**
@@ -460,12 +447,6 @@ final class RunLifecycle {
   private void dismiss(RunNode node, String name, String cause) {
     if (node.becomesUnfit()) {
       node.named(name);
-      if (run.isAtSites()) {
-        // A site's learner is pinned, so no shard is allocated to a site that stays out.
-        String text = "site " + name + " does not take part: " + cause;
-        run.tell(new RunEvent.Placed(text, clock.nowSeconds()));
-        return;
-      }
       String line = "run {}: node {} failed and is told to leave: {}";
       coordinator.log().warn(line, run.id(), name, cause);
       node.tell(new ReporterMessage.Leave(false));
@@ -478,17 +459,6 @@ final class RunLifecycle {
   }
 
   private void fail(String cause, boolean isOfData) {
-    if (run.isAtSites() && !run.hasNotBegun() && !run.nodes().isEmpty()) {
-      // The other sites keep what they have learned, for which they may have spent a privacy
-      // budget.
-      run.tell(new RunEvent.Placed("the run ends early: " + cause, clock.nowSeconds()));
-      end(RunEnd.STOPPED);
-    } else {
-      abort(cause, isOfData);
-    }
-  }
-
-  private void abort(String cause, boolean isOfData) {
     coordinator.log().warn("run {} failed: {}", run.id(), cause);
     run.tellNodes(new ReporterMessage.Stop(run.id()));
     run.tell(

@@ -151,9 +151,6 @@ final class RunState {
     }
     phase = RunPhase.RUNNING;
     slots.resume(record);
-    if (isAtSites()) {
-      dataAffinity.resume(record);
-    }
     stageAffinity.resume(record);
     spared.resume(record);
     churn.resume(slots.incarnations());
@@ -236,32 +233,6 @@ final class RunState {
         node(holds.reporter()).flatMap(node -> dataAffinity.hear(node, holds, nodes.values()));
     known.ifPresent(placement -> description = description.withPlacement(placement));
     return known.isPresent();
-  }
-
-  boolean isAtSites() {
-    return description.data().isAtSites();
-  }
-
-  /** Pins a learner to a site that has prepared the run, unless it has one. */
-  void admitSite(RunNode site) {
-    dataAffinity.admit(site.name());
-  }
-
-  /** Marks the learners without a slot as away; in a run among sites these are the spare ones. */
-  void releaseUnplaced(double nowSeconds) {
-    for (int learner : slots.missing().toArray()) {
-      release(learner, nowSeconds);
-    }
-  }
-
-  /** Returns the order to mix the final models of the sites that have trained to the end. */
-  ReporterMessage.Mix mixMessage() {
-    return new ReporterMessage.Mix(
-        id(),
-        nodesThatAre(RunNode.State.ENDED).stream()
-            .filter(node -> !slots.on(node).isEmpty())
-            .map(node -> NodeAddress.text(node.address()))
-            .toList());
   }
 
   /** Returns whether learners are pinned to the nodes that hold their data. */

@@ -74,7 +74,7 @@ public final class StatusAnswer {
     List<ClusterStatus.NodeStatus> nodes = new ArrayList<>();
     for (ActorRef<ReporterMessage> reporter : reachable) {
       String address = NodeAddress.text(addresses.of(reporter));
-      // A submitter compares a site's name with its certificate, so no address may stand in for it.
+      // A node is listed once its name is known, so that no address stands in for the name.
       if (membership.knows(address) && (run == null || run.node(reporter).isEmpty())) {
         nodes.add(
             new ClusterStatus.NodeStatus(
@@ -118,8 +118,7 @@ public final class StatusAnswer {
         lost(membership, nodes),
         run.id(),
         run.phase().name(),
-        // Spare slots are not missing learners.
-        run.isAtSites() ? run.nodes().size() : run.size(),
+        run.size(),
         run.description().gossip().stalenessTarget(),
         run.statistics().latestProgress().map(List::of).orElse(List.of()),
         departures,

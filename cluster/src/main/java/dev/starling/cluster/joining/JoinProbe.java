@@ -16,9 +16,9 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -44,7 +44,8 @@ public final class JoinProbe {
    * @param tls this node's TLS settings; empty for plaintext
    * @param timeoutMs timeout for each address; at least 1
    * @return {@code node}, or its IP address if it was not found at the name's first address
-   * @throws NodeException with one line that gives the cause and the remedy
+   * @throws NodeException with one line that gives the cause and the remedy; a {@link
+   *     SiteFoundException} if the node is a site
    */
   public static HostPort require(HostPort node, Optional<TlsSettings> tls, int timeoutMs) {
     Optional<TlsIdentity> identity = tls.map(TlsIdentity::read);
@@ -58,20 +59,6 @@ public final class JoinProbe {
       }
       InetAddress found = socket.getInetAddress();
       return found.equals(addresses[0]) ? node : new HostPort(HostNames.number(found), node.port());
-    } catch (IOException fault) {
-      throw cannotConnect(node, fault);
-    }
-  }
-
-  /**
-   * Returns the certificate with which the node at this address completes a TLS handshake.
-   *
-   * @throws NodeException if the node does not answer, or either side rejects the other
-   */
-  public static X509Certificate certificateAt(HostPort node, TlsSettings tls, int timeoutMs) {
-    try (Socket socket = connect(node, addresses(node.host()), timeoutMs)) {
-      socket.setSoTimeout(timeoutMs);
-      return shakeHands(socket, node, TlsIdentity.read(tls));
     } catch (IOException fault) {
       throw cannotConnect(node, fault);
     }
@@ -136,16 +123,26 @@ public final class JoinProbe {
     }
   }
 
-  private static X509Certificate shakeHands(Socket plain, HostPort at, TlsIdentity identity)
+  private static void shakeHands(Socket plain, HostPort at, TlsIdentity identity)
       throws IOException {
     String node = at.toString();
     try {
       ShownCertificate shown = new ShownCertificate(identity.trust());
       SSLSocketFactory sockets = identity.sockets(shown);
       try (SSLSocket socket = (SSLSocket) sockets.createSocket(plain, at.host(), at.port(), true)) {
+        SSLParameters offer = socket.getSSLParameters();
+        offer.setApplicationProtocols(new String[] {SiteFoundException.PROTOCOL_NAME});
+        socket.setSSLParameters(offer);
         socket.startHandshake();
         identity.requireNameInCommon(shown.certificate().orElseThrow(), node);
-        return shown.certificate().orElseThrow();
+        if (SiteFoundException.PROTOCOL_NAME.equals(socket.getApplicationProtocol())) {
+          throw new SiteFoundException(node);
+        }
+      } catch (SocketTimeoutException slow) {
+        throw new NodeException(
+            "the node at %s accepted a connection, but did not complete the TLS handshake in time: try again if it is overloaded, or check that it uses TLS"
+                .formatted(node),
+            slow);
       } catch (IOException fault) {
         throw new NodeException(tlsProblem(node, identity, shown, fault), fault);
       }
@@ -189,7 +186,9 @@ public final class JoinProbe {
     socket.setSoTimeout(SILENCE_MS);
     socket.getOutputStream().write(PLAIN_GREETING);
     try {
-      socket.getInputStream().read();
+      if (socket.getInputStream().read() == SiteFoundException.PROTOCOL_NAME.charAt(0)) {
+        throw new SiteFoundException(node);
+      }
     } catch (SocketTimeoutException asItShouldBe) {
       return;
     }

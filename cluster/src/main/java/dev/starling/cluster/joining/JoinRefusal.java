@@ -41,8 +41,7 @@ public final class JoinRefusal {
               + seeds
               + " refused this node, which is "
               + own.text()
-              + ": its build or its akka.cluster settings differ, or one side is a site and the"
-              + " other has no certificate with the role site; see the cluster's log for details");
+              + ": its build or its akka.cluster settings differ; see the cluster's log for details");
     }
     return reason == CoordinatedShutdown.clusterJoinUnsuccessfulReason()
         ? Optional.of(

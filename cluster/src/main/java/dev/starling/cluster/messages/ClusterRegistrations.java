@@ -16,11 +16,6 @@ import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.cluster.seal.RunSecret;
-import dev.starling.federation.PrivacySpent;
-import dev.starling.federation.ScoreHistogram;
-import dev.starling.federation.SiteReport;
-import dev.starling.federation.SiteRequest;
-import dev.starling.federation.TestScore;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.group.Mean;
@@ -93,34 +88,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registerReporter(registry);
     registerEvents(registry);
     registerStaleness(registry);
-    registerSites(registry);
     registerProbes(registry);
-  }
-
-  private static void registerSites(Registry registry) {
-    registry
-        .record(380, SiteMessage.Stop.class)
-        .record(500, SiteMessage.Call.class)
-        .record(501, SiteMessage.Reply.class)
-        .record(502, SiteMessage.Survey.class)
-        .record(503, SiteMessage.Proposal.class)
-        .record(504, SiteMessage.GetOutcome.class)
-        .record(505, SiteMessage.GetTicket.class)
-        .record(506, SiteMessage.GetFinalModel.class)
-        .record(507, SiteMessage.Answer.class)
-        .record(508, SiteMessage.Unavailable.class)
-        .record(509, SiteMessage.Holdings.class)
-        .record(510, SiteMessage.Consent.class)
-        .record(511, SiteMessage.Ticket.class)
-        .record(512, SiteMessage.FinalModel.class)
-        .record(513, SiteMessage.Outcome.class)
-        .record(514, ReporterMessage.Mix.class)
-        .record(515, SiteRequest.class)
-        .record(516, SiteRequest.Participant.class)
-        .record(517, SiteReport.class)
-        .record(391, PrivacySpent.class)
-        .record(518, TestScore.class)
-        .record(519, ScoreHistogram.class);
   }
 
   private static void registerProbes(Registry registry) {

@@ -75,17 +75,6 @@ public interface ReporterMessage extends ControlMessage {
   /** Stops the clocks, drains frames in flight, and requests the final scores. */
   record Stop(String runId) implements ReporterMessage {}
 
-  /**
-   * Tells a site to mix its final model with those of the other sites.
-   *
-   * @param sites addresses of the sites that hosted a learner at the end
-   */
-  record Mix(String runId, List<String> sites) implements ReporterMessage {
-    public Mix {
-      sites = List.copyOf(sites);
-    }
-  }
-
   /** Requests a chunk of a local learner's parameters, starting at index {@code from}. */
   record ReadModel(String runId, int learner, int from, ActorRef<ModelPart> replyTo)
       implements ReporterMessage {}

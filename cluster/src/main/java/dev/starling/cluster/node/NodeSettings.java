@@ -10,7 +10,6 @@ import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.OnSplit;
-import dev.starling.cluster.site.Site;
 import dev.starling.cluster.tls.TlsSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Files;
@@ -45,7 +44,6 @@ import java.util.Optional;
  * @param redactsErrors whether exception messages, which may quote the node's files, stay in its
  *     own log; other machines then get the kind of problem and a reference into that log
  * @param advertised the public address of a node behind port forwarding; empty for none
- * @param site makes the node a site, which trains on its own table under its own policy
  */
 @RecordBuilder
 public record NodeSettings(
@@ -65,8 +63,7 @@ public record NodeSettings(
     Optional<TlsSettings> tls,
     Config overrides,
     boolean redactsErrors,
-    Optional<AdvertisedAddress> advertised,
-    Optional<Site> site)
+    Optional<AdvertisedAddress> advertised)
     implements NodeSettingsBuilder.With {
   public static final String DEFAULT_CLUSTER = "starling";
 
@@ -110,8 +107,7 @@ public record NodeSettings(
         .tls(Optional.empty())
         .overrides(ConfigFactory.empty())
         .redactsErrors(true)
-        .advertised(Optional.empty())
-        .site(Optional.empty());
+        .advertised(Optional.empty());
   }
 
   /** Returns a builder for the only node of one run, whose user gets full errors. */
@@ -129,11 +125,6 @@ public record NodeSettings(
     return advertised
         .map(AdvertisedAddress::control)
         .or(() -> port == 0 ? Optional.empty() : Optional.of(new HostPort(host, port)));
-  }
-
-  /** Returns a copy that runs as a site, and so redacts its errors. */
-  public NodeSettings asSite(Site opened) {
-    return with().data(Optional.empty()).redactsErrors(true).site(Optional.of(opened)).build();
   }
 
   /** Throws an {@link IllegalArgumentException} unless {@code cluster} is a valid name. */

@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
-import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.ClusterSingleton;
@@ -17,7 +16,6 @@ import com.typesafe.config.Config;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodeName;
-import dev.starling.cluster.admission.MemberScreen;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.client.NodeGate;
 import dev.starling.cluster.coordinator.RunCoordinator;
@@ -26,7 +24,6 @@ import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
 import dev.starling.cluster.joining.DownedWhileJoining;
-import dev.starling.cluster.joining.RoleCheck;
 import dev.starling.cluster.lane.LaneDispatcher;
 import dev.starling.cluster.lane.LaneGroup;
 import dev.starling.cluster.membership.FrozenNodeCheck;
@@ -40,10 +37,6 @@ import dev.starling.cluster.placement.LearnerPlacement;
 import dev.starling.cluster.probe.ProbeResponder;
 import dev.starling.cluster.reporter.NodeContext;
 import dev.starling.cluster.reporter.NodeReporter;
-import dev.starling.cluster.reporter.SiteControl;
-import dev.starling.cluster.site.Site;
-import dev.starling.cluster.site.SiteCalls;
-import dev.starling.cluster.site.SiteService;
 import dev.starling.run.InputLogs;
 import dev.starling.run.NodeData;
 import dev.starling.run.RunAssembly;
@@ -99,7 +92,6 @@ final class NodeStart {
   private Config akkaSettings(String lanesKey) {
     Map<String, Object> own = new HashMap<>();
     own.put(LaneDispatcher.LANES_KEY, lanesKey);
-    own.putAll(RoleCheck.settings(settings.tls(), settings.site().isPresent()));
     own.put("akka.cluster.roles", List.of(NodeName.role(settings.name())));
     own.put("akka.cluster.downing-provider-class", settings.onSplit().provider());
     if (mayBeListed) {
@@ -147,7 +139,6 @@ final class NodeStart {
           cluster
               .subscriptions()
               .tell(Subscribe.create(context.spawn(upListener(), "up"), SelfUp.class));
-          Optional<SiteControl> site = settings.site().map(own -> startSite(own, context));
           NodeContext parts =
               new NodeContext(
                   settings.name(),
@@ -157,7 +148,6 @@ final class NodeStart {
                   directory,
                   SystemNanoClock.INSTANCE,
                   new NodeData(settings.name(), settings.data(), opened),
-                  site,
                   settings.redactsErrors(),
                   inputLogs,
                   membership,
@@ -171,7 +161,7 @@ final class NodeStart {
                           // A restart is safe: the nodes hold all that the coordinator knows of a
                           // run.
                           Behaviors.supervise(
-                                  RunCoordinator.create(learners, membership, parts.clock(), site))
+                                  RunCoordinator.create(learners, membership, parts.clock()))
                               .onFailure(
                                   SupervisorStrategy.restart()
                                       .withLimit(MAX_COORDINATOR_FAULTS, Duration.ofMinutes(1))),
@@ -197,22 +187,6 @@ final class NodeStart {
           coordinator.complete(singleton);
           return Behaviors.empty();
         });
-  }
-
-  private SiteControl startSite(Site site, ActorContext<Void> context) {
-    Cluster cluster = Cluster.get(context.getSystem());
-    Runnable leave = () -> cluster.manager().tell(Leave.create(cluster.selfMember().address()));
-    SiteService service = new SiteService(site, settings.name(), context.getSystem(), leave);
-    settings
-        .tls()
-        .ifPresent(
-            tls ->
-                context.spawn(
-                    MemberScreen.create(tls, site.audit()),
-                    "member-screen",
-                    MemberScreen.DISPATCHER));
-    context.spawn(service.actor(), SiteCalls.ACTOR);
-    return service;
   }
 
   private Behavior<SelfUp> upListener() {

@@ -14,7 +14,6 @@ import dev.starling.run.NodeData;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -25,7 +24,6 @@ import org.agrona.concurrent.NanoClock;
  *
  * @param name the node's name, unique in the cluster
  * @param data locates the node's data
- * @param site present on a site, which trusts neither coordinator nor submitter
  * @param redactsErrors whether exception messages stay in the node's own log
  * @param inputLogs selects the learners whose inputs are recorded
  * @param membership cluster membership as this node observes it
@@ -40,7 +38,6 @@ public record NodeContext(
     Directory directory,
     NanoClock clock,
     NodeData data,
-    Optional<SiteControl> site,
     boolean redactsErrors,
     InputLogs inputLogs,
     Membership membership,

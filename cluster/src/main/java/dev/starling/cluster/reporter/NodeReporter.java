@@ -25,7 +25,6 @@ import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.WholeMessages;
 import dev.starling.measure.NodeMemory;
-import dev.starling.run.InputLogs;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
@@ -34,7 +33,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -78,9 +76,6 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private PeriodicReports reports;
   private boolean running;
 
-  /** Whether a site sends its validation scores to the coordinator. */
-  private boolean releasesLosses;
-
   private int connections;
 
   /** The final message of the run, kept for a coordinator that asks again; null before the end. */
@@ -120,7 +115,6 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
         .onMessage(ReporterMessage.Begin.class, m -> of(m.runId(), () -> begin(m.elapsedNs())))
         .onMessage(ReporterMessage.Change.class, m -> of(m.runId(), () -> change(m)))
         .onMessage(ReporterMessage.Stop.class, m -> of(m.runId(), this::stop))
-        .onMessage(ReporterMessage.Mix.class, m -> of(m.runId(), () -> mix(m)))
         .onMessage(ReporterMessage.Remember.class, this::onRemember)
         .onMessage(ReporterMessage.Recall.class, this::onRecall)
         .onMessage(ReporterMessage.ReadModel.class, this::onReadModel)
@@ -151,7 +145,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     connections = 0;
     run = null;
     endReports();
-    if (asked.data().placement().isUndivided() && node.site().isEmpty()) {
+    if (asked.data().placement().isUndivided()) {
       countOwn();
       return this;
     }
@@ -163,10 +157,6 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
             back -> asReporter.accept(() -> onResumed(back)),
             errors,
             log);
-    if (node.site().isPresent()) {
-      prepareSite(node.site().get(), prepare.run(), listener);
-      return this;
-    }
     tasks.whenDone(
         CompletableFuture.supplyAsync(
             () ->
@@ -178,30 +168,6 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
             blocking),
         this::onOpened);
     return this;
-  }
-
-  private void prepareSite(
-      SiteControl site, RunDescription proposed, PreparedRun.Listener listener) {
-    tasks.whenDone(
-        CompletableFuture.supplyAsync(() -> site.admit(proposed), blocking),
-        admitted -> {
-          releasesLosses = admitted.releasesLosses();
-          onOpened(
-              new PreparedRun(admitted.assembly(), admitted.secret(), InputLogs.NONE, listener));
-        });
-  }
-
-  /** Hands the final model of a site's learner to the site. */
-  private void mix(ReporterMessage.Mix mix) {
-    if (node.site().isEmpty() || run == null || running) {
-      return;
-    }
-    double seconds = end == null ? 0 : end.report().elapsedSeconds();
-    AtomicReference<float[]> theta = new AtomicReference<>(new float[0]);
-    tasks.whenDone(
-        node.onEachLane(lane -> lane.visit(learner -> theta.set(learner.model().toArray())))
-            .thenRunAsync(() -> node.site().get().finish(mix, theta.get(), seconds), blocking),
-        done -> {});
   }
 
   /** Counts the node's local samples, from which the coordinator assigns learners. */
@@ -395,7 +361,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private void onResumed(ResumedLearner back) {
     learners.onResumed(back.learner());
-    resumed.add(node.site().isPresent() ? SiteRedaction.of(back) : back, coordinator);
+    resumed.add(back, coordinator);
   }
 
   private void onFinished(int learner) {
@@ -437,9 +403,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   /** Sends a message whose size grows with the number of learners. */
   private void tellCoordinator(CoordinatorMessage message) {
-    CoordinatorMessage sent =
-        node.site().isPresent() ? SiteRedaction.of(message, releasesLosses) : message;
-    parts.tell(coordinator, sent, asked.learners());
+    parts.tell(coordinator, message, asked.learners());
   }
 
   private void endReports() {
@@ -476,10 +440,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private Behavior<ReporterMessage> onReadModel(ReporterMessage.ReadModel read) {
     int learner = read.learner();
-    if (node.site().isPresent()
-        || run == null
-        || !read.runId().equals(tasks.runId())
-        || end == null) {
+    if (run == null || !read.runId().equals(tasks.runId()) || end == null) {
       read.replyTo().tell(ModelPart.none(learner));
       return this;
     }
@@ -495,10 +456,6 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   }
 
   private Behavior<ReporterMessage> onLeave(ReporterMessage.Leave leave) {
-    if (node.site().isPresent()) {
-      blocking.execute(node.site().get()::refuseToLeave);
-      return this;
-    }
     log.info(leave.withAll() ? "told to end with the cluster" : "told to leave the cluster");
     (leave.withAll() ? node.end() : node.leave()).run();
     return this;

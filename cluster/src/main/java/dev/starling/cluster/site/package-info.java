@@ -1,23 +1,11 @@
 /**
- * The strict mode of a node, {@code node --site DIR}: the node trusts neither the submitter nor the
- * coordinator.
+ * Runs the protocol of {@link dev.starling.site} in real time, over one TCP port per site.
  *
- * <p>A run takes these steps, of which only the third involves the coordinator.
+ * <p>Sites use neither Akka nor Aeron. Akka Cluster needs a majority, and removes a member that was
+ * silent for seconds; Akka's remoting needs a connection back to every client; and both tie all
+ * parties to one build. A site's models are small, and TLS on an ordinary socket carries them.
  *
- * <ol>
- *   <li>Survey. Each site checks the submitter's signed request against its policy, and answers
- *       with its row count and, unless a schema is declared, its statistics.
- *   <li>Proposal. Each site checks the complete request, reads its table under the agreed schema,
- *       and answers with its warnings. The first site draws the key that encrypts the frames.
- *   <li>Training, as in any run with local data. Told to prepare, a site asks its peers for the
- *       ticket, which is the signed request and the key, and trains by that request alone. A site
- *       that joins or returns later gets the ticket in the same way.
- *   <li>Mixing. The sites fetch each other's final models, and each takes the mean.
- *   <li>Collection. The submitter fetches the mean, and what each policy releases of the reports.
- * </ol>
- *
- * <p>Akka does not tell an actor who sent a message. Every {@link
- * dev.starling.cluster.messages.SiteMessage.Call} is therefore signed, and its answer is encrypted
- * for the signer. Whatever a site tells the coordinator counts as released to the submitter.
+ * <p>Every connection is mutual TLS, unless all parties are on loopback. A site sends on the
+ * connection that it has opened to a peer, and answers a command on the command's connection.
  */
 package dev.starling.cluster.site;

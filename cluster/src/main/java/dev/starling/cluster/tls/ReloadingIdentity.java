@@ -71,7 +71,7 @@ public final class ReloadingIdentity {
   }
 
   /** Warns if the current identity expires soon or has expired, at most once a day. */
-  synchronized void checkExpiry(Instant now) {
+  public synchronized void checkExpiry(Instant now) {
     Optional<String> warning = current(now).expiryWarning(now);
     if (warning.isPresent() && !now.isBefore(nextExpiryWarning)) {
       nextExpiryWarning = now.plus(WARNING_INTERVAL);

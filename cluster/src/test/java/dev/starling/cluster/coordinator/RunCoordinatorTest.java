@@ -33,7 +33,6 @@ import dev.starling.cluster.reporter.NodeReporter;
 import dev.starling.cluster.seal.RunSecret;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.Test;
 
@@ -197,8 +196,7 @@ class RunCoordinatorTest {
                 allocation,
                 new SparingAllocation(allocation, member.system.address())),
             new Membership(SystemNanoClock.INSTANCE),
-            SystemNanoClock.INSTANCE,
-            Optional.empty()),
+            SystemNanoClock.INSTANCE),
         "coordinator",
         Props.empty());
   }

@@ -2,6 +2,7 @@ package dev.starling.ops;
 
 import dev.starling.data.NearestName;
 import dev.starling.ops.command.AlgorithmsCommand;
+import dev.starling.ops.command.ApproveCommand;
 import dev.starling.ops.command.BenchCommand;
 import dev.starling.ops.command.CertificateCommand;
 import dev.starling.ops.command.CompareCommand;
@@ -10,6 +11,7 @@ import dev.starling.ops.command.ConfigCommand;
 import dev.starling.ops.command.DoctorCommand;
 import dev.starling.ops.command.EvaluateCommand;
 import dev.starling.ops.command.ExperimentCommand;
+import dev.starling.ops.command.FetchCommand;
 import dev.starling.ops.command.LocalCommand;
 import dev.starling.ops.command.MemberCommand;
 import dev.starling.ops.command.NodeCommand;
@@ -61,6 +63,8 @@ final class Subcommands {
             of(MemberCommand.class, () -> new MemberCommand(console, interruption)),
             of(StatusCommand.class, () -> new StatusCommand(console, interruption)),
             of(StopCommand.class, () -> new StopCommand(console)),
+            of(FetchCommand.class, () -> new FetchCommand(console)),
+            of(ApproveCommand.class, () -> new ApproveCommand(console)),
             of(CertificateCommand.class, () -> new CertificateCommand(console)),
             of(ReplayCommand.class, () -> new ReplayCommand(console, interruption)),
             of(RunsCommand.class, () -> new RunsCommand(console, interruption)),

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code starling certificate}: makes an authority, requests and certificates. */
 @Command(
     name = "certificate",
-    header = "Makes the keys and certificates of sites and submitters.",
+    header = "Makes the keys and certificates of nodes, sites and submitters.",
     description = {
       "",
       "Each site and each submitter makes its own key and a request. The certificate"

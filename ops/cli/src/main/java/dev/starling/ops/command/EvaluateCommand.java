@@ -7,7 +7,13 @@ import dev.starling.data.source.DataSources;
 import dev.starling.data.text.TextCell;
 import dev.starling.model.Curvature;
 import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.options.ClusterOption;
+import dev.starling.ops.options.SiteSelectionOptions;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.sites.KnownSites;
+import dev.starling.ops.sites.SiteSelection;
+import dev.starling.ops.sites.SitesOutput;
+import dev.starling.ops.sites.SitesQueries;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.text.ScoreText;
@@ -17,11 +23,15 @@ import dev.starling.summary.ModelScore;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.SummaryJson;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code starling evaluate}: evaluates a saved model on a data set. */
 @Command(
@@ -41,7 +51,8 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  starling evaluate runs/20261120-071500-seed7",
       "  starling evaluate runs/20261120-071500-seed7/model.npy --data new.csv",
-      "  starling evaluate model.npy --data fashion-mini --model mlp:64 --part validation"
+      "  starling evaluate model.npy --data fashion-mini --model mlp:64 --part validation",
+      "  starling evaluate together --cluster 10.0.0.1 --sites --tls alice"
     })
 public final class EvaluateCommand implements Callable<Integer> {
   private final Console console;
@@ -111,6 +122,17 @@ public final class EvaluateCommand implements Callable<Integer> {
               + " add steps with this learning rate to one model.")
   private Double stepSize;
 
+  @Option(
+      names = "--sites",
+      description =
+          "Scores the model on the test rows of each site at --cluster, if its policy has"
+              + " release.evaluation = true. The model is sent to the sites; only scores come back.")
+  private boolean isAtSites;
+
+  @Mixin private ClusterOption cluster;
+  @Mixin private SiteSelectionOptions selection;
+  @Spec private CommandSpec spec;
+
   public EvaluateCommand(Console console) {
     this.console = console;
   }
@@ -118,6 +140,11 @@ public final class EvaluateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     JvmFlags.require();
+    if (isAtSites) {
+      return evaluateAtSites();
+    }
+    SiteSelectionOptions.refuse(spec, "needs --sites", ClusterOption.NAMES);
+    selection.requireUnused();
     if (stepSize != null && !(stepSize > 0 && Double.isFinite(stepSize))) {
       throw new IllegalArgumentException("--step-size must be above 0, was " + stepSize);
     }
@@ -137,6 +164,29 @@ public final class EvaluateCommand implements Callable<Integer> {
     printScores(evaluated.model(), evaluated.samples());
     if (stepSize != null) {
       printCurvature(evaluated.model(), evaluated.samples());
+    }
+    return ExitCode.OK.number();
+  }
+
+  private int evaluateAtSites() {
+    SiteSelectionOptions.refuse(
+        spec,
+        "cannot be combined with --sites: each site reads its own test.csv under the model's schema",
+        List.of(
+            "--data",
+            "--model",
+            "--seed",
+            "--target",
+            "--header",
+            "--encoding",
+            "--part",
+            "--step-size"));
+    SiteSelection selected = selection.selection();
+    SavedModel saved = SavedModel.open(file);
+    try (KnownSites sites = cluster.sites()) {
+      new SitesQueries(
+              sites, selected, new SitesOutput(console, format == OutputFormat.JSON, false))
+          .evaluate(saved);
     }
     return ExitCode.OK.number();
   }

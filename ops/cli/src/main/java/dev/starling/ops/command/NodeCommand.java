@@ -3,14 +3,14 @@ package dev.starling.ops.command;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
-import dev.starling.cluster.admission.SiteGate;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
-import dev.starling.cluster.site.Site;
+import dev.starling.cluster.site.Credentials;
+import dev.starling.cluster.site.SiteNode;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.keys.Keys;
 import dev.starling.ops.launch.LogLevels;
@@ -29,15 +29,18 @@ import dev.starling.ops.options.TransportOptions;
 import dev.starling.ops.options.WebOption;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.Versions;
+import dev.starling.ops.sites.RunningSite;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.TimelineOutput;
 import dev.starling.ops.web.ClusterPage;
+import dev.starling.site.SiteDirectory;
 import dev.starling.timeline.Timeline;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.agrona.concurrent.SystemEpochClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -152,7 +155,9 @@ public final class NodeCommand implements Callable<Integer> {
           "Runs the node as a site, which need not trust the submitter. DIR holds train.csv, and"
               + " optionally test.csv, the policy site.conf and the site's certificate. The site"
               + " takes part only in runs of 'starling train --sites' that its policy allows, and"
-              + " writes models, reports and audit.jsonl below DIR.")
+              + " writes models, reports and audit.jsonl below DIR. A site uses --port alone, and waits"
+              + " for its seeds for any time; the options of the data plane, --lanes, --on-split and"
+              + " --timeline have no effect.")
   private Path site;
 
   @Option(
@@ -220,7 +225,7 @@ public final class NodeCommand implements Callable<Integer> {
     }
     takePortOfBind();
     if (discover == null) {
-      return run(settings(cluster, List.of()));
+      return run(cluster, List.of());
     }
     if (port == 0) {
       throw new IllegalArgumentException("--discover needs a fixed --port to announce, not 0");
@@ -230,7 +235,27 @@ public final class NodeCommand implements Callable<Integer> {
           "--discover finds nodes on the local network only: with --advertise, use --join");
     }
     try (NearbyNodes nearby = NearbyNodes.find(discover, new HostPort(host(), port), console)) {
-      return run(settings(discover, nearby.seeds()));
+      return run(discover, nearby.seeds());
+    }
+  }
+
+  private int run(String clusterName, List<HostPort> found) throws InterruptedException {
+    return site == null
+        ? run(settings(clusterName, found))
+        : runSite(siteSettings(clusterName, found));
+  }
+
+  private int runSite(SiteNode.Settings settings) {
+    if (web.address().isEmpty()) {
+      return RunningSite.run(settings, console, interruption, node -> {}).number();
+    }
+    try (ClusterPage page = ClusterPage.open(web.address().get(), settings.cluster())) {
+      settings.credentials().settings().ifPresent(page::exportExpiryOf);
+      console.result().println("starling: watch it at " + page.url());
+      // Only its submitter stops a run among sites, so the page's button has no effect.
+      return RunningSite.run(
+              settings, console, interruption, node -> page.follow(node::status, runId -> {}))
+          .number();
     }
   }
 
@@ -308,58 +333,64 @@ public final class NodeCommand implements Callable<Integer> {
     return advertise.address(port, dataPort());
   }
 
-  private NodeSettings settings(String clusterName, List<HostPort> found) {
-    String host = host();
+  private List<HostPort> seeds(String host, List<HostPort> found) {
     Optional<HostPort> outside = advertised().map(AdvertisedAddress::control);
-    List<HostPort> ways =
+    List<HostPort> seeds =
         new ArrayList<>(
             JoinList.parse(
                 joins,
                 outside.map(HostPort::host).orElse(host),
                 outside.map(HostPort::port).orElse(port)));
-    ways.addAll(found);
-    Optional<TlsSettings> identity =
-        tls.settings().or(() -> Optional.ofNullable(site).flatMap(TlsSettings::in));
-    Optional<Site> opened = openSite(identity, host, outside.map(HostPort::host).orElse(host));
-    String nodeName =
-        opened
-            .map(this::nameOf)
-            .or(() -> Optional.ofNullable(name))
-            .orElseGet(() -> outside.orElse(new HostPort(host, Math.max(1, port))).toString());
-    NodeSettings settings =
-        NodeSettings.builder(clusterName, nodeName, host)
-            .port(port)
-            .dataPort(dataPort())
-            .lanes(lanes == null ? defaultLanes(clusterName, host) : lanes)
-            .data(Optional.ofNullable(data))
-            .aeronDirectory(driverParent())
-            .mtu(transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(host)))
-            .transport(transport.choice())
-            .joins(ways)
-            .onSplit(onSplit)
-            .tls(identity)
-            .redactsErrors(!fullErrors)
-            .advertised(advertised())
-            .build();
-    return opened.map(settings::asSite).orElse(settings);
+    seeds.addAll(found);
+    return seeds;
   }
 
-  private Optional<Site> openSite(Optional<TlsSettings> identity, String... hosts) {
-    if (site == null) {
-      return Optional.empty();
-    }
+  private NodeSettings settings(String clusterName, List<HostPort> found) {
+    String host = host();
+    HostPort address =
+        advertised().map(AdvertisedAddress::control).orElse(new HostPort(host, Math.max(1, port)));
+    return NodeSettings.builder(clusterName, name == null ? address.toString() : name, host)
+        .port(port)
+        .dataPort(dataPort())
+        .lanes(lanes == null ? defaultLanes(clusterName, host) : lanes)
+        .data(Optional.ofNullable(data))
+        .aeronDirectory(driverParent())
+        .mtu(transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(host)))
+        .transport(transport.choice())
+        .joins(seeds(host, found))
+        .onSplit(onSplit)
+        .tls(tls.settings())
+        .redactsErrors(!fullErrors)
+        .advertised(advertised())
+        .build();
+  }
+
+  private SiteNode.Settings siteSettings(String clusterName, List<HostPort> found) {
     if (data != null || fullErrors) {
       throw new IllegalArgumentException(
           (fullErrors ? "--full-errors" : "--data")
               + " trusts the submitter, and cannot be combined with --site");
     }
-    SiteGate.requireCertificate(identity, hosts);
-    return Optional.of(Site.open(site, identity, Versions.starling()));
+    NodeSettings.requireClusterName(clusterName);
+    String host = host();
+    Optional<HostPort> outside = advertised().map(AdvertisedAddress::control);
+    Credentials credentials = new Credentials(tls.settings().or(() -> TlsSettings.in(site)));
+    credentials.requireOfSite(host, outside.map(HostPort::host).orElse(host));
+    return new SiteNode.Settings(
+        new SiteDirectory(site, SystemEpochClock.INSTANCE),
+        credentials,
+        Versions.starling(),
+        clusterName,
+        nameOf(credentials),
+        host,
+        port,
+        outside,
+        seeds(host, found));
   }
 
   /** Returns the name in the site's certificate, or else --name, or else that of its directory. */
-  private String nameOf(Site opened) {
-    Optional<String> certified = opened.credentials().name();
+  private String nameOf(Credentials credentials) {
+    Optional<String> certified = credentials.name();
     if (name != null && !certified.orElse(name).equals(name)) {
       throw new IllegalArgumentException(
           "--name is "

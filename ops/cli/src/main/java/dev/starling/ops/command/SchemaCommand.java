@@ -6,13 +6,23 @@ import dev.starling.data.NearestName;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaDraft;
 import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.schema.SchemaMerge;
 import dev.starling.data.schema.SiteData;
 import dev.starling.data.schema.SiteMapping;
+import dev.starling.data.schema.SiteStatistics;
 import dev.starling.data.schema.SiteTables;
 import dev.starling.data.text.TextCell;
+import dev.starling.keys.Keys;
 import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.options.ClusterOption;
+import dev.starling.ops.options.SiteSelectionOptions;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.sites.KnownSites;
+import dev.starling.ops.sites.SiteSelection;
+import dev.starling.ops.sites.SitesOutput;
+import dev.starling.ops.sites.SitesQueries;
 import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.policy.SitePolicy;
 import dev.starling.saved.IoErrors;
 import java.io.IOException;
@@ -22,13 +32,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code starling schema}: proposes a schema for a table, or checks a table against one. */
 @Command(
@@ -38,8 +53,8 @@ import picocli.CommandLine.Parameters;
       "",
       "A schema names the columns, their categories and their ranges, so that sites encode their"
           + " tables alike without sharing rows. The proposed schema has no rare category and no"
-          + " extreme value. Edit it, and pass it to 'starling train --schema'. This command uses"
-          + " no network.",
+          + " extreme value. Edit it, and pass it to 'starling train --schema'. Only with --sites"
+          + " does this command use the network.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -48,13 +63,15 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  starling schema train.csv --target disease --out schema.json",
-      "  starling schema my-site --check schema.json"
+      "  starling schema my-site --check schema.json",
+      "  starling schema --cluster 10.0.0.1 --sites --target disease --tls alice"
     })
 public final class SchemaCommand implements Callable<Integer> {
   private final Console console;
 
   @Parameters(
       paramLabel = "FILE|DIR",
+      arity = "0..1",
       description =
           "A table with a header, or a site's directory, whose train.csv is read under its"
               + " site.conf.")
@@ -108,6 +125,24 @@ public final class SchemaCommand implements Callable<Integer> {
               + " warnings that a run would get.")
   private Path check;
 
+  @Option(
+      names = "--sites",
+      description =
+          "Prints the merged statistics of the training tables of the sites at --cluster. With --out,"
+              + " also writes the schema that a run would merge from them. Needs --target.")
+  private boolean isAtSites;
+
+  @Option(
+      names = "--format",
+      paramLabel = "text|json",
+      description = "With --sites: json prints the statistics as one JSON object.",
+      defaultValue = "text")
+  private OutputFormat format;
+
+  @Mixin private ClusterOption cluster;
+  @Mixin private SiteSelectionOptions selection;
+  @Spec private CommandSpec spec;
+
   public SchemaCommand(Console console) {
     this.console = console;
   }
@@ -115,6 +150,16 @@ public final class SchemaCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     requireValidOptions();
+    if (isAtSites) {
+      return mergeAtSites();
+    }
+    SiteSelectionOptions.refuse(spec, "needs --sites", ClusterOption.NAMES);
+    SiteSelectionOptions.refuse(spec, "needs --sites", List.of("--format"));
+    selection.requireUnused();
+    if (place == null) {
+      throw new IllegalArgumentException(
+          "name a table or a site's directory, or use --cluster HOST --sites");
+    }
     boolean isSite = Files.isDirectory(place);
     SitePolicy policy = isSite ? SitePolicy.read(place) : SitePolicy.DEFAULT;
     SiteMapping mapping = SiteMapping.of(policy.mapping().root().unwrapped());
@@ -124,6 +169,39 @@ public final class SchemaCommand implements Callable<Integer> {
       propose(tables, policy);
     } else {
       check(tables, SchemaJson.read(check));
+    }
+    return ExitCode.OK.number();
+  }
+
+  private int mergeAtSites() {
+    SiteSelectionOptions.refuse(
+        spec,
+        "cannot be combined with --sites: each site applies its own policy",
+        List.of("--check", "--min-rows"));
+    if (place != null || target == null) {
+      throw new IllegalArgumentException("--sites needs --target COLUMN, and no file or directory");
+    }
+    SiteSelection selected = selection.selection();
+    Map<String, String> settings =
+        new TreeMap<>(
+            Map.of(
+                Keys.TARGET.name(), target,
+                Keys.WITHOUT.name(), String.join(",", without),
+                Keys.CATEGORICAL.name(), String.join(",", categorical)));
+    settings.values().removeIf(String::isEmpty);
+    try (KnownSites sites = cluster.sites()) {
+      SitesOutput output = new SitesOutput(console, format == OutputFormat.JSON, false);
+      Map<String, SiteStatistics> bySite =
+          new SitesQueries(sites, selected, output).statistics(settings);
+      if (out != null) {
+        SchemaMerge.Result merged = SchemaMerge.merge(bySite, task == null ? "" : task);
+        merged
+            .warnings()
+            .forEach(
+                (site, texts) ->
+                    texts.forEach(text -> note("warning: site " + site + ": " + text)));
+        write(SchemaJson.write(merged.schema()));
+      }
     }
     return ExitCode.OK.number();
   }

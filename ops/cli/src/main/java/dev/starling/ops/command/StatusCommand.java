@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.nodes.StatusJson;
@@ -8,11 +9,13 @@ import dev.starling.ops.nodes.WatchedCluster;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,16 +52,34 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    CountDownLatch stop = new CountDownLatch(1);
     try (WatchedCluster watched =
         new WatchedCluster(cluster.connect(), cluster::connect, this::printForUser)) {
-      interruption.answerWith(stop::countDown);
-      do {
-        console.result().print(text(watched.status()));
-        console.result().flush();
-      } while (watch && !stop.await(1, TimeUnit.SECONDS));
+      show(watched.status(), watched::status);
+    } catch (SiteFoundException site) {
+      try (KnownSites sites = cluster.sites()) {
+        show(
+            sites.status(),
+            () -> {
+              sites.refresh();
+              return sites.status();
+            });
+      }
     }
     return ExitCode.OK.number();
+  }
+
+  private void show(ClusterStatus first, Supplier<ClusterStatus> next) throws InterruptedException {
+    CountDownLatch stop = new CountDownLatch(1);
+    interruption.answerWith(stop::countDown);
+    print(first);
+    while (watch && !stop.await(1, TimeUnit.SECONDS)) {
+      print(next.get());
+    }
+  }
+
+  private void print(ClusterStatus status) {
+    console.result().print(text(status));
+    console.result().flush();
   }
 
   private String text(ClusterStatus status) {

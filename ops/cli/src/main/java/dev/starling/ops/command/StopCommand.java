@@ -1,17 +1,19 @@
 package dev.starling.ops.command;
 
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.nodes.LeavingNode;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.sites.SiteStop;
+import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.terminal.Console;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Rule;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.ArgGroup;
@@ -68,14 +70,6 @@ public final class StopCommand implements Callable<Integer> {
             "cannot stop group %s: a member ends with its trainer, so end the training scripts"
                 .formatted(status.runId()));
       }
-      Optional<SiteStop> sites =
-          client.isAtSite()
-              ? Optional.of(new SiteStop(client, client.sites(cluster.credentials())))
-              : Optional.empty();
-      if (what.allNodes && sites.isPresent()) {
-        throw new RefusedException(
-            Rule.STOP, "each site is stopped with its own certificate: use --node NAME");
-      }
       if (what.allNodes) {
         client.endRun("");
         client.stopNodes("");
@@ -85,26 +79,45 @@ public final class StopCommand implements Callable<Integer> {
                 + " to shut down"
                 + (status.runId().isEmpty() ? "" : ", with the results of run " + status.runId()));
       } else if (!what.node.isEmpty()) {
-        letLeave(nodeCalled(what.node, status), status, client, sites);
+        letLeave(nodeCalled(what.node, status), status, client);
       } else if (status.runId().isEmpty()) {
         say("no run is in progress");
       } else {
-        sites.ifPresentOrElse(
-            signed -> signed.stopRun(status), () -> client.endRun(status.runId()));
+        client.endRun(status.runId());
         say("asked run " + status.runId() + " to stop");
       }
-      return ExitCode.OK.number();
+    } catch (SiteFoundException site) {
+      stopAmongSites();
+    }
+    return ExitCode.OK.number();
+  }
+
+  private void stopAmongSites() {
+    if (what.allNodes) {
+      throw new RefusedException(
+          Rule.STOP, "each site is stopped with its own certificate: use --node NAME");
+    }
+    try (KnownSites sites = cluster.sites()) {
+      if (what.node.isEmpty()) {
+        SortedSet<String> runs = sites.stopRuns();
+        say(
+            runs.isEmpty()
+                ? "no run is in progress"
+                : "asked run " + String.join(" and run ", runs) + " to stop");
+      } else {
+        NodeStatus site = nodeCalled(what.node, sites.status());
+        sites.stopSite(site.name(), site.address());
+        say("site " + site.name() + " shuts down");
+      }
     }
   }
 
-  private void letLeave(
-      NodeStatus leaving, ClusterStatus status, ClusterClient client, Optional<SiteStop> sites) {
+  private void letLeave(NodeStatus leaving, ClusterStatus status, ClusterClient client) {
     Optional<NodeStatus> other =
         status.nodes().stream()
             .filter(node -> node.isReachable() && !node.address().equals(leaving.address()))
             .findFirst();
-    sites.ifPresentOrElse(
-        signed -> signed.stopSite(leaving), () -> client.stopNodes(leaving.address()));
+    client.stopNodes(leaving.address());
     if (other.isEmpty()) {
       say("asked node " + leaving.name() + " to shut down; it is the last node of its cluster");
       return;

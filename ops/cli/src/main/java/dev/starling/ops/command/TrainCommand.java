@@ -2,20 +2,26 @@ package dev.starling.ops.command;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
-import dev.starling.cluster.admission.Credentials;
 import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.JvmFlags;
+import dev.starling.cluster.site.Credentials;
+import dev.starling.cluster.site.Party;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.config.RunConfig;
 import dev.starling.keys.Keys;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ClusterOption;
+import dev.starling.ops.options.SiteSelectionOptions;
 import dev.starling.ops.options.TlsOptions;
 import dev.starling.ops.options.TrainOptions;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.process.RunFailedException;
+import dev.starling.ops.process.Versions;
 import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.sites.SitesRequest;
 import dev.starling.ops.sites.SitesRun;
 import dev.starling.ops.terminal.Console;
@@ -77,6 +83,8 @@ public final class TrainCommand implements Callable<Integer> {
   private final Interruption interruption;
 
   @Mixin private TrainOptions options;
+
+  @Mixin private SiteSelectionOptions selection;
 
   @ArgGroup(exclusive = false)
   private Standing standing;
@@ -158,6 +166,7 @@ public final class TrainCommand implements Callable<Integer> {
     if (standing != null && standing.isAtSites) {
       return trainAtSites();
     }
+    selection.requireUnused();
     if (standing != null && options.isResume()) {
       Optional<TrainRequest> abandoned = options.abandoned();
       if (abandoned.isPresent()) {
@@ -189,20 +198,31 @@ public final class TrainCommand implements Callable<Integer> {
         request, new RemoteTrainer(request, () -> reach(request.config()), console, interruption));
   }
 
-  private int trainAtSites() throws InterruptedException {
-    SitesRequest request = options.sitesRequest();
-    RunConfig config = request.config().own();
+  private int trainAtSites() {
+    SitesRequest request = options.sitesRequest(selection.selection());
     JvmFlags.require();
-    try (ClusterClient cluster = reach(config)) {
-      Credentials credentials = Credentials.of(standing.identity(config));
-      SitesRun run = new SitesRun(request, cluster, credentials, console, interruption);
+    Credentials credentials = new Credentials(standing.identity(request.config().own()));
+    Party self = Party.ofCommand(credentials, Versions.starling(), standing.name);
+    try (KnownSites sites =
+        new KnownSites(self, HostPort.parse(standing.node, NodePorts.DEFAULT_CONTROL))) {
+      SitesRun run = new SitesRun(sites, options.sitesOutput(console));
       boolean isSealed = standing.seal != Seal.OFF;
-      return (options.isDryRun() ? run.dryRun(isSealed) : run.execute(isSealed)).number();
+      return (options.isDryRun()
+              ? run.dryRun(request, isSealed)
+              : run.train(request, isSealed, interruption))
+          .number();
     }
   }
 
   private ClusterClient reach(RunConfig config) {
-    ClusterClient cluster = standing.connect(config);
+    ClusterClient cluster;
+    try {
+      cluster = standing.connect(config);
+    } catch (SiteFoundException site) {
+      throw new RunFailedException(
+          "refused by rule signature: a site trains only by a signed request: submit with starling train --sites",
+          site);
+    }
     cluster.onWait(() -> console.people().println(ClusterOption.WAITING));
     return cluster;
   }

@@ -5,6 +5,7 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.DriverNeeds;
 import dev.starling.cluster.aeron.LinkTransport;
+import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.probe.DataPath;
 import dev.starling.cluster.probe.PeerProber;
 import java.util.ArrayList;
@@ -66,6 +67,13 @@ public final class PeerChecks {
       findings.addAll(diagnose("out", THIS_MACHINE, node, peer.roundTripNs(), prober.sendTo(peer)));
       findings.addAll(
           diagnose("in", node, THIS_MACHINE, peer.roundTripNs(), prober.receiveFrom(peer)));
+    } catch (SiteFoundException site) {
+      findings.add(
+          Finding.ok(
+              subject,
+              "a site accepts connections at "
+                  + address
+                  + "; node --site tests the way back when it starts"));
     } catch (NodeException fault) {
       findings.add(Finding.fault(subject, fault.getMessage(), ""));
     }

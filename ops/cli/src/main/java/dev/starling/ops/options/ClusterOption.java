@@ -3,9 +3,13 @@ package dev.starling.ops.options;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
-import dev.starling.cluster.admission.Credentials;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.cluster.site.Credentials;
+import dev.starling.cluster.site.Party;
+import dev.starling.ops.process.Versions;
+import dev.starling.ops.sites.KnownSites;
+import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -20,6 +24,16 @@ public final class ClusterOption {
   public static final String WAITING =
       "starling: the cluster's coordinator is not responding: waiting for it or for its"
           + " replacement";
+
+  /** The options that need {@code --sites} in a command that otherwise uses no network. */
+  public static final List<String> NAMES =
+      List.of(
+          "--cluster",
+          "--cluster-name",
+          "--tls",
+          "--tls-key",
+          "--tls-certificate",
+          "--tls-authority");
 
   @Option(
       names = "--cluster",
@@ -37,9 +51,11 @@ public final class ClusterOption {
 
   @Mixin private TlsOptions tls;
 
-  /** Returns the credentials with which the command signs its requests to sites. */
-  public Credentials credentials() {
-    return Credentials.of(tls.settings());
+  /** Connects to the site given by {@code --cluster}, and finds the others. */
+  public KnownSites sites() {
+    return new KnownSites(
+        Party.ofCommand(new Credentials(tls.settings()), Versions.starling(), name),
+        HostPort.parse(node, NodePorts.DEFAULT_CONTROL));
   }
 
   /** Connects to the cluster through the node given by {@code --cluster}. */

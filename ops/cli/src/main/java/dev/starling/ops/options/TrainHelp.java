@@ -27,6 +27,9 @@ public final class TrainHelp {
           "--tls-authority",
           "--seal",
           "--sites",
+          "--only-sites",
+          "--min-sites",
+          "--wait",
           "--jvms");
 
   private TrainHelp() {}

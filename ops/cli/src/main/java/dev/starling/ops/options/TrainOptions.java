@@ -8,6 +8,8 @@ import dev.starling.ops.resume.EarlierRun;
 import dev.starling.ops.resume.StoppedRun;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.runs.RunStore;
+import dev.starling.ops.sites.SiteSelection;
+import dev.starling.ops.sites.SitesOutput;
 import dev.starling.ops.sites.SitesRequest;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
@@ -116,7 +118,7 @@ public final class TrainOptions {
    *
    * @throws IllegalArgumentException as {@link #request}
    */
-  public SitesRequest sitesRequest() {
+  public SitesRequest sitesRequest(SiteSelection selection) {
     ParseResult parsed = spec.commandLine().getParseResult();
     for (String option : List.of("--resume", "--web", "--timeline", "--average", "--compare")) {
       if (parsed.hasMatchedOption(option)) {
@@ -129,11 +131,14 @@ public final class TrainOptions {
     try {
       return new SitesRequest(
           new SiteConfig(Optional.ofNullable(file), TrainKeyOption.overrides(sets, given)),
-          format == OutputFormat.JSON,
-          quiet);
+          selection);
     } catch (IllegalArgumentException fault) {
       throw namingTheOption(fault, given);
     }
+  }
+
+  public SitesOutput sitesOutput(Console console) {
+    return new SitesOutput(console, format == OutputFormat.JSON, quiet);
   }
 
   /** Returns whether {@code --resume} was given. */

@@ -172,19 +172,6 @@ public final class LongRunningNode {
                 String.join(" and ", node.dataAddresses()),
                 settings.lanes(),
                 settings.lanes() == 1 ? "lane" : "lanes"));
-    if (settings.site().isPresent()) {
-      say(
-          "site "
-              + settings.site().get().directory()
-              + ": runs and releases are recorded in audit.jsonl");
-      say(
-          "submit a run with: starling train --cluster "
-              + node.address()
-              + nameOption()
-              + " --sites --target COLUMN"
-              + (settings.tls().isPresent() ? " --tls DIR" : ""));
-      return;
-    }
     say("add nodes with: starling node --join " + node.address() + nameOption());
     say(
         "submit a run with: starling train --cluster "

@@ -1,188 +1,215 @@
 package dev.starling.ops.sites;
 
-import dev.starling.cluster.NodeName;
-import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.SiteMessage;
-import dev.starling.cluster.site.SiteCalls;
+import dev.starling.cluster.site.SiteClient;
+import dev.starling.federation.SiteFault;
+import dev.starling.federation.SiteRequest;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.RunFailedException;
-import java.time.Duration;
+import dev.starling.site.Answer;
+import dev.starling.site.Answer.KnownSite;
+import dev.starling.site.Question;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.BiConsumer;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
-import org.agrona.concurrent.SystemEpochClock;
+import org.agrona.concurrent.SystemNanoClock;
 
-/** Puts questions to all sites of a cluster at once. Blocks. */
+/**
+ * The selected sites that are still in a request. Puts a question to all at once, waits for those
+ * that are away or await approval, and leaves out those that refuse as far as the selection allows.
+ * Blocks. Not thread-safe.
+ */
 final class SiteGroup {
-  /** A site may read a large table before it answers. */
-  private static final Duration READING = Duration.ofMinutes(2);
+  private static final long RETRY_MS = 1_000;
 
-  private static final Duration ANSWERING = Duration.ofSeconds(12);
-  private static final long POLL_MS = 250;
-
-  private final SiteCalls calls;
-  private final SortedMap<String, String> addresses;
-
-  /**
-   * @param addresses by site name
-   */
-  SiteGroup(SiteCalls calls, SortedMap<String, String> addresses) {
-    this.calls = calls;
-    this.addresses = addresses;
-  }
+  private final SiteClient client;
+  private final SiteSelection selection;
+  private final SitesOutput output;
+  private final String failure;
+  private final int required;
+  private final SortedMap<String, KnownSite> sites = new TreeMap<>();
+  private final SortedMap<String, SiteFault> leftOut = new TreeMap<>();
 
   /**
-   * Returns the nodes of a cluster, after checking that all are sites and that none is training.
-   *
-   * @throws RunFailedException otherwise
+   * @param needsAll whether one site's refusal ends the request, unless the selection says
+   *     otherwise
+   * @param failure the first words of an error
+   * @throws RunFailedException if too few sites can be reached
    */
-  static SiteGroup of(ClusterStatus status, SiteCalls calls) {
-    if (!status.runId().isEmpty()) {
-      throw cannotStart(
-          "run " + status.runId() + " is in progress: stop it or wait for it to finish");
-    }
-    if (status.nodes().isEmpty()) {
-      throw cannotStart("no site is ready yet");
-    }
-    SortedMap<String, String> addresses = new TreeMap<>();
-    for (ClusterStatus.NodeStatus node : status.nodes()) {
-      if (addresses.put(node.name(), node.address()) != null) {
-        throw cannotStart("two sites are called " + node.name() + ": each needs a name of its own");
-      }
-    }
-    addresses.forEach((name, address) -> requireSite(calls, name, address));
-    return new SiteGroup(calls, addresses);
-  }
-
-  private static void requireSite(SiteCalls calls, String name, String address) {
-    String node = "node " + NodeName.withAddress(name, address);
-    try {
-      if (!calls.isSite(address, ANSWERING).join()) {
-        throw cannotStart(node + " is not a site: start it with --site DIR");
-      }
-    } catch (CompletionException silence) {
-      throw new RunFailedException(
-          "the run cannot start: "
-              + node
-              + " does not answer: the submitter must reach every site's TCP port, and they its",
-          silence);
-    }
-  }
-
-  private static RunFailedException cannotStart(String reason) {
-    return new RunFailedException("the run cannot start: " + reason, null);
-  }
-
-  /**
-   * Asks each site to agree to the end of a run, without waiting.
-   *
-   * @param onAnswer runs after each site's answer, on any thread
-   */
-  @SuppressWarnings("FutureReturnValueIgnored") // The futures never fail.
-  void stopRun(String runId, Runnable onAnswer) {
-    addresses.values().forEach(address -> calls.stopRun(address, runId).thenRun(onAnswer));
-  }
-
-  Set<String> names() {
-    return addresses.keySet();
-  }
-
-  /**
-   * Returns every site's answer, by name.
-   *
-   * @throws RunFailedException with the reasons of all sites that refuse or stay silent
-   */
-  <T> SortedMap<String, T> askAll(SiteMessage.Question question, Class<T> type) {
-    SortedMap<String, T> answers = new TreeMap<>();
-    Map<String, List<String>> sitesByReason = new LinkedHashMap<>();
-    boolean isOfData = false;
-    for (Map.Entry<String, SiteCalls.Response> each : ask(names(), question, READING).entrySet()) {
-      SiteCalls.Response response = each.getValue();
-      Optional<String> objection = objection(each.getKey(), response, type);
-      if (objection.isEmpty()) {
-        answers.put(each.getKey(), response.as(type).orElseThrow());
+  SiteGroup(
+      KnownSites known,
+      SiteSelection selection,
+      boolean needsAll,
+      String failure,
+      SitesOutput output) {
+    client = known.client();
+    this.selection = selection;
+    this.output = output;
+    this.failure = failure;
+    SortedMap<String, SiteFault> faults = new TreeMap<>();
+    selection.names().forEach(name -> faults.put(name, unknown(known)));
+    for (KnownSite site :
+        known.all().stream().filter(each -> selection.includes(each.name())).toList()) {
+      if (!site.isConnected() && selection.names().isEmpty()) {
+        output.warn("site " + site.name() + " is not asked: no other site is connected to it");
+      } else if (sites.put(site.name(), site) != null) {
+        throw new RunFailedException(
+            SitesText.plain(
+                failure
+                    + ": two sites are called "
+                    + site.name()
+                    + ": each needs a name of its own"),
+            null);
       } else {
-        sitesByReason
-            .computeIfAbsent(objection.get(), reason -> new ArrayList<>())
-            .add(each.getKey());
-        isOfData |= response.isOfData();
+        faults.remove(site.name());
+        known.fault(site).ifPresent(fault -> faults.put(site.name(), closed(fault)));
       }
     }
-    if (sitesByReason.isEmpty()) {
-      return answers;
-    }
-    String reasons =
-        sitesByReason.entrySet().stream()
-            .map(reason -> named(reason.getValue()) + ": " + reason.getKey())
-            .collect(Collectors.joining("; "));
-    throw new RunFailedException(
-        "the run cannot start: " + reasons, null, isOfData ? ExitCode.DATA : ExitCode.FAILED);
+    boolean isStrict = needsAll || !selection.names().isEmpty();
+    int asked = selection.names().isEmpty() ? sites.size() : selection.names().size();
+    required = selection.minSites() > 0 ? selection.minSites() : isStrict ? asked : 1;
+    leaveOut(faults);
   }
 
-  private static String named(List<String> sites) {
-    return (sites.size() == 1 ? "site " : "sites ") + String.join(", ", sites);
+  private static SiteFault unknown(KnownSites known) {
+    String names =
+        known.all().stream().map(KnownSite::name).sorted().collect(Collectors.joining(", "));
+    return new SiteFault(SiteFault.UNREACHABLE, "there is no such site; the sites are " + names);
   }
 
-  private static Optional<String> objection(
-      String name, SiteCalls.Response response, Class<?> type) {
-    if (response.as(type).isEmpty()) {
-      return Optional.of(
-          response.refusal().isEmpty() ? "no answer" : SitesText.plain(response.refusal()));
-    }
-    return response.site().equals(name)
-        ? Optional.empty()
-        : Optional.of("it answers with the certificate of " + response.site());
+  private static SiteFault closed(SiteFault fault) {
+    return fault.hasKind(SiteFault.UNREACHABLE)
+        ? new SiteFault(
+            fault.kind(),
+            "other sites reach it, but it cannot be reached from this machine: %s; open its TCP port, or use a VPN hub: see %s"
+                .formatted(fault.text(), SiteClient.VPN_PAGE))
+        : fault;
+  }
+
+  /** Returns the sites that are still in, in alphabetical order. */
+  List<KnownSite> sites() {
+    return List.copyOf(sites.values());
+  }
+
+  /** Returns the sites that are still in, without their rows. */
+  List<SiteRequest.Participant> participants() {
+    return sites.values().stream()
+        .map(site -> new SiteRequest.Participant(site.name(), site.address(), 0))
+        .toList();
+  }
+
+  /** Returns the sites that were left out, and why. */
+  SortedMap<String, SiteFault> leftOut() {
+    return leftOut;
+  }
+
+  /** Returns whether a site can be left out without ending the request. */
+  boolean canSpareOne() {
+    return sites.size() > required;
   }
 
   /**
-   * Waits for the sites' outcomes.
+   * Goes on without some sites.
    *
-   * @param timeout how long the sites may take to mix and evaluate their models
-   * @param missing receives the name of each site without an outcome, and the reason
+   * @throws RunFailedException with all reasons, if too few sites remain
    */
-  SortedMap<String, SiteMessage.Outcome> collect(
-      String runId, Duration timeout, BiConsumer<String, String> missing) {
-    SortedMap<String, SiteMessage.Outcome> outcomes = new TreeMap<>();
-    Set<String> waiting = new TreeSet<>(names());
-    long untilMs = SystemEpochClock.INSTANCE.time() + timeout.toMillis();
-    while (!waiting.isEmpty() && SystemEpochClock.INSTANCE.time() < untilMs) {
-      new SleepingMillisIdleStrategy(POLL_MS).idle();
-      ask(waiting, new SiteMessage.GetOutcome(runId), ANSWERING)
+  void leaveOut(Map<String, SiteFault> faults) {
+    sites.keySet().removeAll(faults.keySet());
+    leftOut.putAll(faults);
+    if (sites.size() >= required) {
+      faults.forEach(
+          (site, fault) -> output.warn("site " + site + " does not take part: " + fault.text()));
+      return;
+    }
+    Map<String, List<String>> sitesByReason = new LinkedHashMap<>();
+    leftOut.forEach(
+        (site, fault) ->
+            sitesByReason.computeIfAbsent(fault.text(), any -> new ArrayList<>()).add(site));
+    List<String> parts = new ArrayList<>();
+    sitesByReason.forEach((reason, names) -> parts.add(SitesText.named(names) + ": " + reason));
+    if (selection.minSites() > 0) {
+      parts.add("--min-sites is %d, and %d can take part".formatted(required, sites.size()));
+    } else if (!sites.isEmpty()) {
+      parts.add(
+          "to go on without %s, add --only-sites %s or --min-sites %d"
+              .formatted(
+                  leftOut.size() == 1 ? "that site" : "those sites",
+                  String.join(",", sites.keySet()),
+                  sites.size()));
+    }
+    boolean isOfData = leftOut.values().stream().anyMatch(fault -> fault.hasKind(SiteFault.DATA));
+    throw new RunFailedException(
+        SitesText.plain(failure + ": " + String.join("; ", parts)),
+        null,
+        isOfData ? ExitCode.DATA : ExitCode.FAILED);
+  }
+
+  /**
+   * Returns the answers of the sites that remain, by name.
+   *
+   * @throws RunFailedException as {@link #leaveOut}
+   */
+  <T extends Answer> SortedMap<String, T> askAll(Question.WithRequest question, Class<T> type) {
+    SortedMap<String, T> answers = new TreeMap<>();
+    SortedMap<String, Answer> open = new TreeMap<>();
+    Set<String> waiting = new TreeSet<>(sites.keySet());
+    long untilNs =
+        SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(selection.waitSeconds());
+    while (true) {
+      open.clear();
+      SortedMap<String, SiteFault> faults = new TreeMap<>();
+      ask(waiting, question)
           .forEach(
-              (name, response) -> {
-                // A site that is still at work answers, with its name, that it has nothing yet.
-                boolean isAtWork =
-                    !response.site().isEmpty() && response.as(SiteMessage.Outcome.class).isEmpty();
-                if (!isAtWork) {
-                  waiting.remove(name);
-                  objection(name, response, SiteMessage.Outcome.class)
-                      .ifPresentOrElse(
-                          reason -> missing.accept(name, reason),
-                          () -> outcomes.put(name, (SiteMessage.Outcome) response.content()));
+              (site, answer) -> {
+                if (type.isInstance(answer)) {
+                  answers.put(site, type.cast(answer));
+                } else if (SitesText.fault(answer).mayPass()) {
+                  open.put(site, answer);
+                } else {
+                  faults.put(site, SitesText.fault(answer));
                 }
               });
+      boolean isEnough = selection.minSites() > 0 && answers.size() >= required;
+      if (isEnough || SystemNanoClock.INSTANCE.nanoTime() - untilNs > 0) {
+        open.forEach((site, answer) -> faults.put(site, SitesText.fault(answer)));
+        open.clear();
+      }
+      leaveOut(faults);
+      if (open.isEmpty()) {
+        return answers;
+      }
+      open.forEach(
+          (site, answer) ->
+              output.noteOnce(
+                  "waiting for up to %d s for site %s to answer request %s: %s"
+                      .formatted(
+                          selection.waitSeconds(),
+                          site,
+                          question.request().runId(),
+                          SitesText.fault(answer).text())));
+      waiting.retainAll(open.keySet());
+      new SleepingMillisIdleStrategy(RETRY_MS).idle();
     }
-    waiting.forEach(name -> missing.accept(name, "none after " + timeout.toSeconds() + " s"));
-    return outcomes;
   }
 
-  private Map<String, SiteCalls.Response> ask(
-      Set<String> sites, SiteMessage.Question question, Duration timeout) {
-    Map<String, CompletableFuture<SiteCalls.Response>> asked = new TreeMap<>();
-    sites.forEach(name -> asked.put(name, calls.ask(addresses.get(name), question, timeout)));
-    Map<String, SiteCalls.Response> responses = new TreeMap<>();
-    asked.forEach((name, response) -> responses.put(name, response.join()));
-    return responses;
+  /** Puts a question to all sites that are still in, once. */
+  SortedMap<String, Answer> ask(Question question) {
+    return ask(sites.keySet(), question);
+  }
+
+  private SortedMap<String, Answer> ask(Set<String> names, Question question) {
+    Map<String, CompletableFuture<Answer>> asked = new TreeMap<>();
+    names.forEach(name -> asked.put(name, client.ask(sites.get(name), question)));
+    SortedMap<String, Answer> answers = new TreeMap<>();
+    asked.forEach((name, answer) -> answers.put(name, answer.join()));
+    return answers;
   }
 }

@@ -1,7 +1,6 @@
 package dev.starling.ops.sites;
 
 import dev.starling.algorithm.Setting;
-import dev.starling.cluster.messages.SiteMessage;
 import dev.starling.config.DerivedValue;
 import dev.starling.config.RunConfig;
 import dev.starling.config.SiteConfig;
@@ -9,6 +8,7 @@ import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SchemaMerge;
 import dev.starling.data.schema.SiteStatistics;
+import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteRequest;
 import dev.starling.keys.Keys;
 import dev.starling.policy.RefusedException;
@@ -16,8 +16,11 @@ import dev.starling.policy.RunKeys;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.SavedModel;
+import dev.starling.site.Answer;
+import dev.starling.site.Question;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,101 +28,48 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A run among sites: drafted by {@link #survey}, and agreed once {@link #proposeTo} has returned.
- *
- * @param siteWarnings about the columns, by site
+ * Takes a run among sites through the stages of its {@link SiteRequest}. Whenever a site is left
+ * out, the request is drafted anew without that site's figures. Blocks. Not thread-safe.
  */
-record SitesAgreement(
-    SiteRequest request, AgreedSchema schema, SortedMap<String, List<String>> siteWarnings) {
+final class SitesAgreement {
+  private final SitesRequest asked;
+  private final SiteGroup sites;
+  private final SiteRequest survey;
+  private final Optional<AgreedSchema> declared;
+  private final SortedMap<String, Answer.Holdings> holdings;
+  private final List<String> warnings = new ArrayList<>();
+  private SiteRequest request;
+  private AgreedSchema schema;
 
   /**
-   * Surveys the sites, and merges their statistics unless a schema is declared.
+   * Surveys the sites, and drafts the request.
    *
-   * @param isSealed false if the user asked for unencrypted frames
-   * @throws RunFailedException if a site refuses
+   * @param isSealed false if the user asked for unencrypted models
+   * @throws RunFailedException if too few sites consent
    */
-  static SitesAgreement survey(
-      SitesRequest asked, SiteGroup sites, String runId, boolean isSealed) {
+  SitesAgreement(SitesRequest asked, SiteGroup sites, String runId, boolean isSealed) {
+    this.asked = asked;
+    this.sites = sites;
     Optional<SavedModel> start = asked.start();
-    Optional<AgreedSchema> declared = asked.declaredSchema(start);
-    Draft draft =
-        new Draft(runId, asked.config().forSites(), start, declared.isPresent(), isSealed);
-    SortedMap<String, Integer> rows = new TreeMap<>();
-    SortedMap<String, List<String>> warnings = new TreeMap<>();
-    for (String site : sites.names()) {
-      rows.put(site, 0);
-      warnings.put(site, new ArrayList<>());
-    }
-    SiteRequest survey = draft.request(declared, rows);
+    declared = asked.declaredSchema(start);
+    Map<String, String> settings = new TreeMap<>(asked.config().forSites());
+    start.ifPresent(saved -> settings.put(Keys.MODEL.name(), saved.description().model()));
+    SiteRequest first =
+        SiteRequest.of(runId, settings, sites.participants())
+            .startingFrom(start.map(SavedModel::theta).orElse(new float[0]))
+            .withIsSealed(isSealed)
+            .withWaitSeconds(asked.selection().waitSeconds());
+    survey =
+        declared
+            .map(known -> first.declaring(SchemaJson.write(known)).withDefaults(linearModel(known)))
+            .orElse(first);
     requireValidValues(survey);
-    SortedMap<String, SiteMessage.Holdings> holdings =
-        sites.askAll(new SiteMessage.Survey(survey), SiteMessage.Holdings.class);
-    holdings.forEach((site, held) -> rows.put(site, held.rows()));
-
-    AgreedSchema schema = declared.orElseGet(() -> merge(asked.config(), holdings, warnings));
-    SiteRequest request =
-        draft
-            .within(holdings.values())
-            .request(Optional.of(schema), rows)
-            .openTo(holdings.values().stream().map(SiteMessage.Holdings::peers).toList());
-    // Fails here, with the full message, if the model does not fit the target.
-    ModelDescription.of("", request.keys().get(Keys.MODEL.name()), schema.data());
-    return new SitesAgreement(request, schema, warnings);
+    holdings = sites.askAll(new Question.Survey(survey.outline()), Answer.Holdings.class);
+    draft();
   }
 
-  /**
-   * Asks every site for its consent, adds the sites' warnings, and returns this agreement.
-   *
-   * @throws RunFailedException if a site refuses
-   */
-  SitesAgreement proposeTo(SiteGroup sites) {
-    sites
-        .askAll(new SiteMessage.Proposal(request), SiteMessage.Consent.class)
-        .forEach((site, consent) -> siteWarnings.get(site).addAll(consent.warnings()));
-    return this;
-  }
-
-  /** Returns one line for each warning. */
-  List<String> warnings() {
-    List<String> lines = new ArrayList<>();
-    siteWarnings.forEach(
-        (site, texts) -> texts.forEach(text -> lines.add("site " + site + ": " + text)));
-    return lines;
-  }
-
-  /** Returns the description that every site derives from the request too. */
-  RunDescription run() {
-    return request.describe(RunKeys.admit(request.keys()));
-  }
-
-  RunConfig config() {
-    return request.configure(RunKeys.admit(request.keys()));
-  }
-
-  /**
-   * Returns the values that the survey added to the user's keys, then those that every site
-   * derives.
-   */
-  List<DerivedValue> derived(SitesRequest asked) {
-    List<DerivedValue> values = new ArrayList<>();
-    String ofModel =
-        request.start().length > 0
-            ? "the model that run.from names"
-            : "the linear model of the target";
-    request
-        .keys()
-        .forEach(
-            (key, value) -> {
-              if (!asked.config().forSites().containsKey(key)) {
-                String reason =
-                    key.equals(Keys.MODEL.name())
-                        ? ofModel
-                        : "the most that every site's budget allows";
-                values.add(new DerivedValue(key, value, reason, false));
-              }
-            });
-    values.addAll(config().derived());
-    return values;
+  private static Map<String, String> linearModel(AgreedSchema schema) {
+    return Map.of(Keys.MODEL.name(), SiteConfig.modelFor(schema.data().target()));
   }
 
   /** Reports a mistyped value here, since a site sends no details of an error. */
@@ -131,60 +81,171 @@ record SitesAgreement(
     }
   }
 
-  private static AgreedSchema merge(
-      SiteConfig given,
-      SortedMap<String, SiteMessage.Holdings> holdings,
-      Map<String, List<String>> warnings) {
+  private void draft() {
+    leaveOutMisfits();
+    warnings.clear();
+    schema = declared.orElseGet(this::merge);
+    Map<String, String> defaults = new TreeMap<>(linearModel(schema));
+    defaults.putAll(budget());
+    List<List<String>> peers =
+        new ArrayList<>(holdings.values().stream().map(Answer.Holdings::peers).toList());
+    if (!asked.selection().names().isEmpty()) {
+      peers.add(asked.selection().names());
+    }
+    request =
+        survey
+            .openTo(peers)
+            .with()
+            .defaults(defaults)
+            .sites(
+                sites.sites().stream()
+                    .map(
+                        site ->
+                            new SiteRequest.Participant(
+                                site.name(), site.address(), holdings.get(site.name()).rows()))
+                    .toList())
+            .schema(SchemaJson.write(schema))
+            .columns(schema.columnNames())
+            .excluded(
+                sites.leftOut().entrySet().stream()
+                    .filter(site -> !site.getValue().mayPass())
+                    .map(Map.Entry::getKey)
+                    .toList())
+            .quorum(
+                holdings.values().stream()
+                    .mapToInt(Answer.Holdings::minSites)
+                    .reduce(asked.selection().minSites(), Math::max))
+            .build()
+            .resolved();
+    // Fails here, with the full message, if the model does not fit the target.
+    ModelDescription.of("", request.keys().get(Keys.MODEL.name()), schema.data());
+    run()
+        .privacy()
+        .weakDeltaWarning(holdings.values().stream().mapToLong(Answer.Holdings::rows).sum())
+        .ifPresent(warnings::add);
+  }
+
+  /**
+   * Leaves out, one at a time, the site that most conflicts with the others' {@code peers}, so that
+   * it does not make them all refuse. A site that cannot be spared stays, and the refusals tell
+   * why.
+   */
+  private void leaveOutMisfits() {
+    holdings.keySet().removeAll(sites.leftOut().keySet());
+    String worst = Collections.max(holdings.keySet(), Comparator.comparingLong(this::conflicts));
+    if (conflicts(worst) > 0 && sites.canSpareOne()) {
+      String reason =
+          "rule peers: it does not train with all of the other sites, or they not with it";
+      sites.leaveOut(Map.of(worst, new SiteFault(SiteFault.REFUSED, reason)));
+      leaveOutMisfits();
+    }
+  }
+
+  private long conflicts(String site) {
+    return holdings.keySet().stream()
+        .filter(other -> !other.equals(site) && !(accepts(site, other) && accepts(other, site)))
+        .count();
+  }
+
+  private boolean accepts(String site, String peer) {
+    return SiteRequest.includes(holdings.get(site).peers(), peer);
+  }
+
+  private AgreedSchema merge() {
     Map<String, SiteStatistics> statistics = new TreeMap<>();
     holdings.forEach(
         (site, held) -> statistics.put(site, SiteStatistics.fromJson(held.statistics())));
-    String task = given.text(Keys.TASK);
-    SchemaMerge.Result merged = SchemaMerge.merge(statistics, task.isEmpty() ? "auto" : task);
-    merged.warnings().forEach((site, texts) -> warnings.get(site).addAll(texts));
+    SchemaMerge.Result merged = SchemaMerge.merge(statistics, asked.config().text(Keys.TASK));
+    merged.warnings().forEach(this::addWarnings);
     return merged.schema();
   }
 
-  /** The parts of a request that are known before the survey. */
-  private record Draft(
-      String runId,
-      Map<String, String> keys,
-      Optional<SavedModel> start,
-      boolean isSchemaDeclared,
-      boolean isSealed) {
+  private void addWarnings(String site, List<String> texts) {
+    texts.forEach(text -> warnings.add("site " + site + ": " + text));
+  }
 
-    /** Gives a run without a budget of its own the most that every site's budget allows. */
-    Draft within(Collection<SiteMessage.Holdings> holdings) {
-      List<SiteMessage.Holdings> budgets =
-          holdings.stream().filter(held -> held.epsilonLeft() > 0).toList();
-      if (budgets.isEmpty() || keys.containsKey(Keys.DP_EPSILON.name())) {
-        return this;
+  /** Gives a run without a budget of its own the most that every site's budget allows. */
+  private Map<String, String> budget() {
+    List<Answer.Holdings> budgets =
+        holdings.values().stream().filter(held -> held.epsilonLeft() > 0).toList();
+    if (budgets.isEmpty() || survey.settings().containsKey(Keys.DP_EPSILON.name())) {
+      return Map.of();
+    }
+    double epsilon = budgets.stream().mapToDouble(Answer.Holdings::epsilonLeft).min().orElseThrow();
+    double delta = budgets.stream().mapToDouble(Answer.Holdings::delta).min().orElseThrow();
+    return Map.of(
+        Keys.DP_EPSILON.name(), Setting.format(epsilon),
+        Keys.DP_DELTA.name(), Setting.format(Math.min(delta, Keys.DP_DELTA.range().max())));
+  }
+
+  /**
+   * Asks the sites to check the outline, and then for their consent to the complete request.
+   *
+   * @throws RunFailedException if too few sites consent
+   */
+  void propose() {
+    while (true) {
+      sites.askAll(new Question.Outline(request.outline()), Answer.Done.class);
+      if (isComplete()) {
+        sites
+            .askAll(new Question.Proposal(request), Answer.Consent.class)
+            .forEach((site, consent) -> addWarnings(site, consent.warnings()));
       }
-      double epsilon =
-          budgets.stream().mapToDouble(SiteMessage.Holdings::epsilonLeft).min().orElseThrow();
-      double delta = budgets.stream().mapToDouble(SiteMessage.Holdings::delta).min().orElseThrow();
-      Map<String, String> all = new TreeMap<>(keys);
-      all.put(Keys.DP_EPSILON.name(), Setting.format(epsilon));
-      all.putIfAbsent(
-          Keys.DP_DELTA.name(), Setting.format(Math.min(delta, Keys.DP_DELTA.range().max())));
-      return new Draft(runId, all, start, isSchemaDeclared, isSealed);
+      if (isComplete()) {
+        return;
+      }
+      draft();
     }
+  }
 
-    SiteRequest request(Optional<AgreedSchema> schema, SortedMap<String, Integer> rows) {
-      Map<String, String> all = new TreeMap<>(keys);
-      start
-          .map(saved -> saved.description().model())
-          .or(() -> schema.map(known -> SiteConfig.modelFor(known.data().target())))
-          .ifPresent(model -> all.putIfAbsent(Keys.MODEL.name(), model));
-      return new SiteRequest(
-          runId,
-          all.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue()).toList(),
-          rows.entrySet().stream()
-              .map(site -> new SiteRequest.Participant(site.getKey(), site.getValue()))
-              .toList(),
-          schema.map(SchemaJson::write).orElse(""),
-          isSchemaDeclared,
-          start.map(SavedModel::theta).orElse(new float[0]),
-          isSealed);
+  private boolean isComplete() {
+    return sites.sites().size() == request.sites().size();
+  }
+
+  SiteRequest request() {
+    return request;
+  }
+
+  AgreedSchema schema() {
+    return schema;
+  }
+
+  /** Returns one line for each warning. */
+  List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** Returns the description that every site derives from the request too. */
+  RunDescription run() {
+    return request.describe(RunKeys.admit(request.keys()));
+  }
+
+  /** Returns the values that Starling has chosen, with their reasons. */
+  List<DerivedValue> derived() {
+    List<DerivedValue> values = new ArrayList<>();
+    Map<String, String> given = asked.config().forSites();
+    if (!given.containsKey(Keys.MODEL.name())) {
+      String reason =
+          request.start().length > 0
+              ? "the model that run.from names"
+              : "the linear model of the target";
+      values.add(new DerivedValue(Keys.MODEL.name(), run().model(), reason, false));
     }
+    new TreeMap<>(budget())
+        .forEach(
+            (key, value) -> {
+              if (!given.containsKey(key)) {
+                values.add(
+                    new DerivedValue(
+                        key, value, "the most that every site's budget allows", false));
+              }
+            });
+    values.addAll(unresolved().derived());
+    return values;
+  }
+
+  /** Returns the configuration before its defaults were fixed, which knows the reasons for them. */
+  RunConfig unresolved() {
+    return request.configure(RunKeys.admit(request.outline().keys()));
   }
 }

@@ -12,13 +12,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The command line of a run among sites.
- *
- * @param json whether standard output gets {@code sites.json} and nothing else
- * @param quiet whether progress is left out
- */
-public record SitesRequest(SiteConfig config, boolean json, boolean quiet) {
+/** The command line of a run among sites. */
+public record SitesRequest(SiteConfig config, SiteSelection selection) {
 
   /** Returns the model to start from, if there is one. */
   Optional<SavedModel> start() {

@@ -1,296 +1,154 @@
 package dev.starling.ops.sites;
 
-import dev.starling.cluster.admission.Credentials;
-import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.RunEvent;
-import dev.starling.cluster.messages.RunResult;
-import dev.starling.cluster.messages.SiteMessage;
-import dev.starling.cluster.site.SiteCalls;
-import dev.starling.config.RunConfig;
 import dev.starling.data.DataSchema;
-import dev.starling.federation.SiteReport;
-import dev.starling.federation.SiteReportJson;
-import dev.starling.measure.RunProgress;
+import dev.starling.federation.SiteRequest;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.RunFailedException;
-import dev.starling.ops.process.Versions;
-import dev.starling.ops.results.ModelFiles;
 import dev.starling.ops.results.ResultFiles;
-import dev.starling.ops.results.SilentLinkDiagnosis;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.runs.RunStore;
-import dev.starling.ops.terminal.Console;
-import dev.starling.ops.text.ProblemText;
-import dev.starling.ops.text.TransportText;
 import dev.starling.ops.training.DryRun;
-import dev.starling.ops.training.RunFollower;
+import dev.starling.policy.RunCheck;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
-import dev.starling.saved.ModelDescription;
-import dev.starling.saved.ModelJson;
-import dev.starling.summary.RunEnd;
-import dev.starling.summary.TransportSummary;
-import java.io.PrintStream;
-import java.time.Duration;
+import dev.starling.site.Answer;
+import dev.starling.site.Question;
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.agrona.concurrent.SystemEpochClock;
 
 /** Drives a run among sites from the survey to the submitter's run directory. Not thread-safe. */
 public final class SitesRun {
-  private static final double PROGRESS_SECONDS = 2;
+  private static final String CANNOT_START = "the run cannot start";
 
-  /** Covers the sites' wait for a silent peer; the run's own duration is added for the baseline. */
-  private static final Duration COLLECTING = Duration.ofSeconds(90);
+  private final KnownSites known;
+  private final SitesOutput output;
 
-  private final SitesRequest asked;
-  private final ClusterClient cluster;
-  private final SiteCalls calls;
-  private final Console console;
-  private final PrintStream text;
-  private final Interruption interruption;
-  private final List<String> warnings = new ArrayList<>();
-  private double shownSeconds;
-
-  public SitesRun(
-      SitesRequest asked,
-      ClusterClient cluster,
-      Credentials credentials,
-      Console console,
-      Interruption interruption) {
-    this.asked = asked;
-    this.cluster = cluster;
-    this.console = console;
-    this.interruption = interruption;
-    calls = cluster.sites(credentials);
-    text = asked.json() ? console.people() : console.result();
+  public SitesRun(KnownSites known, SitesOutput output) {
+    this.known = known;
+    this.output = output;
   }
 
   /**
    * Trains, then writes and prints the results.
    *
-   * @param isSealed false if the user asked for unencrypted frames, which sites refuse
-   * @throws RunFailedException if a site refuses the run, the submitter gets no model, or silent
-   *     links left the sites with different models
+   * @param isSealed false if the user asked for unencrypted models, which sites refuse
+   * @throws RunFailedException if too few sites consent, or the submitter gets no model
    */
-  public ExitCode execute(boolean isSealed) throws InterruptedException {
-    RunConfig config = asked.config().own();
-    String runId = newRunId();
+  public ExitCode train(SitesRequest asked, boolean isSealed, Interruption interruption) {
+    String runId = newRunId(asked);
     RunDirectory directory =
-        RunDirectory.create(config.outputDirectory().orElse(RunStore.DEFAULT.resolve(runId)));
-    SitesAgreement agreed;
-    RunResult result;
+        RunDirectory.create(
+            asked.config().own().outputDirectory().orElse(RunStore.DEFAULT.resolve(runId)));
+    SitesResults results;
     try {
-      SiteGroup sites = findSites();
-      agreed = SitesAgreement.survey(asked, sites, runId, isSealed).proposeTo(sites);
+      SiteGroup sites = new SiteGroup(known, asked.selection(), true, CANNOT_START, output);
+      SitesAgreement agreed = new SitesAgreement(asked, sites, runId, isSealed);
+      agreed.propose();
       announce(agreed);
-      result = train(agreed.run(), sites);
+      interruption.note();
+      start(agreed.request(), sites);
+      SitesFollower follower =
+          new SitesFollower(known, sites.sites(), runId, asked.selection().waitSeconds(), output);
+      results = knownResults(runId, follower.follow(interruption::isRequested));
     } catch (RuntimeException fault) {
       ResultFiles.discard(directory, fault);
       throw fault;
     }
-    if (result.end() == RunEnd.PATIENCE) {
-      say("stopped early: the loss on the sites' validation rows no longer falls");
-    }
-    write(agreed, result, collect(result), directory);
+    results.write(directory);
     return interruption.isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
   }
 
-  /**
-   * Surveys the sites and prints the derived values. No run is proposed, so no privacy budget is
-   * spent.
-   */
-  public ExitCode dryRun(boolean isSealed) {
-    // A site admits an id once, and the real run may follow within the same second.
-    SitesAgreement drafted =
-        SitesAgreement.survey(asked, findSites(), newRunId() + "-dry", isSealed);
-    drafted.warnings().forEach(this::warn);
-    DryRun.print(drafted.derived(asked), asked.json(), console);
+  /** Surveys the sites and prints the derived values. No run is proposed. */
+  public ExitCode dryRun(SitesRequest asked, boolean isSealed) {
+    SiteGroup sites = new SiteGroup(known, asked.selection(), true, CANNOT_START, output);
+    // The real run may follow within the same second.
+    SitesAgreement drafted = new SitesAgreement(asked, sites, newRunId(asked) + "-dry", isSealed);
+    drafted.warnings().forEach(output::warn);
+    DryRun.print(drafted.derived(), output.isJson(), output.console());
     return ExitCode.OK;
   }
 
-  private String newRunId() {
+  /**
+   * Gets the results of an earlier run, and waits for them if it is in progress.
+   *
+   * @throws RunFailedException if the submitter gets no model
+   */
+  public ExitCode fetch(String runId, Optional<Path> out) {
+    RunCheck.requireRunId(runId);
+    RunDirectory directory = RunDirectory.create(out.orElse(RunStore.DEFAULT.resolve(runId)));
+    SitesResults results;
+    try {
+      results =
+          knownResults(
+              runId, new SitesFollower(known, known.all(), runId, 0, output).follow(() -> false));
+    } catch (RuntimeException fault) {
+      ResultFiles.discard(directory, fault);
+      throw fault;
+    }
+    results.write(directory);
+    return ExitCode.OK;
+  }
+
+  private SitesResults knownResults(String runId, SortedMap<String, SitesFollower.Latest> sites) {
+    SitesResults results = new SitesResults(runId, sites, output);
+    if (!results.isKnown()) {
+      throw results.unknown();
+    }
+    return results;
+  }
+
+  private static String newRunId(SitesRequest asked) {
     return RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), asked.config().seed());
   }
 
-  private SiteGroup findSites() {
-    ClusterStatus status = cluster.awaitCoordinator();
-    cluster.alsoContact(status.nodes());
-    return SiteGroup.of(status, calls);
-  }
-
   private void announce(SitesAgreement agreed) {
-    DataSchema schema = agreed.schema().data();
-    say(
-        SitesText.plain(
-            "%d sites (%s) train %s to predict %s from %d columns; the schema is %s"
-                .formatted(
-                    agreed.request().siteNames().size(),
-                    String.join(", ", agreed.request().siteNames()),
-                    agreed.run().model(),
-                    schema.target().name(),
-                    schema.columns().size(),
-                    agreed.request().isSchemaDeclared()
-                        ? "declared"
-                        : "merged from their statistics")));
-    if (agreed.run().privacy().isEnabled()) {
-      say(SitesText.privacy(agreed.run()));
-    }
-    agreed.config().announced().forEach(value -> say(value.toString()));
-    agreed.warnings().forEach(this::warn);
-  }
-
-  private RunResult train(RunDescription run, SiteGroup sites) throws InterruptedException {
-    RunFollower follower = RunFollower.withReportInterval(run.measuring().evaluationSeconds());
-    interruption.answerWith(() -> sites.stopRun(run.id(), () -> cluster.endRun(run.id())));
-    cluster.submit(run, follower::onEvent);
-    RunResult result =
-        follower.follow(
-            progress -> {
-              show(progress, run);
-              if (interruption.isRequested()) {
-                // The first request may have arrived before the coordinator knew the run.
-                cluster.endRun(run.id());
-              }
-            },
-            this::tell,
-            share -> {});
-    interruption.note();
-    return result;
-  }
-
-  private void tell(RunEvent.MembershipChange change) {
-    if (change instanceof RunEvent.Placed || change instanceof RunEvent.LinkChanged) {
-      // Among sites, a placement says that a site stays out or has failed.
-      warn(change.text());
-    } else {
-      console.people().println("starling: " + SitesText.plain(change.text()));
-    }
-  }
-
-  private void show(RunProgress progress, RunDescription run) {
-    if (progress.elapsedSeconds() < shownSeconds + PROGRESS_SECONDS) {
-      return;
-    }
-    boolean stopsEarly = run.limits().patience() > 0 || run.limits().untilAccuracy() > 0;
-    boolean hasLoss = Double.isFinite(progress.lossMedian());
-    if (shownSeconds == 0 && stopsEarly && !hasLoss) {
-      warn("no site releases a validation loss, so the run cannot stop early");
-    }
-    shownSeconds = progress.elapsedSeconds();
-    if (!asked.quiet()) {
-      String loss =
-          hasLoss
-              ? String.format(Locale.ROOT, "  median validation loss %.4f", progress.lossMedian())
-              : "";
-      console
-          .people()
-          .printf(
-              Locale.ROOT,
-              "%5.0f s  %d sites  %.0f updates each%s%n",
-              shownSeconds,
-              progress.learners(),
-              progress.updatesMean(),
-              loss);
-    }
-  }
-
-  private SortedMap<String, SiteMessage.Outcome> collect(RunResult result) {
-    Set<String> hosts =
-        IntStream.range(0, result.nodeByLearner().length)
-            .mapToObj(result::hostOf)
-            .flatMap(Optional::stream)
-            .collect(Collectors.toSet());
-    SortedMap<String, String> addresses = new TreeMap<>();
-    cluster.status().nodes().stream()
-        .filter(node -> hosts.contains(node.address()))
-        .forEach(node -> addresses.put(node.name(), node.address()));
-    return new SiteGroup(calls, addresses)
-        .collect(
-            result.runId(),
-            COLLECTING.plusSeconds((long) result.seconds()),
-            (site, reason) -> warn("site " + site + " sent no results: " + reason));
-  }
-
-  private void write(
-      SitesAgreement agreed,
-      RunResult result,
-      SortedMap<String, SiteMessage.Outcome> outcomes,
-      RunDirectory directory) {
+    SiteRequest request = agreed.request();
     RunDescription run = agreed.run();
-    List<SiteReport> reports = outcomes.values().stream().map(SiteMessage.Outcome::report).toList();
-    reports.stream()
-        .filter(SiteReport::isDataChanged)
-        .forEach(report -> warn("site " + report.site() + ": its table changed during the run"));
-    outcomes.forEach(
-        (site, outcome) ->
-            outcome.warnings().stream()
-                .map(warning -> SitesText.plain("site " + site + ": " + warning))
-                .filter(line -> !warnings.contains(line))
-                .forEach(this::warn));
-    TransportSummary transport = result.membershipEvents().transport();
-    Optional<String> failure =
-        SilentLinkDiagnosis.of(transport, result.progress())
-            .filter(any -> outcomes.values().stream().anyMatch(SiteMessage.Outcome::modelsDiffer))
-            .map(problem -> SitesText.plain(ProblemText.line(problem)));
-    failure.ifPresent(warnings::add);
-    ModelFiles files =
-        new ModelFiles(
-            directory,
-            ModelDescription.of(Versions.starling(), run.model(), agreed.schema().data()));
-    Optional<SiteMessage.Outcome> released =
-        outcomes.values().stream()
-            .filter(outcome -> outcome.theta().length == files.model().parameters())
-            .findFirst();
-    List<String> mixed = released.map(SiteMessage.Outcome::mixed).orElse(List.of());
-    String json = SiteReportJson.ofRun(run.id(), mixed, reports, warnings, transport);
-    directory.write(directory.root().resolve("sites.json"), json);
-    directory.write(directory.root().resolve("schema.json"), agreed.request().schema());
+    DataSchema schema = agreed.schema().data();
+    output.say(
+        "%d sites (%s) train %s to predict %s from %d columns; the schema is %s"
+            .formatted(
+                request.siteNames().size(),
+                String.join(", ", request.siteNames()),
+                run.model(),
+                schema.target().name(),
+                schema.columns().size(),
+                request.isSchemaDeclared() ? "declared" : "merged from their statistics"));
+    output.say(
+        "run %s goes on while %d sites can exchange models".formatted(run.id(), request.quorum()));
+    if (run.privacy().isEnabled()) {
+      output.say(SitesText.privacy(run));
+    }
+    agreed.unresolved().announced().forEach(value -> output.say(value.toString()));
+    agreed.warnings().forEach(output::warn);
+    if (run.privacy().isEnabled()
+        && (run.limits().patience() > 0 || run.limits().untilAccuracy() > 0)) {
+      output.warn("under DP-SGD no site computes a validation loss, so the run cannot stop early");
+    }
+  }
 
-    released.ifPresent(
-        outcome -> {
-          directory.writeModel(directory.model(), outcome.theta());
-          directory.write(directory.modelDescription(), ModelJson.write(files.model()));
-          files.writeForOthers(console.people());
+  /** A site that does not get the ticket now gets it from its peers, so only a refusal counts. */
+  private void start(SiteRequest request, SiteGroup sites) {
+    SortedMap<String, Answer> answers =
+        sites.ask(new Question.Start(known.client().credentials().sign(request)));
+    List<String> refusals = new ArrayList<>();
+    answers.forEach(
+        (site, answer) -> {
+          if (!(answer instanceof Answer.Done) && !SitesText.fault(answer).mayPass()) {
+            refusals.add("site " + site + ": " + SitesText.fault(answer).text());
+          }
         });
-    if (asked.json()) {
-      console.result().print(json);
+    if (answers.size() - refusals.size() < request.quorum()) {
+      sites.ask(new Question.StopRun(request.runId()));
+      throw new RunFailedException(
+          SitesText.plain(CANNOT_START + ": " + String.join("; ", refusals)), null);
     }
-    text.println();
-    text.print(SitesText.table(reports, agreed.schema().data().target()));
-    TransportText.of(transport).lines().map(SitesText::plain).forEach(text::println);
-    text.println("results     " + directory.root() + ", and runs/" + run.id() + " at each site");
-    if (released.isEmpty()) {
-      String reason =
-          outcomes.values().stream()
-              .map(SiteMessage.Outcome::withheld)
-              .findFirst()
-              .orElse("no site sent results");
-      throw new RunFailedException("the sites released no model: " + SitesText.plain(reason), null);
-    }
-    if (failure.isPresent()) {
-      throw new RunFailedException("the run failed: " + failure.get(), null);
-    }
-  }
-
-  private void warn(String line) {
-    warnings.add(SitesText.plain(line));
-    console.people().println("starling: warning: " + SitesText.plain(line));
-  }
-
-  private void say(String line) {
-    if (!asked.quiet()) {
-      text.println(line);
-    }
+    refusals.forEach(output::warn);
   }
 }

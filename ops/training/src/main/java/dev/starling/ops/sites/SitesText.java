@@ -2,16 +2,22 @@ package dev.starling.ops.sites;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.data.Target;
+import dev.starling.federation.Participation;
 import dev.starling.federation.PrivacySpent;
+import dev.starling.federation.SiteFault;
+import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.TestScore;
 import dev.starling.ops.terminal.AlignedTable;
 import dev.starling.run.RunDescription;
+import dev.starling.site.Answer;
+import dev.starling.site.SiteState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** Formats the results of a run among sites for a terminal. Stateless. */
 final class SitesText {
@@ -24,22 +30,97 @@ final class SitesText {
     return text.replaceAll("\\p{Cntrl}", "?");
   }
 
-  /** Returns each site's scores on its own test rows, and the scores over all those rows. */
-  static String table(List<SiteReport> reports, Target target) {
+  /** Returns why an answer is not the one that was hoped for. */
+  static SiteFault fault(Answer answer) {
+    if (answer instanceof Answer.Failure failure) {
+      return failure.fault();
+    }
+    if (answer instanceof Answer.AwaitingApproval) {
+      return new SiteFault(SiteFault.UNAPPROVED, "its owner has not approved the request");
+    }
+    if (answer instanceof Answer.Running running) {
+      return running.state().fault().isNone()
+          ? new SiteFault(SiteFault.UNFINISHED, "it still waits for other sites")
+          : running.state().fault();
+    }
+    return new SiteFault(
+        SiteFault.ERROR, "it gave the unexpected answer " + answer.getClass().getSimpleName());
+  }
+
+  static String named(List<String> sites) {
+    return (sites.size() == 1 ? "site " : "sites ") + String.join(", ", sites);
+  }
+
+  /** Returns the line of progress of the sites that train. */
+  static String progress(List<SiteState> states) {
+    SiteState.Validation pooled =
+        SiteState.Validation.pooled(states.stream().map(SiteState::validation).toList());
+    return String.format(
+        Locale.ROOT,
+        "%5.0f s  %d sites  %.0f updates each%s",
+        states.stream().mapToLong(state -> state.progress().elapsedNs()).max().orElse(0) / 1e9,
+        states.size(),
+        states.stream().mapToLong(state -> state.progress().updates()).average().orElse(0),
+        pooled.rows() > 0
+            ? String.format(Locale.ROOT, "  validation loss %.4f", pooled.loss())
+            : "");
+  }
+
+  /**
+   * Returns the line about the models that the sites have sent each other; empty if there were
+   * none.
+   */
+  static String exchanges(List<Participation> sites) {
+    List<SiteProgress> senders =
+        sites.stream().map(Participation::progress).filter(each -> each.pushesSent() > 0).toList();
+    if (senders.isEmpty()) {
+      return "";
+    }
+    return String.format(
+        Locale.ROOT,
+        "gossip      %,d pushes, %.1f MB, at the end with %s bits per parameter\n",
+        senders.stream().mapToLong(SiteProgress::pushesSent).sum(),
+        senders.stream().mapToLong(SiteProgress::bytesSent).sum() / 1e6,
+        senders.stream()
+            .map(SiteProgress::bits)
+            .distinct()
+            .sorted()
+            .map(String::valueOf)
+            .collect(Collectors.joining(" or ")));
+  }
+
+  /**
+   * Returns each site's scores on its own test rows, and the scores over all those rows.
+   *
+   * @param isOfRun whether the sites have trained, and so have training rows and a baseline
+   */
+  static String table(List<SiteReport> reports, Target target, boolean isOfRun) {
     AlignedTable table = new AlignedTable(Set.of(0));
-    List<String> header = new ArrayList<>(List.of("site", "train rows", "test rows"));
-    figures(target).forEach(figure -> header.addAll(List.of(figure.name, "alone")));
+    List<String> header =
+        new ArrayList<>(
+            isOfRun ? List.of("site", "train rows", "test rows") : List.of("site", "test rows"));
+    figures(target)
+        .forEach(
+            figure ->
+                header.addAll(isOfRun ? List.of(figure.name, "alone") : List.of(figure.name)));
     table.add(header);
     reports.forEach(
         each ->
-            table.add(row(each.site(), each.trainRows(), each.together(), each.alone(), target)));
+            table.add(
+                row(
+                    plain(each.site()),
+                    each.trainRows(),
+                    each.together(),
+                    each.alone(),
+                    target,
+                    isOfRun)));
     TestScore together = TestScore.pooled(reports.stream().map(SiteReport::together).toList());
     TestScore alone = TestScore.pooled(reports.stream().map(SiteReport::alone).toList());
     boolean areRowsKnown = reports.stream().allMatch(each -> each.trainRows() > 0);
     int rows = areRowsKnown ? reports.stream().mapToInt(SiteReport::trainRows).sum() : 0;
-    table.add(row("all", rows, together, alone, target));
+    table.add(row("all", rows, together, alone, target, isOfRun));
     StringBuilder text = new StringBuilder(table.text());
-    text.append("alone: the local-only baseline, trained on the site's own rows\n");
+    text.append(isOfRun ? "alone: the local-only baseline, trained on the site's own rows\n" : "");
     for (SiteReport each : reports) {
       if (!each.note().isEmpty()) {
         text.append(plain(each.site() + ": " + each.note())).append('\n');
@@ -78,9 +159,21 @@ final class SitesText {
   }
 
   private static List<String> row(
-      String site, int trainRows, TestScore together, TestScore alone, Target target) {
-    List<String> row = new ArrayList<>(List.of(site, count(trainRows), count(together.rows())));
-    figures(target).forEach(figure -> row.addAll(List.of(figure.of(together), figure.of(alone))));
+      String site,
+      int trainRows,
+      TestScore together,
+      TestScore alone,
+      Target target,
+      boolean isOfRun) {
+    List<String> row = new ArrayList<>(List.of(site));
+    if (isOfRun) {
+      row.add(count(trainRows));
+    }
+    row.add(count(together.rows()));
+    for (Figure figure : figures(target)) {
+      row.addAll(
+          isOfRun ? List.of(figure.of(together), figure.of(alone)) : List.of(figure.of(together)));
+    }
     return row;
   }
 

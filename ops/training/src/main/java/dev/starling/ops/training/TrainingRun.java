@@ -297,6 +297,9 @@ public final class TrainingRun {
                   assembly.data().test().size()));
     }
     assembly.data().notes().forEach(note -> say("  " + note));
+    run.privacy()
+        .weakDeltaWarning(assembly.data().train().size())
+        .ifPresent(warning -> console.people().println("starling: warning: " + warning));
     if (!run.data().placement().isLocal()) {
       say(shortened(split.shown()));
     }

@@ -1,0 +1,84 @@
+package dev.starling.site;
+
+import dev.starling.federation.Participation;
+import dev.starling.federation.SiteFault;
+import dev.starling.federation.SiteReport;
+import java.util.List;
+import java.util.Map;
+
+/** A site's answer to a {@link Question}. */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public sealed interface Answer extends SiteMessage {
+  record Done() implements Answer {}
+
+  record Failure(SiteFault fault) implements Answer {}
+
+  /** Says that the site's owner has not decided on the request yet. */
+  record AwaitingApproval() implements Answer {}
+
+  /**
+   * @param runId empty if the site is in no run
+   * @param states by name, of the site and of the peers that it hears; empty outside a run
+   * @param others the sites that this one knows; filled in by the transport
+   */
+  record Status(
+      String runId, double stalenessTarget, Map<String, SiteState> states, List<KnownSite> others)
+      implements Answer {}
+
+  /** Another site, as one site knows it. */
+  record KnownSite(String name, String address, boolean isConnected) {}
+
+  /**
+   * @param rows training rows, with noise under differential privacy
+   * @param statistics as JSON; empty if the schema is declared
+   * @param epsilonLeft the most that a run can ask for at {@code delta}; 0 if the site has no
+   *     budget
+   * @param peers the names that the site's policy accepts as peers
+   * @param minSites the least number of sites that its policy accepts
+   */
+  record Holdings(
+      int rows,
+      String statistics,
+      double epsilonLeft,
+      double delta,
+      List<String> peers,
+      int minSites)
+      implements Answer {}
+
+  /**
+   * @param warnings about the site's columns, without values
+   */
+  record Consent(List<String> warnings) implements Answer {}
+
+  /**
+   * @param report has the scores as {@link SiteReport#together}
+   */
+  record Scores(SiteReport report, List<String> warnings) implements Answer {}
+
+  /**
+   * Says that the run has not ended at the site.
+   *
+   * @param sites the site's view of all who take part
+   */
+  record Running(SiteState state, int waitSeconds, List<Participation> sites) implements Answer {}
+
+  /**
+   * The results that the site's policy releases.
+   *
+   * @param model the kind of model, such as {@code logistic}
+   * @param schema as JSON
+   * @param mean without θ and sites if it is withheld
+   * @param endCause as in {@link SiteState}
+   * @param warnings as in {@link Consent}, which a site that joined later never sent
+   * @param sites the site's view of all who took part
+   */
+  record Outcome(
+      SiteReport report,
+      String model,
+      String schema,
+      FinalMix mean,
+      String endCause,
+      List<String> warnings,
+      List<Participation> sites)
+      implements Answer {}
+}

@@ -1,0 +1,98 @@
+package dev.starling.site;
+
+import dev.starling.policy.Rule;
+import dev.starling.summary.ConsensusSummary;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * The model with which a run ends: the mean of some sites' final models.
+ *
+ * @param theta empty if no model is usable
+ * @param sites the sites whose models are in the mean, in alphabetical order
+ * @param withheld why the mean must not go to the submitter; empty if it may
+ * @param modelsDiffer whether the models are too far from their mean to count as one model
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record FinalMix(float[] theta, List<String> sites, String withheld, boolean modelsDiffer) {
+  static final FinalMix NONE = withholding("");
+
+  public FinalMix {
+    sites = List.copyOf(sites);
+  }
+
+  /** Returns a result without a model. */
+  static FinalMix withholding(String reason) {
+    return new FinalMix(new float[0], List.of(), reason, false);
+  }
+
+  /**
+   * Averages the usable models. A model that is not current is left out, unless the mean would be
+   * withheld without it. The sum runs in the order of the names, so the same sites give the same
+   * bits.
+   *
+   * @param models by site name
+   * @param quorum the least number of sites behind a released mean
+   */
+  static FinalMix of(SortedMap<String, RunMessage.FinalModel> models, int parameters, int quorum) {
+    SortedMap<String, RunMessage.FinalModel> usable = new TreeMap<>(models);
+    usable.values().removeIf(model -> !isUsable(model.theta(), parameters));
+    if (usable.isEmpty()) {
+      return withholding(
+          "no site has a usable model: training diverged, or ended before its first step");
+    }
+    SortedMap<String, RunMessage.FinalModel> current = new TreeMap<>(usable);
+    current.values().removeIf(model -> !model.isCurrent());
+    return mean(
+        withheld(current.values(), quorum).isEmpty() ? current : usable, parameters, quorum);
+  }
+
+  static boolean isUsable(float[] theta, int parameters) {
+    return theta.length == parameters
+        && IntStream.range(0, parameters).allMatch(i -> Float.isFinite(theta[i]));
+  }
+
+  private static FinalMix mean(
+      SortedMap<String, RunMessage.FinalModel> models, int parameters, int quorum) {
+    float[] mean = new float[parameters];
+    double squares = 0;
+    for (int i = 0; i < parameters; i++) {
+      double sum = 0;
+      for (RunMessage.FinalModel model : models.values()) {
+        sum += model.theta()[i];
+      }
+      mean[i] = (float) (sum / models.size());
+      for (RunMessage.FinalModel model : models.values()) {
+        double distance = model.theta()[i] - mean[i];
+        squares += distance * distance;
+      }
+    }
+    ConsensusSummary consensus =
+        new ConsensusSummary(Math.sqrt(squares / models.size() / parameters));
+    return new FinalMix(
+        mean,
+        List.copyOf(models.keySet()),
+        withheld(models.values(), quorum),
+        consensus.showsDisagreement(mean));
+  }
+
+  private static String withheld(Collection<RunMessage.FinalModel> models, int quorum) {
+    long trained = models.stream().filter(RunMessage.FinalModel::hasMinSteps).count();
+    if (models.size() < quorum) {
+      return "rule %s: %d sites have a final model, and the run requires %d"
+          .formatted(Rule.MIN_SITES.key(), models.size(), quorum);
+    }
+    return trained < quorum
+        ? "rule %s: %d sites made their least number of steps, and the run requires %d"
+            .formatted(Rule.MIN_STEPS.key(), trained, quorum)
+        : "";
+  }
+
+  /** Returns whether the submitter may have θ. */
+  public boolean isReleased() {
+    return withheld.isEmpty() && theta.length > 0;
+  }
+}

@@ -1,0 +1,72 @@
+package dev.starling.site;
+
+import dev.starling.federation.Participation;
+import dev.starling.federation.SiteProgress;
+import dev.starling.federation.SiteReport;
+import dev.starling.federation.TestScore;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+
+/**
+ * The state of a run at one site that survives a restart. A site acts on a change only after it has
+ * written the change.
+ *
+ * @param incarnations the number of learners that the site has started in this run
+ * @param theta the site's latest model; empty before its first
+ * @param endCause as in {@link SiteState}; once it is set, {@code theta} is final
+ * @param isCurrent as in {@link RunMessage.FinalModel}
+ * @param vote the only mean for which the site will ever vote; {@link FinalMix#NONE} before the
+ *     vote
+ * @param end how the run has ended at this site
+ * @param result the model that the site keeps, once there is an {@code end}
+ * @param dataHash of the tables when the site first read them
+ * @param sites every site that has taken part, as this one has seen it
+ * @param report with all scores, also those that may not leave; set when the run has ended
+ * @param warnings as in {@link AdmittedRun}
+ */
+@RecordBuilder
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record SavedRun(
+    int incarnations,
+    SiteProgress progress,
+    float[] theta,
+    String endCause,
+    boolean isCurrent,
+    FinalMix vote,
+    End end,
+    FinalMix result,
+    String dataHash,
+    boolean isDataChanged,
+    List<Participation> sites,
+    SiteReport report,
+    List<String> warnings)
+    implements SavedRunBuilder.With {
+  /** The ways in which a run ends at a site. */
+  enum End {
+    NONE,
+    /** The sites have decided on a mean. */
+    FINISHED,
+    /** The site has stopped waiting for the others, and keeps the model that it has. */
+    ABANDONED
+  }
+
+  /** Returns the state before the first step. */
+  static SavedRun initial(String site, String dataHash, List<String> warnings) {
+    return SavedRunBuilder.builder()
+        .progress(SiteProgress.NONE)
+        .theta(new float[0])
+        .endCause("")
+        .vote(FinalMix.NONE)
+        .end(End.NONE)
+        .result(FinalMix.NONE)
+        .dataHash(dataHash)
+        .sites(List.of())
+        .report(new SiteReport(site, 0, 0, TestScore.NONE, TestScore.NONE, false, ""))
+        .warnings(warnings)
+        .build();
+  }
+
+  boolean hasFinalModel() {
+    return !endCause.isEmpty();
+  }
+}

@@ -1,0 +1,249 @@
+package dev.starling.site;
+
+import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.SiteData;
+import dev.starling.data.schema.SiteStatistics;
+import dev.starling.federation.SitePrivacy;
+import dev.starling.federation.SiteReport;
+import dev.starling.federation.SiteRequest;
+import dev.starling.federation.TestScore;
+import dev.starling.policy.AuditLog;
+import dev.starling.policy.RefusedException;
+import dev.starling.policy.Release;
+import dev.starling.policy.Rule;
+import dev.starling.policy.SitePolicy;
+import dev.starling.privacy.PrivacyBudget;
+import dev.starling.run.RunDescription;
+import dev.starling.saved.ModelDescription;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Answers the questions that need the site's policy, tables or stored results, but not a run in
+ * progress. Every release is in the audit log before its answer is returned. All methods block, and
+ * throw if the site refuses or fails. Thread-safe.
+ */
+final class SiteAnswers {
+  private static final String TRAIN = "train";
+
+  private final Site site;
+  private final Approvals approvals;
+
+  /** The run id and the data hash of the last survey. */
+  private volatile Map.Entry<String, String> surveyed = Map.entry("", "");
+
+  /** The last run to which the site has consented, until that run starts. */
+  private final AtomicReference<AdmittedRun> proposed = new AtomicReference<>();
+
+  SiteAnswers(Site site) {
+    this.site = site;
+    approvals = new Approvals(site.disk(), site.epoch());
+  }
+
+  Answer answer(String submitter, Question.WithRequest question) {
+    SiteRequest request = question.request();
+    SiteRules rules = new SiteRules(site, submitter, request);
+    if (question instanceof Question.Survey) {
+      return survey(submitter, request, rules);
+    }
+    if (question instanceof Question.GetStatistics) {
+      rules.requireStatistics(false);
+      admit("statistics", "surveyed", submitter, request);
+      SiteStatistics statistics = rules.statistics();
+      return holdings(
+          submitter, request, (int) statistics.rows(), statistics.toJson(), Optional.empty());
+    }
+    if (question instanceof Question.Evaluate) {
+      return evaluate(submitter, request, rules);
+    }
+    if (question instanceof Question.Outline) {
+      requireOutline(submitter, request);
+      return new Answer.Done();
+    }
+    return consent(submitter, request, rules);
+  }
+
+  /** Checks an outline from the submitter or from a peer. Reads no table. */
+  void requireOutline(String submitter, SiteRequest outline) {
+    SiteRules rules = new SiteRules(site, submitter, outline);
+    SitePrivacy privacy = rules.privacy(rules.outlinedTraining());
+    privacy.offer();
+    privacy.requireDpSgdIfBudgeted();
+    requireApproval(TRAIN, submitter, outline);
+  }
+
+  private void admit(String purpose, String event, String submitter, SiteRequest request) {
+    requireApproval(purpose, submitter, request);
+    String requestId = AuditLog.sha256(SiteCodec.write(request));
+    site.audit().requested(event, request.runId(), requestId, submitter);
+  }
+
+  private void requireApproval(String purpose, String submitter, SiteRequest request) {
+    if (site.policy().requiresApproval()) {
+      approvals.require(request.runId(), Approvals.Terms.of(submitter, purpose, request));
+    }
+  }
+
+  private Answer survey(String submitter, SiteRequest request, SiteRules rules) {
+    SitePrivacy privacy = rules.privacy(rules.training());
+    admit(TRAIN, "surveyed", submitter, request);
+    surveyed = Map.entry(request.runId(), site.disk().dataHash());
+    int rows;
+    String statistics = "";
+    if (request.isSchemaDeclared()) {
+      rows = rules.read(rules.schema()).train().size();
+    } else {
+      SiteStatistics counted = rules.statistics();
+      rows = (int) counted.rows();
+      statistics = counted.toJson();
+    }
+    Optional<PrivacyBudget> offer = privacy.offer();
+    return holdings(submitter, request, privacy.statedRows(rows), statistics, offer);
+  }
+
+  private Answer holdings(
+      String submitter,
+      SiteRequest request,
+      int rows,
+      String statistics,
+      Optional<PrivacyBudget> offer) {
+    release(request, "rows", submitter, Map.of("rows", rows));
+    if (!statistics.isEmpty()) {
+      release(request, "statistics", submitter, Map.of("content", statistics));
+    }
+    return new Answer.Holdings(
+        rows,
+        statistics,
+        offer.map(PrivacyBudget::epsilon).orElse(0.0),
+        offer.map(PrivacyBudget::delta).orElse(0.0),
+        site.policy().peers(),
+        site.policy().minSites());
+  }
+
+  private Answer evaluate(String submitter, SiteRequest request, SiteRules rules) {
+    rules.requireEvaluation();
+    admit("evaluate", "evaluated", submitter, request);
+    AgreedSchema schema = rules.schema();
+    ModelDescription model = rules.model(schema);
+    if (!FinalMix.isUsable(request.start(), model.parameters())) {
+      throw new RefusedException(Rule.MODELS, "the model to evaluate is missing, or not finite");
+    }
+    SiteData data = rules.read(schema);
+    TestScore score =
+        data.test().map(test -> TestScore.of(model, request.start(), test)).orElse(TestScore.NONE);
+    String note = data.test().isPresent() ? "" : "no test.csv";
+    SiteReport report =
+        new SiteReport(site.name(), 0, 0, score, TestScore.NONE, false, note)
+            .released(0, true, site.policy().minCount());
+    if (report.together().rows() > 0) {
+      release(
+          request,
+          "scores",
+          submitter,
+          Map.of("model", model.model(), "modelSha256", request.startSha256()));
+    }
+    return new Answer.Scores(report, releaseWarnings(request, submitter, data.warnings(), false));
+  }
+
+  private Answer consent(String submitter, SiteRequest request, SiteRules rules) {
+    rules.outlinedTraining();
+    admit(TRAIN, "proposed", submitter, request);
+    AdmittedRun run = AdmittedRun.of(site, submitter, request);
+    run.accept(site);
+    proposed.set(run);
+    return new Answer.Consent(
+        releaseWarnings(request, submitter, run.warnings(), run.privacy().isPrivate()));
+  }
+
+  /** Returns the run of a verified ticket. A site that was not asked before checks it now. */
+  AdmittedRun admit(String submitter, SiteRequest request) {
+    AdmittedRun known = proposed.getAndSet(null);
+    if (known != null
+        && known.submitter().equals(submitter)
+        && Arrays.equals(SiteCodec.write(known.request()), SiteCodec.write(request))) {
+      return known;
+    }
+    new SiteRules(site, submitter, request).outlinedTraining();
+    requireApproval(TRAIN, submitter, request);
+    AdmittedRun run = AdmittedRun.of(site, submitter, request);
+    run.accept(site);
+    return run;
+  }
+
+  /** Returns the hash of the tables when the site first read them for a run. */
+  String firstDataHash(AdmittedRun run) {
+    Map.Entry<String, String> survey = surveyed;
+    return survey.getKey().equals(run.request().runId()) ? survey.getValue() : run.dataHash();
+  }
+
+  /**
+   * Returns the results of a run that has ended. The policy that applies is the present one, which
+   * may be stricter than it was during the run.
+   */
+  Answer outcome(RunFiles.Header header, SavedRun saved) {
+    SitePolicy policy = site.policy();
+    SiteRequest request = header.request();
+    String submitter = header.submitter();
+    RunDescription run = header.describe();
+    SitePrivacy privacy = new SitePrivacy(policy, site.disk().ledger(), run);
+    boolean isPrivate = privacy.isPrivate();
+    FinalMix mean = releasable(saved.result(), run);
+    SiteReport own = saved.report();
+    boolean releasesScores =
+        mean.isReleased()
+            && own.steps() >= policy.minSteps()
+            && policy.releases(Release.SCORES, isPrivate);
+    SiteReport report =
+        (isPrivate ? own.underPrivacy(policy.releases(Release.WARNINGS, true)) : own)
+            .released(privacy.statedRowsSoFar(own.trainRows()), releasesScores, policy.minCount());
+    if (report.trainRows() > 0) {
+      release(request, "rows", submitter, Map.of("rows", report.trainRows()));
+    }
+    if (mean.isReleased()) {
+      release(request, "model", submitter, Map.of("mixed", mean.sites()));
+    }
+    if (report.together().rows() > 0) {
+      release(request, "scores", submitter, Map.of());
+    }
+    if (report.isDataChanged()) {
+      release(request, "warnings", submitter, Map.of("content", List.of(), "dataChanged", true));
+    }
+    return new Answer.Outcome(
+        report,
+        run.model(),
+        request.schema(),
+        mean,
+        saved.endCause(),
+        releaseWarnings(request, submitter, saved.warnings(), isPrivate),
+        saved.sites());
+  }
+
+  private FinalMix releasable(FinalMix mean, RunDescription run) {
+    if (!mean.isReleased()) {
+      return FinalMix.withholding(mean.withheld());
+    }
+    if (mean.sites().size() < site.policy().minSites()) {
+      return FinalMix.withholding(
+          "rule min-sites: the site now requires more sites behind a model");
+    }
+    return site.policy().budget().isPresent() && !run.privacy().isEnabled()
+        ? FinalMix.withholding("rule privacy.budget: the site now releases only models of DP-SGD")
+        : mean;
+  }
+
+  private List<String> releaseWarnings(
+      SiteRequest request, String submitter, List<String> warnings, boolean isPrivate) {
+    if (warnings.isEmpty() || !site.policy().releases(Release.WARNINGS, isPrivate)) {
+      return List.of();
+    }
+    release(request, "warnings", submitter, Map.of("content", warnings));
+    return warnings;
+  }
+
+  private void release(SiteRequest request, String what, String to, Map<String, ?> details) {
+    site.audit().released(request.runId(), what, List.of(to), details);
+  }
+}

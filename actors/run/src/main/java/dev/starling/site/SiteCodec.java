@@ -1,0 +1,163 @@
+package dev.starling.site;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.starling.data.ShareableText;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.FloatBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Encodes the messages and the stored state of sites. A message is its record's simple name, a
+ * space, and the record as JSON; the values of a push follow a line feed as raw bytes. Arrays of
+ * floats are Base64 of big-endian float32. A reader ignores unknown keys, so a later build can add
+ * one without raising {@link #PROTOCOL}. Stateless.
+ */
+public final class SiteCodec {
+  /** Sites and submitters work together if they have the same number, whatever their versions. */
+  public static final int PROTOCOL = 1;
+
+  /** Holds a ticket with the largest model and a schema of a megabyte. */
+  public static final int MAX_MESSAGE_BYTES = 8 << 20;
+
+  private static final byte[] NO_BYTES = {};
+  private static final Map<String, Class<?>> TYPES =
+      records(SiteMessage.class)
+          .distinct()
+          .collect(Collectors.toUnmodifiableMap(Class::getSimpleName, type -> type));
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+          .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+          .addModule(
+              new SimpleModule()
+                  .addSerializer(float[].class, new FloatsWriter())
+                  .addDeserializer(float[].class, new FloatsReader()))
+          .build();
+
+  private SiteCodec() {}
+
+  private static Stream<Class<?>> records(Class<?> type) {
+    return type.isRecord()
+        ? Stream.of(type)
+        : Stream.of(type.getPermittedSubclasses()).flatMap(SiteCodec::records);
+  }
+
+  /**
+   * Returns a message's bytes.
+   *
+   * @throws IllegalArgumentException if they exceed {@link #MAX_MESSAGE_BYTES}
+   */
+  public static byte[] encode(SiteMessage message) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    bytes.writeBytes((message.getClass().getSimpleName() + " ").getBytes(StandardCharsets.UTF_8));
+    if (message instanceof RunMessage.Push push) {
+      bytes.writeBytes(write(push.withValues(NO_BYTES)));
+      bytes.write('\n');
+      bytes.writeBytes(push.values());
+    } else {
+      bytes.writeBytes(write(message));
+    }
+    if (bytes.size() > MAX_MESSAGE_BYTES) {
+      String text =
+          "a message between sites may have %d bytes: use fewer columns or a smaller model";
+      throw ShareableText.attach(
+          new IllegalArgumentException(text.formatted(MAX_MESSAGE_BYTES)), text, MAX_MESSAGE_BYTES);
+    }
+    return bytes.toByteArray();
+  }
+
+  /**
+   * Reverses {@link #encode}.
+   *
+   * @throws IllegalArgumentException if the bytes are no message
+   */
+  public static SiteMessage decode(byte[] bytes) {
+    int space = indexOf(' ', bytes);
+    int end = indexOf('\n', bytes);
+    Class<?> type = TYPES.get(new String(bytes, 0, space, StandardCharsets.UTF_8));
+    if (type == null || space == bytes.length) {
+      throw new IllegalArgumentException("the message is of an unknown kind");
+    }
+    SiteMessage message = (SiteMessage) read(Arrays.copyOfRange(bytes, space, end), type);
+    return message instanceof RunMessage.Push push && end < bytes.length
+        ? push.withValues(Arrays.copyOfRange(bytes, end + 1, bytes.length))
+        : message;
+  }
+
+  private static int indexOf(char wanted, byte[] bytes) {
+    int index = 0;
+    while (index < bytes.length && bytes[index] != wanted) {
+      index++;
+    }
+    return index;
+  }
+
+  /** Returns a record as one line of JSON. */
+  public static byte[] write(Object value) {
+    try {
+      return JSON.writeValueAsBytes(value);
+    } catch (JsonProcessingException unwritable) {
+      throw new IllegalStateException(
+          "cannot write a " + value.getClass() + " as JSON", unwritable);
+    }
+  }
+
+  /**
+   * Reverses {@link #write}.
+   *
+   * @throws IllegalArgumentException if the bytes are no such record
+   */
+  public static <T> T read(byte[] json, Class<T> type) {
+    String problem = "malformed " + type.getSimpleName();
+    try {
+      return Optional.ofNullable(JSON.readValue(json, type))
+          .orElseThrow(() -> new IllegalArgumentException(problem));
+    } catch (IOException malformed) {
+      throw new IllegalArgumentException(problem, malformed);
+    }
+  }
+
+  private static final class FloatsWriter extends JsonSerializer<float[]> {
+    @Override
+    public void serialize(float[] values, JsonGenerator json, SerializerProvider unused)
+        throws IOException {
+      ByteBuffer bytes = ByteBuffer.allocate(values.length * Float.BYTES);
+      bytes.asFloatBuffer().put(values);
+      json.writeBinary(bytes.array());
+    }
+  }
+
+  private static final class FloatsReader extends JsonDeserializer<float[]> {
+    @Override
+    public float[] deserialize(JsonParser json, DeserializationContext unused) throws IOException {
+      FloatBuffer floats = ByteBuffer.wrap(json.getBinaryValue()).asFloatBuffer();
+      float[] values = new float[floats.remaining()];
+      floats.get(values);
+      return values;
+    }
+  }
+}

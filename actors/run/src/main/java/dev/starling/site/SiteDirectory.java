@@ -1,0 +1,105 @@
+package dev.starling.site;
+
+import dev.starling.data.DataException;
+import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.schema.SiteMapping;
+import dev.starling.data.schema.SiteTables;
+import dev.starling.federation.SitePrivacy;
+import dev.starling.platform.Platform;
+import dev.starling.policy.AuditLog;
+import dev.starling.policy.SitePolicy;
+import dev.starling.privacy.PrivacyLedger;
+import dev.starling.rundir.RunDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.agrona.concurrent.EpochClock;
+
+/** A site's files in a directory of this machine. Thread-safe. */
+public final class SiteDirectory implements SiteDisk {
+  private final Path directory;
+  private final SitePolicy policy;
+  private final SiteMapping mapping;
+  private final AuditLog audit;
+  private final PrivacyLedger ledger;
+
+  /**
+   * Opens a site's directory, and reads its {@code site.conf}.
+   *
+   * @throws RuntimeException with a one-line message if the directory is not that of a site
+   */
+  public SiteDirectory(Path directory, EpochClock clock) {
+    if (!Files.isDirectory(directory)) {
+      throw new IllegalArgumentException(directory + " is not the directory of a site");
+    }
+    this.directory = directory;
+    policy = SitePolicy.read(directory);
+    mapping = SiteMapping.of(policy.mapping().root().unwrapped());
+    if (!Files.isRegularFile(tables().trainFile())) {
+      throw new DataException(
+          "the site " + directory + " has no train.csv: put the site's training rows there");
+    }
+    audit = new AuditLog(directory, clock);
+    ledger = new PrivacyLedger(directory.resolve(SitePrivacy.LEDGER_FILE), clock);
+  }
+
+  public Path root() {
+    return directory;
+  }
+
+  public SitePolicy policy() {
+    return policy;
+  }
+
+  @Override
+  public AuditLog audit() {
+    return audit;
+  }
+
+  @Override
+  public PrivacyLedger ledger() {
+    return ledger;
+  }
+
+  @Override
+  public SiteTables tables() {
+    return SiteTables.in(directory, mapping);
+  }
+
+  @Override
+  public Optional<AgreedSchema> schema() {
+    Path file = directory.resolve(SiteRules.SCHEMA_FILE);
+    return Files.notExists(file) ? Optional.empty() : Optional.of(SchemaJson.read(file));
+  }
+
+  @Override
+  public Optional<byte[]> read(String file) {
+    try {
+      return Optional.of(Files.readAllBytes(directory.resolve(file)));
+    } catch (NoSuchFileException absent) {
+      return Optional.empty();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException("cannot read " + directory.resolve(file), unreadable);
+    }
+  }
+
+  @Override
+  public synchronized void write(String file, byte[] content) {
+    Path path = directory.toAbsolutePath().resolve(file);
+    RunDirectory.at(directory.toAbsolutePath()).write(path, content);
+    try {
+      Platform.current().forceDirectory(path.getParent());
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException("cannot write " + path, unwritable);
+    }
+  }
+
+  @Override
+  public void writeModel(String file, float[] theta) {
+    RunDirectory.at(directory).writeModel(directory.resolve(file), theta);
+  }
+}

@@ -1,0 +1,45 @@
+package dev.starling.site;
+
+import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.SiteTables;
+import dev.starling.policy.AuditLog;
+import dev.starling.privacy.PrivacyLedger;
+import java.nio.file.Files;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The port to a site's files. A file is named by its path below the site's directory, with "/" as
+ * the separator. Every method throws an {@link UncheckedIOException} if the disk fails.
+ * Implementations must be thread-safe.
+ */
+public interface SiteDisk {
+  AuditLog audit();
+
+  PrivacyLedger ledger();
+
+  /** Returns the tables as they are now. */
+  SiteTables tables();
+
+  /** Returns the content of {@code schema.json}; empty if the site has none. */
+  Optional<AgreedSchema> schema();
+
+  /** Returns a file's content; empty if there is no such file. */
+  Optional<byte[]> read(String file);
+
+  /** Replaces a file. After a crash, the file must have either the old or the new content. */
+  void write(String file, byte[] content);
+
+  /** Writes θ in NumPy's format, like {@link #write}. */
+  void writeModel(String file, float[] theta);
+
+  /** Returns the SHA-256 of each table, which changes with any byte of them. Never leaves. */
+  default String dataHash() {
+    SiteTables tables = tables();
+    return Stream.concat(Stream.of(tables.trainFile()), tables.testFile().stream())
+        .filter(Files::isRegularFile)
+        .map(file -> AuditLog.sha256(file) + "  " + file.getFileName() + "\n")
+        .collect(Collectors.joining());
+  }
+}

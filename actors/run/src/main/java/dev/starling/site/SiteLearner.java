@@ -1,0 +1,247 @@
+package dev.starling.site;
+
+import dev.starling.federation.SiteProgress;
+import dev.starling.federation.SiteTraining;
+import dev.starling.gossiprate.NodeChoice;
+import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.gossiprate.Placement;
+import dev.starling.learning.Learner;
+import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.Wake;
+import dev.starling.model.Evaluation;
+import dev.starling.run.NodeControl;
+import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
+import dev.starling.run.Workspace;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.stream.LongStream;
+import org.agrona.CloseHelper;
+
+/**
+ * Hosts one incarnation of a site's learner, under the controller that chooses its bits and its
+ * gossip rate. The learner's time is the run's clock, so its timers stand still while the run
+ * waits. Used by one thread.
+ */
+final class SiteLearner implements LearnerEffects, AutoCloseable {
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final double NS_PER_SECOND = 1e9;
+
+  private final Site site;
+  private final RunPeers peers;
+  private final RunDescription run;
+  private final SiteTraining training;
+  private final RunAssembly assembly;
+  private final Workspace workspace;
+  private final Learner learner;
+  private final SitePushes pushes;
+  private final NodeControl control;
+  private final NodeMeasurements measured = new NodeMeasurements();
+  private final SiteProgress before;
+  private final long stepsBefore;
+  private NodeChoice choice = NodeChoice.NONE;
+  private BitSet live = new BitSet();
+  private long stepDueNs = NEVER;
+  private long gossipDueNs = NEVER;
+  private long validationDueNs;
+  private SiteState.Validation validation = SiteState.Validation.NONE;
+  private long polledNs;
+  private long reportedNs;
+
+  /**
+   * Creates a learner that continues from the saved model and progress.
+   *
+   * @param saved counts this incarnation already
+   * @param adopts whether the learner waits for its peers' models, which replace the saved one
+   */
+  SiteLearner(Site site, AdmittedRun admitted, RunPeers peers, SavedRun saved, boolean adopts) {
+    this.site = site;
+    this.peers = peers;
+    run = admitted.run();
+    training = admitted.training();
+    before = saved.progress();
+    stepsBefore = training.steps();
+    assembly =
+        training.assembly(saved.theta().length > 0 ? saved.theta() : admitted.request().start());
+    workspace = assembly.newWorkspace();
+    learner = assembly.newLearner(peers.ownSlot(), saved.incarnations() - 1, workspace);
+    pushes = new SitePushes(site, run.id(), peers, learner, measured);
+    int sites = admitted.request().sites().size();
+    control =
+        new NodeControl(
+            run.gossip().control(),
+            run.gossip().stalenessTarget(),
+            bits -> SitePushes.pushBytes(sites, workspace.parameters(), bits));
+    polledNs = site.nanos().nanoTime();
+    reportedNs = polledNs;
+    long runNs = before.elapsedNs();
+    validationDueNs = runNs + intervalNs();
+    followLinks(runNs);
+    if (saved.incarnations() == 1 && !adopts) {
+      learner.start(runNs, this);
+      return;
+    }
+    learner.awaitModel(before.updates(), runNs, runNs, this);
+    if (!adopts) {
+      // Ends the wait at once, so that the learner keeps the saved model.
+      learner.onStep(runNs, this);
+    }
+  }
+
+  /**
+   * Does what is due: at most one step, so that the site stays responsive.
+   *
+   * @param runNs the run's clock
+   * @return the run time at which something is due next
+   */
+  long poll(long runNs) {
+    followLinks(runNs);
+    long startNs = site.nanos().nanoTime();
+    if (pushes.isSending()) {
+      measured.addBlocked(Math.min(startNs - polledNs, RunPeer.SILENT_NS));
+    }
+    long updates = learner.counters().get(LearnerCounter.UPDATES);
+    if (isTimeUp(runNs)) {
+      stepDueNs = NEVER;
+    } else if (stepDueNs <= runNs) {
+      stepDueNs = NEVER;
+      learner.onStep(runNs, this);
+    }
+    long steppedNs = site.nanos().nanoTime();
+    if (gossipDueNs <= runNs) {
+      gossipDueNs = NEVER;
+      learner.onGossipTick(runNs, this);
+    }
+    if (pushes.isSending()) {
+      pushes.advance().ifPresent(outcome -> learner.onPushSent(outcome, runNs, this));
+    }
+    long endNs = site.nanos().nanoTime();
+    measured.addWork(
+        learner.counters().get(LearnerCounter.UPDATES) - updates,
+        steppedNs - startNs,
+        endNs - steppedNs,
+        Math.min(endNs - polledNs, RunPeer.SILENT_NS));
+    polledNs = endNs;
+    if (endNs - reportedNs >= NodeControl.REPORT_NS) {
+      reportedNs = endNs;
+      control.report(measured, runNs);
+      followController(runNs);
+    }
+    return Math.min(stepDueNs, gossipDueNs);
+  }
+
+  private void followLinks(long runNs) {
+    BitSet linked = new BitSet();
+    linked.set(peers.ownSlot());
+    peers.linked().forEach(peer -> linked.set(peer.slot));
+    if (linked.equals(live)) {
+      return;
+    }
+    live = linked;
+    learner.onPeersChanged(live, runNs, this);
+    int[] machineOf = new int[peers.slots()];
+    Arrays.setAll(machineOf, slot -> live.get(slot) ? slot : Placement.NOWHERE);
+    long[] threadOf = LongStream.range(0, machineOf.length).toArray();
+    control.place(new Placement(machineOf, threadOf), peers.ownSlot(), 1, 1);
+    followController(runNs);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Each decision is a new object.
+  private void followController(long runNs) {
+    if (control.choice() != choice) {
+      choice = control.choice();
+      learner.onPlan(choice.plan(), runNs, this);
+    }
+  }
+
+  void onPush(RunPeer source, RunMessage.Push push, long runNs) {
+    pushes.receive(source, push, runNs, this);
+  }
+
+  /** Scores the model on the validation rows if that is due, and returns whether it was. */
+  boolean validateIfDue(long runNs) {
+    if (runNs < validationDueNs) {
+      return false;
+    }
+    validationDueNs = runNs + intervalNs();
+    if (training.isValidated() && learner.state().isActive()) {
+      Evaluation scores = workspace.evaluate(learner.model(), assembly.curvePart());
+      validation = new SiteState.Validation(scores.samples(), scores.loss(), scores.accuracy());
+    }
+    return true;
+  }
+
+  private long intervalNs() {
+    return (long) (run.measuring().evaluationSeconds() * NS_PER_SECOND);
+  }
+
+  SiteState.Validation validation() {
+    return validation;
+  }
+
+  boolean isTimeUp(long runNs) {
+    return run.limits().seconds() > 0 && runNs >= run.limits().seconds() * NS_PER_SECOND;
+  }
+
+  /** Returns whether the learner will take no further step, unless a peer's model revives it. */
+  boolean isDone(long runNs) {
+    return isTimeUp(runNs) || learner.state() == LearnerState.FINISHED || hasDiverged();
+  }
+
+  boolean hasDiverged() {
+    return learner.state() == LearnerState.QUARANTINED;
+  }
+
+  /** Returns whether the learner still waits for its peers' models. */
+  boolean isAdopting() {
+    return learner.state() == LearnerState.AWAITING_MODEL;
+  }
+
+  float[] theta() {
+    return learner.model().toArray();
+  }
+
+  /** Returns the site's progress, with the times of the saved one. */
+  SiteProgress progress() {
+    return before
+        .with()
+        .updates(learner.updatesMade())
+        .steps(before.steps() + training.steps() - stepsBefore)
+        .pushesSent(before.pushesSent() + learner.counters().get(LearnerCounter.PUSHES_SENT))
+        .pushesMixed(before.pushesMixed() + learner.counters().get(LearnerCounter.PUSHES_MIXED))
+        .bytesSent(before.bytesSent() + pushes.bytesSent())
+        .bits(pushes.bits() == 0 ? before.bits() : pushes.bits())
+        .build();
+  }
+
+  @Override
+  public void push(int peer) {
+    pushes.begin(peer, choice);
+  }
+
+  @Override
+  public void wakeAt(Wake kind, long deadlineNs) {
+    if (kind == Wake.STEP) {
+      stepDueNs = deadlineNs;
+    } else {
+      gossipDueNs = deadlineNs;
+    }
+  }
+
+  @Override
+  public void record(Measure measure, double value) {
+    // A site reports counts only: the loss of a mini-batch depends on its rows.
+  }
+
+  @Override
+  public void quarantined(String reason) {
+    site.log().warn("run {}: {}", run.id(), reason);
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.closeAll(pushes, learner, workspace);
+  }
+}

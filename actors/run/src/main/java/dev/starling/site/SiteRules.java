@@ -1,0 +1,212 @@
+package dev.starling.site;
+
+import dev.starling.config.SiteConfig;
+import dev.starling.data.DataException;
+import dev.starling.data.ShareableText;
+import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.schema.SiteData;
+import dev.starling.data.schema.SiteStatistics;
+import dev.starling.federation.SitePrivacy;
+import dev.starling.federation.SiteRequest;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
+import dev.starling.policy.RefusedException;
+import dev.starling.policy.Rule;
+import dev.starling.policy.RunCheck;
+import dev.starling.policy.SitePolicy;
+import dev.starling.run.RunDescription;
+import dev.starling.saved.ModelDescription;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Applies a site's policy to one request. The keys are checked before any of them is interpreted.
+ * Every check throws {@link RefusedException}. Thread-safe.
+ */
+final class SiteRules {
+  static final String SCHEMA_FILE = "schema.json";
+
+  private final Site site;
+  private final SitePolicy policy;
+  private final RunCheck check;
+  private final SiteRequest request;
+  private final Map<String, String> keys;
+
+  /** Checks what every kind of request must meet. */
+  SiteRules(Site site, String submitter, SiteRequest request) {
+    this.site = site;
+    this.request = request;
+    policy = site.policy();
+    check = new RunCheck(policy);
+    requireSubmitter(policy, submitter);
+    RunCheck.requireRunId(request.runId());
+    site.audit().requireNotEnded(request.runId());
+    keys = new TreeMap<>(check.admitKeys(request.keys()));
+    check.requireSealed(request.isSealed());
+  }
+
+  static void requireSubmitter(SitePolicy policy, String submitter) {
+    if (!policy.allowsSubmitter(submitter)) {
+      throw new RefusedException(Rule.SUBMITTERS, "this site accepts no runs from " + submitter);
+    }
+  }
+
+  /** Checks a run as far as a survey describes it, and returns the run. */
+  RunDescription training() {
+    check.requireSites(Set.copyOf(request.siteNames()).size());
+    if (request.waitSeconds() < SiteRequest.MIN_WAIT_SECONDS
+        || request.waitSeconds() > SiteRequest.MAX_WAIT_SECONDS) {
+      throw new RefusedException(
+          Rule.RUN_KEYS,
+          "a run waits for %d to %d s"
+              .formatted(SiteRequest.MIN_WAIT_SECONDS, SiteRequest.MAX_WAIT_SECONDS));
+    }
+    Map<String, String> all = new TreeMap<>(keys);
+    if (request.schema().isEmpty() && !policy.models().isEmpty()) {
+      // The default model depends on the schema, and is checked with the outline.
+      all.putIfAbsent(Keys.MODEL.name(), policy.models().get(0).replaceFirst("^mlp$", "mlp:1"));
+    }
+    RunDescription run = request.describe(all);
+    check.requireTraining(run);
+    check.requirePrivacy(run.privacy().epsilon(), run.privacy().delta());
+    if (!request.isSchemaDeclared()) {
+      requireStatistics(run.privacy().isEnabled());
+    }
+    return run;
+  }
+
+  /** Checks a run as far as its outline describes it, and returns the run. */
+  RunDescription outlinedTraining() {
+    RunDescription run = training();
+    List<String> names = request.siteNames();
+    if (!request.admits(site.name()) || Set.copyOf(names).size() < names.size()) {
+      throw new RefusedException(
+          Rule.PEERS, "the run must list each site once, and admit this one");
+    }
+    check.requirePeers(names, site.name());
+    check.requirePeers(request.joiners(), site.name());
+    check.requireQuorum(request.quorum());
+    if (request.isSchemaDeclared()) {
+      schema();
+    } else {
+      check.requireColumns(keys.getOrDefault(Keys.TARGET.name(), ""), request.columns());
+    }
+    return run;
+  }
+
+  /** Checks that the site may release the statistics of its columns. */
+  void requireStatistics(boolean isPrivateRun) {
+    check.requireStatistics(isPrivateRun);
+    if (site.disk().schema().isPresent()) {
+      throw new RefusedException(
+          Rule.PRIVACY_SCHEMA,
+          "this site accepts only the schema in its directory: pass it with --schema");
+    }
+  }
+
+  void requireEvaluation() {
+    check.requireEvaluation();
+    check.requireModel(keys.getOrDefault(Keys.MODEL.name(), ""));
+  }
+
+  SitePrivacy privacy(RunDescription run) {
+    return new SitePrivacy(policy, site.disk().ledger(), run);
+  }
+
+  /** Computes the statistics of the columns that both the request and the policy include. */
+  SiteStatistics statistics() {
+    String target = keys.getOrDefault(Keys.TARGET.name(), "");
+    check.requireColumns(target, List.of());
+    Set<String> without = names(Keys.WITHOUT);
+    SiteStatistics statistics =
+        site.disk()
+            .tables()
+            .statistics(
+                target,
+                column -> policy.allowsColumn(column) && !without.contains(column),
+                names(Keys.CATEGORICAL),
+                policy.minCount());
+    check.requireRows(Math.toIntExact(statistics.rows()), 1);
+    return statistics;
+  }
+
+  private Set<String> names(Key<?> key) {
+    return Stream.of(keys.getOrDefault(key.name(), "").split(","))
+        .map(String::strip)
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the request's schema, if the policy allows its columns. */
+  AgreedSchema schema() {
+    AgreedSchema schema = SchemaJson.read(request.schema());
+    check.requireColumns(schema.data().target().name(), schema.columnNames());
+    return pinned(site.disk(), schema, policy.budget().isPresent());
+  }
+
+  /**
+   * Holds a site to the schema in its directory. Whether a table fits a schema is told without
+   * noise, so a submitter who could vary the classes would learn the values of a column for free.
+   * Must precede any reading of the tables.
+   *
+   * @param pinsFirst whether a site without a schema keeps {@code asked} as its own
+   * @return the site's schema, whose ranges decide the warnings whatever ranges were asked for
+   */
+  static synchronized AgreedSchema pinned(SiteDisk disk, AgreedSchema asked, boolean pinsFirst) {
+    if (pinsFirst && disk.schema().isEmpty()) {
+      disk.write(SCHEMA_FILE, SchemaJson.write(asked).getBytes(StandardCharsets.UTF_8));
+    }
+    AgreedSchema pinned = disk.schema().orElse(asked);
+    if (!pinned.data().equals(asked.data())) {
+      throw new RefusedException(
+          Rule.PRIVACY_SCHEMA,
+          "this site accepts only the schema in its directory; to change the schema, the site replaces its "
+              + SCHEMA_FILE);
+    }
+    return pinned;
+  }
+
+  /** Reads the tables under a schema from {@link #schema}. */
+  SiteData read(AgreedSchema schema) {
+    SiteData data = site.disk().tables().read(schema, policy.minCount());
+    check.requireRows(data.train().size(), 1);
+    return data;
+  }
+
+  /** Returns the request's model, after checking its size and its start. */
+  ModelDescription model(AgreedSchema schema) {
+    String kind = keys.getOrDefault(Keys.MODEL.name(), Keys.MODEL.defaultText());
+    ModelDescription model;
+    try {
+      model = ModelDescription.of(site.version(), kind, schema.data());
+    } catch (IllegalArgumentException unfit) {
+      throw ShareableText.attach(unfit, "run.model does not fit the target of the schema");
+    }
+    if (model.parameters() > SiteRequest.MAX_PARAMETERS) {
+      throw new RefusedException(
+          Rule.MODELS, "a model has at most " + SiteRequest.MAX_PARAMETERS + " parameters");
+    }
+    // The owner approves the user's keys and the digest, so neither may be changed by other means.
+    if (!request.settings().containsKey(Keys.MODEL.name())
+        && !kind.equals(SiteConfig.modelFor(schema.data().target()))) {
+      throw new RefusedException(Rule.MODELS, "a run that names no model trains a linear one");
+    }
+    if (!SiteRequest.digest(request.start()).equals(request.startSha256())) {
+      throw new RefusedException(Rule.SIGNATURE, "the start model does not have the stated digest");
+    }
+    if (request.start().length > 0 && request.start().length != model.parameters()) {
+      throw ShareableText.attach(
+          new DataException("the start model does not fit the run's model and schema"),
+          "the start model has %d parameters, and the run's model %d",
+          request.start().length,
+          model.parameters());
+    }
+    return model;
+  }
+}

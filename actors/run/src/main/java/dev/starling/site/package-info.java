@@ -1,0 +1,14 @@
+/**
+ * The protocol of sites, as a state machine behind ports for time, disk and sending.
+ *
+ * <p>There is no coordinator and no membership, because either would need a majority. A submitter
+ * puts a {@link dev.starling.site.Question} to each site. Once a run has started, its sites send
+ * each other {@link dev.starling.site.RunMessage}s, any of which may be lost. Each site decides for
+ * itself, from the heartbeats that it receives, whether it trains or waits, and the sites agree on
+ * the final mean by a vote. {@link dev.starling.site.SiteProtocol} is the entry point.
+ *
+ * <p>Two rules hold throughout. A line is in the audit log before anything that depends on the rows
+ * is handed to the network. A decision that must survive a crash is on disk before a peer hears of
+ * it.
+ */
+package dev.starling.site;

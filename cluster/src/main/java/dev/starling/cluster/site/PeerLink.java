@@ -1,0 +1,165 @@
+package dev.starling.cluster.site;
+
+import dev.starling.cluster.HostPort;
+import dev.starling.site.LinkMessage;
+import dev.starling.site.SiteMessage;
+import java.io.IOException;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.SystemNanoClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A site's connection to one other site, which a thread of its own opens, feeds and reopens.
+ * Messages are dropped while there is no connection. Thread-safe.
+ */
+final class PeerLink implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
+  private static final long RETRY_MS = 1_000;
+
+  private final String address;
+  private final Party self;
+  private final Supplier<LinkMessage.Presence> presence;
+  private final BlockingQueue<SiteMessage> queue = new LinkedBlockingQueue<>();
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final Thread thread;
+
+  /** Null while there is none. */
+  private volatile SiteConnection connection;
+
+  /** Empty until the first connection, and after the site has said goodbye. */
+  private volatile String name = "";
+
+  private volatile long aliveNs = SystemNanoClock.INSTANCE.nanoTime();
+  private volatile boolean isClosed;
+  private String lastProblem = "";
+
+  PeerLink(String address, Party self, Supplier<LinkMessage.Presence> presence) {
+    this.address = address;
+    this.self = self;
+    this.presence = presence;
+    thread = SiteThreads.start("site-link-" + address, this::run);
+  }
+
+  String address() {
+    return address;
+  }
+
+  String name() {
+    return name;
+  }
+
+  /** Leaves the site out of all lists until the link has connected again. */
+  void forgetName() {
+    name = "";
+    CloseHelper.quietClose(connection);
+  }
+
+  boolean isConnected() {
+    return connection != null && !name.isEmpty();
+  }
+
+  /** Returns the time since the link was last connected or asked for. */
+  long idleNs() {
+    return isConnected() ? 0 : SystemNanoClock.INSTANCE.nanoTime() - aliveNs;
+  }
+
+  /** Notes that the site is there, and tries again at once if the link is down. */
+  void refresh() {
+    aliveNs = SystemNanoClock.INSTANCE.nanoTime();
+    if (!isConnected() && wakeUps.availablePermits() == 0) {
+      wakeUps.release();
+    }
+  }
+
+  void send(SiteMessage message) {
+    if (isConnected()) {
+      queue.add(message);
+    }
+  }
+
+  private void run() {
+    try {
+      while (!isClosed) {
+        connectAndFeed();
+        boolean unused = isClosed || wakeUps.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS);
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void connectAndFeed() throws InterruptedException {
+    try (SiteConnection opened = SiteConnection.open(HostPort.parse(address, 0), self)) {
+      name = opened.siteName();
+      lastProblem = "";
+      queue.clear();
+      connection = opened;
+      LOG.info("connected to site {} at {}", name, address);
+      SiteThreads.start("site-watch-" + address, () -> closeWhenSilent(opened));
+      feed(opened);
+    } catch (IOException | IllegalArgumentException fault) {
+      String problem =
+          isConnected()
+              ? "lost the connection to site " + name
+              : String.valueOf(fault.getMessage());
+      if (!isClosed
+          && (isConnected() || fault instanceof MisfitException)
+          && !problem.equals(lastProblem)) {
+        LOG.warn("{}; trying again", problem);
+        lastProblem = problem;
+      }
+    } finally {
+      aliveNs = connection == null ? aliveNs : SystemNanoClock.INSTANCE.nanoTime();
+      connection = null;
+    }
+  }
+
+  private void feed(SiteConnection opened) throws IOException, InterruptedException {
+    long intervalNs = TimeUnit.MILLISECONDS.toNanos(SiteConnection.KEEP_ALIVE_MS);
+    long presenceDueNs = SystemNanoClock.INSTANCE.nanoTime();
+    SiteMessage message = null;
+    while (!(message instanceof LinkMessage.Goodbye)) {
+      long leftNs = presenceDueNs - SystemNanoClock.INSTANCE.nanoTime();
+      message = leftNs > 0 ? queue.poll(leftNs, TimeUnit.NANOSECONDS) : null;
+      if (message == null) {
+        message = presence.get();
+        presenceDueNs = SystemNanoClock.INSTANCE.nanoTime() + intervalNs;
+      }
+      opened.send(message);
+    }
+  }
+
+  /** The other site sends only signs of life here, so the read ends with the connection. */
+  private static void closeWhenSilent(SiteConnection opened) {
+    try (opened) {
+      opened.receive(() -> {});
+    } catch (IOException ended) {
+      LOG.debug("a connection to a site has ended", ended);
+    }
+  }
+
+  /** Tells the other site that this one shuts down; {@link #awaitEnd} waits for that. */
+  void sayGoodbye() {
+    isClosed = true;
+    send(new LinkMessage.Goodbye());
+  }
+
+  void awaitEnd(long millis) throws InterruptedException {
+    if (isConnected()) {
+      thread.join(millis);
+    }
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    thread.interrupt();
+    CloseHelper.quietClose(connection);
+  }
+}

@@ -1,0 +1,230 @@
+package dev.starling.ops.sites;
+
+import dev.starling.cluster.NodeException;
+import dev.starling.federation.Participation;
+import dev.starling.federation.SiteFault;
+import dev.starling.site.Answer;
+import dev.starling.site.Answer.KnownSite;
+import dev.starling.site.Question;
+import dev.starling.site.SiteState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
+
+/**
+ * Follows a run by asking each of its sites for the results, until no site that works is left to
+ * wait for. A site that is away delays no other. Blocks. Not thread-safe.
+ */
+final class SitesFollower {
+  private static final long POLL_MS = 200;
+  private static final long PROGRESS_NS = 2_000_000_000;
+
+  /** After the last site that works has ended, the time in which the others may still answer. */
+  private static final long GRACE_NS = 10_000_000_000L;
+
+  private final KnownSites known;
+  private final String runId;
+  private final SitesOutput output;
+  private final SortedMap<String, Followed> sites = new TreeMap<>();
+  private final Set<String> sought = new HashSet<>();
+  private long waitNs;
+  private long shownNs;
+  private boolean isWaitingShown;
+
+  /**
+   * The latest of one site.
+   *
+   * @param answer an outcome, a state or a failure
+   * @param view the site's latest view of all who take part; empty if it has sent none
+   * @param silences how often the site did not answer
+   */
+  record Latest(Answer answer, List<Participation> view, int silences) {}
+
+  private static final class Followed {
+    private final KnownSite site;
+
+    /** Null while no question is open. */
+    private CompletableFuture<Answer> open;
+
+    private boolean isStopping;
+    private boolean hasStopped;
+    private Latest latest = new Latest(new Answer.Failure(SiteFault.NONE), List.of(), 0);
+
+    private Followed(KnownSite site) {
+      this.site = site;
+    }
+
+    private boolean isSettled() {
+      return latest.answer instanceof Answer.Outcome
+          || SitesText.fault(latest.answer).hasKind(SiteFault.REFUSED);
+    }
+  }
+
+  /**
+   * @param waitSeconds how long to wait if no site answers; 0 if the run may not exist
+   */
+  SitesFollower(
+      KnownSites known, List<KnownSite> first, String runId, int waitSeconds, SitesOutput output) {
+    this.known = known;
+    this.runId = runId;
+    this.output = output;
+    waitNs = TimeUnit.SECONDS.toNanos(waitSeconds);
+    first.forEach(site -> sites.put(site.name(), new Followed(site)));
+  }
+
+  /**
+   * Returns the last of every site that was asked, by name.
+   *
+   * @param isStopRequested whether the sites should be told to end the training
+   */
+  SortedMap<String, Latest> follow(BooleanSupplier isStopRequested) {
+    long workedNs = SystemNanoClock.INSTANCE.nanoTime();
+    shownNs = workedNs;
+    while (true) {
+      sites.values().forEach(site -> poll(site, isStopRequested.getAsBoolean()));
+      long nowNs = SystemNanoClock.INSTANCE.nanoTime();
+      findJoiners();
+      if (isAnyWorking()) {
+        workedNs = nowNs;
+        showProgress(nowNs);
+      }
+      boolean hasOutcome = !answers(Answer.Outcome.class).isEmpty();
+      long patienceNs = hasOutcome || isStopRequested.getAsBoolean() ? GRACE_NS : waitNs;
+      boolean haveAllAnswered =
+          sites.values().stream().noneMatch(site -> SitesText.fault(site.latest.answer).isNone());
+      if (!isAnyWorking()
+          && haveAllAnswered
+          && (areAllSettled() || nowNs - workedNs >= patienceNs)) {
+        SortedMap<String, Latest> last = new TreeMap<>();
+        sites.forEach((name, site) -> last.put(name, site.latest));
+        return last;
+      }
+      new SleepingMillisIdleStrategy(POLL_MS).idle();
+    }
+  }
+
+  private void poll(Followed site, boolean isStopRequested) {
+    if (site.open != null && site.open.isDone()) {
+      Answer answer = site.open.join();
+      site.open = null;
+      if (site.isStopping && !SitesText.fault(answer).mayPass()) {
+        site.hasStopped = true;
+      } else {
+        take(site, answer);
+      }
+    }
+    if (site.open == null && !site.isSettled()) {
+      site.isStopping =
+          isStopRequested && !site.hasStopped && site.latest.answer instanceof Answer.Running;
+      site.open =
+          known
+              .client()
+              .ask(
+                  site.site,
+                  site.isStopping ? new Question.StopRun(runId) : new Question.GetOutcome(runId));
+    }
+  }
+
+  private void take(Followed site, Answer answer) {
+    Latest before = site.latest;
+    boolean isSilent = SitesText.fault(answer).hasKind(SiteFault.UNREACHABLE);
+    if (isSilent != SitesText.fault(before.answer).hasKind(SiteFault.UNREACHABLE)
+        && !before.view.isEmpty()) {
+      output.note("site " + site.site.name() + (isSilent ? " does not answer" : " answers again"));
+    }
+    List<Participation> view = before.view;
+    if (answer instanceof Answer.Running running) {
+      view = running.sites();
+      waitNs = TimeUnit.SECONDS.toNanos(running.waitSeconds());
+      if (!running.state().fault().isNone()) {
+        output.warn("site " + site.site.name() + ": " + running.state().fault().text());
+      }
+    } else if (answer instanceof Answer.Outcome outcome) {
+      view = outcome.sites();
+    }
+    site.latest = new Latest(answer, view, before.silences + (isSilent ? 1 : 0));
+  }
+
+  /** Returns the names of the sites that any site counts as taking part. */
+  private Set<String> participants() {
+    return sites.values().stream()
+        .flatMap(site -> site.latest.view.stream())
+        .map(Participation::site)
+        .collect(Collectors.toSet());
+  }
+
+  private void findJoiners() {
+    for (String name : participants()) {
+      if (!sites.containsKey(name) && sought.add(name)) {
+        try {
+          known.refresh();
+        } catch (NodeException silent) {
+          sought.remove(name);
+        }
+        known.all().stream()
+            .filter(site -> site.name().equals(name))
+            .forEach(site -> sites.put(name, new Followed(site)));
+        output.noteOnce("site " + name + " has joined the run");
+      }
+    }
+  }
+
+  private <T> List<T> answers(Class<T> type) {
+    return sites.values().stream()
+        .map(site -> site.latest.answer)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
+  }
+
+  /** Once a model has come, a site that waits for the others is no reason to wait here too. */
+  private boolean isAnyWorking() {
+    boolean hasModel =
+        answers(Answer.Outcome.class).stream().anyMatch(outcome -> outcome.mean().isReleased());
+    return answers(Answer.Running.class).stream()
+        .map(running -> running.state().phase())
+        .anyMatch(
+            phase ->
+                !hasModel
+                    || phase == SiteState.Phase.TRAINING
+                    || phase == SiteState.Phase.REPORTING);
+  }
+
+  private boolean areAllSettled() {
+    Set<String> participants = participants();
+    return !participants.isEmpty()
+        && sites.values().stream()
+            .allMatch(site -> site.isSettled() || !participants.contains(site.site.name()));
+  }
+
+  private void showProgress(long nowNs) {
+    if (nowNs - shownNs < PROGRESS_NS) {
+      return;
+    }
+    shownNs = nowNs;
+    List<SiteState> states =
+        answers(Answer.Running.class).stream().map(Answer.Running::state).toList();
+    List<SiteState> training =
+        states.stream().filter(state -> state.phase() == SiteState.Phase.TRAINING).toList();
+    boolean isWaiting =
+        training.isEmpty()
+            && states.stream().anyMatch(state -> state.phase() == SiteState.Phase.WAITING);
+    if (isWaiting && !isWaitingShown) {
+      output.note(
+          "too few sites can exchange models: run %s waits for up to %d s, and takes no step meanwhile"
+              .formatted(runId, TimeUnit.NANOSECONDS.toSeconds(waitNs)));
+    }
+    isWaitingShown = isWaiting;
+    if (!training.isEmpty()) {
+      output.showProgress(SitesText.progress(training));
+    }
+  }
+}

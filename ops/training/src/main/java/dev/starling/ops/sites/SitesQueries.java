@@ -1,0 +1,187 @@
+package dev.starling.ops.sites;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.PooledColumn;
+import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.schema.SiteStatistics;
+import dev.starling.federation.SiteFault;
+import dev.starling.federation.SiteReport;
+import dev.starling.federation.SiteReportJson;
+import dev.starling.federation.SiteRequest;
+import dev.starling.keys.Keys;
+import dev.starling.ops.runs.RunId;
+import dev.starling.ops.terminal.AlignedTable;
+import dev.starling.saved.ModelDescription;
+import dev.starling.saved.SavedModel;
+import dev.starling.site.Answer;
+import dev.starling.site.Question;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.agrona.concurrent.SystemEpochClock;
+
+/**
+ * Asks sites for scores or statistics, without a run. A site that refuses is left out with a
+ * warning, unless the user has named it. Blocks. Not thread-safe.
+ */
+public final class SitesQueries {
+  private static final int MAX_SHOWN_CATEGORIES = 6;
+
+  private final KnownSites known;
+  private final SiteSelection selection;
+  private final SitesOutput output;
+
+  public SitesQueries(KnownSites known, SiteSelection selection, SitesOutput output) {
+    this.known = known;
+    this.selection = selection;
+    this.output = output;
+  }
+
+  /**
+   * Returns an id that differs from that of a request in the same second, whose approval it must
+   * not get.
+   */
+  private static String newId(String purpose) {
+    String id = RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), 0);
+    return id.replace("seed0", purpose + "-" + UUID.randomUUID().toString().substring(0, 4));
+  }
+
+  /**
+   * Prints a saved model's scores on each site's test rows.
+   *
+   * @throws RunFailedException if too few sites answer
+   */
+  public void evaluate(SavedModel model) {
+    SiteGroup sites =
+        new SiteGroup(known, selection, false, "the model cannot be evaluated", output);
+    ModelDescription description = model.description();
+    SiteRequest request =
+        SiteRequest.of(
+                newId("evaluate"),
+                Map.of(Keys.MODEL.name(), description.model()),
+                sites.participants())
+            .declaring(SchemaJson.write(AgreedSchema.of(description.data())))
+            .startingFrom(model.theta());
+    SortedMap<String, SiteReportJson.Entry> entries = new TreeMap<>();
+    sites
+        .askAll(new Question.Evaluate(request), Answer.Scores.class)
+        .forEach(
+            (site, scores) -> {
+              scores.warnings().forEach(warning -> output.warn("site " + site + ": " + warning));
+              entries.put(
+                  site,
+                  new SiteReportJson.Entry(
+                      site, Optional.of(scores.report()), Optional.empty(), SiteFault.NONE));
+            });
+    List<SiteReport> reports =
+        entries.values().stream().flatMap(entry -> entry.report().stream()).toList();
+    sites
+        .leftOut()
+        .forEach(
+            (site, fault) ->
+                entries.put(
+                    site,
+                    new SiteReportJson.Entry(site, Optional.empty(), Optional.empty(), fault)));
+    output
+        .console()
+        .result()
+        .print(
+            output.isJson()
+                ? SiteReportJson.ofRun(
+                    request.runId(),
+                    List.of(),
+                    List.copyOf(entries.values()),
+                    "",
+                    output.warnings())
+                : SitesText.table(reports, description.data().target(), false));
+  }
+
+  /**
+   * Prints the statistics of the sites' training tables, merged over the sites.
+   *
+   * @param settings the keys of the section {@code data} that select the columns
+   * @return each site's statistics, by name
+   * @throws RunFailedException if too few sites answer
+   */
+  public SortedMap<String, SiteStatistics> statistics(Map<String, String> settings) {
+    SiteGroup sites = new SiteGroup(known, selection, false, "there are no statistics", output);
+    SiteRequest request = SiteRequest.of(newId("statistics"), settings, sites.participants());
+    SortedMap<String, SiteStatistics> bySite = new TreeMap<>();
+    sites
+        .askAll(new Question.GetStatistics(request), Answer.Holdings.class)
+        .forEach((site, held) -> bySite.put(site, SiteStatistics.fromJson(held.statistics())));
+    List<PooledColumn> columns = PooledColumn.of(bySite.values());
+    output
+        .console()
+        .result()
+        .print(output.isJson() ? json(bySite, columns) : table(bySite, columns));
+    return bySite;
+  }
+
+  private static String table(Map<String, SiteStatistics> bySite, List<PooledColumn> columns) {
+    AlignedTable table = new AlignedTable(Set.of(0, 1, 7));
+    table.add(
+        List.of("column", "type", "sites", "values", "missing", "mean", "deviation", "categories"));
+    for (PooledColumn column : columns) {
+      String categories =
+          column.categories().entrySet().stream()
+              .limit(MAX_SHOWN_CATEGORIES)
+              .map(category -> category.getKey() + " " + category.getValue())
+              .collect(
+                  Collectors.joining(
+                      ", ", "", column.categories().size() > MAX_SHOWN_CATEGORIES ? ", …" : ""));
+      table.add(
+          List.of(
+              SitesText.plain(column.name()),
+              type(column) + (column.isTarget() ? " target" : ""),
+              Integer.toString(column.sites()),
+              Long.toString(column.count()),
+              Long.toString(column.missing()),
+              number(column.mean()),
+              number(column.deviation()),
+              SitesText.plain(categories)));
+    }
+    String rows =
+        bySite.entrySet().stream()
+            .map(site -> site.getKey() + " " + site.getValue().rows())
+            .collect(Collectors.joining(", "));
+    return table.text() + SitesText.plain("training rows: " + rows) + "\n";
+  }
+
+  private static String type(PooledColumn column) {
+    return column.type().name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String number(double value) {
+    return Double.isFinite(value) ? String.format(Locale.ROOT, "%.4g", value) : "-";
+  }
+
+  private String json(Map<String, SiteStatistics> bySite, List<PooledColumn> columns) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ObjectNode rows = json.putObject("rows");
+    bySite.forEach((site, statistics) -> rows.put(site, statistics.rows()));
+    ArrayNode array = json.putArray("columns");
+    for (PooledColumn column : columns) {
+      ObjectNode entry = array.addObject().put("name", column.name()).put("type", type(column));
+      entry.put("target", column.isTarget()).put("sites", column.sites());
+      entry.put("count", column.count()).put("missing", column.missing());
+      if (Double.isFinite(column.mean())) {
+        entry.put("mean", column.mean()).put("deviation", column.deviation());
+      }
+      ObjectNode categories = entry.putObject("categories");
+      column.categories().forEach(categories::put);
+    }
+    output.warnings().forEach(json.putArray("warnings")::add);
+    return json.toPrettyString().replace(System.lineSeparator(), "\n") + "\n";
+  }
+}
