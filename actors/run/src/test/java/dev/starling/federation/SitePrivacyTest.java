@@ -39,8 +39,8 @@ class SitePrivacyTest {
             Double.toString(epsilon),
             "privacy.delta",
             "1e-4");
-    List<SiteRequest.Participant> sites = List.of(new SiteRequest.Participant("a", ROWS));
-    SiteRequest request = new SiteRequest(runId, List.of(), sites, "", true, new float[0], true);
+    List<SiteRequest.Participant> sites = List.of(new SiteRequest.Participant("a", "", ROWS));
+    SiteRequest request = SiteRequest.of(runId, Map.of(), sites);
     return new SitePrivacy(SitePolicy.parse(policy), ledger(), request.describe(keys));
   }
 

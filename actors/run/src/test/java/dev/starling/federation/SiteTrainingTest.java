@@ -22,8 +22,9 @@ class SiteTrainingTest {
 
   private static RunDescription run(Map<String, String> keys) {
     List<SiteRequest.Participant> sites =
-        List.of(new SiteRequest.Participant("a", ROWS), new SiteRequest.Participant("b", 0));
-    return new SiteRequest("id", List.of(), sites, "", true, new float[0], true).describe(keys);
+        List.of(
+            new SiteRequest.Participant("a", "", ROWS), new SiteRequest.Participant("b", "", 0));
+    return SiteRequest.of("id", Map.of(), sites).describe(keys);
   }
 
   /** Returns a site whose target is 3·x in units of 10. */
@@ -40,7 +41,6 @@ class SiteTrainingTest {
     return new SiteTraining(
         run(Map.of("run.model", "linear", "steps.batch", "8")),
         ModelDescription.of("test", "linear", schema),
-        new float[0],
         new SiteData(rows, Optional.of(rows), List.of(), List.of()),
         0,
         () -> seed,
@@ -48,7 +48,7 @@ class SiteTrainingTest {
   }
 
   private static float[] trained(SiteTraining site) {
-    return new LocalOnlyBaseline(site.assembly(), 1).model(0, 3);
+    return new LocalOnlyBaseline(site.assembly(new float[0]), 1).model(0, 3);
   }
 
   @Test
@@ -58,7 +58,7 @@ class SiteTrainingTest {
 
   @Test
   void shouldReportTheErrorOfARegressionInTheUnitOfTheTarget() {
-    SiteReport report = site(1).report("a", new float[] {3, 0.5f}, 1, false);
+    SiteReport report = site(1).report("a", new float[0], new float[] {3, 0.5f}, 0, 1, false);
 
     assertThat(report.together().rmse()).isCloseTo(5, Offset.offset(1e-4));
     assertThat(report.together().accuracy()).isNaN();
@@ -77,19 +77,13 @@ class SiteTrainingTest {
   @Test
   void shouldAdmitOnlyJoinersThatEverySiteAccepts() {
     SiteRequest closed =
-        new SiteRequest(
-            "id",
-            List.of(),
-            List.of(new SiteRequest.Participant("a", 0)),
-            "",
-            true,
-            new float[0],
-            true);
+        SiteRequest.of("id", Map.of(), List.of(new SiteRequest.Participant("a", "", 0)));
     SiteRequest open = closed.openTo(List.of(List.of("*"), List.of("d", "e"), List.of("d", "f")));
 
     assertThat(List.of("a", "d", "e", "f", "g").stream().filter(open::admits))
         .containsExactly("a", "d");
     assertThat(closed.admits("d")).isFalse();
+    assertThat(open.withExcluded(List.of("d")).admits("d")).isFalse();
     assertThat(closed.openTo(List.of(List.of("*"), List.of("*"))).admits("g")).isTrue();
   }
 

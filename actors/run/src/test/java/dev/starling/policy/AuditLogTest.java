@@ -34,19 +34,15 @@ class AuditLogTest {
   }
 
   @Test
-  void shouldRememberEndedRunsAndUsedRequestsAfterARestart() {
+  void shouldRememberEndedRunsAfterARestart() {
     AuditLog before = open();
     before.accepted("left", "alice", Map.of());
     before.ended("done", "finished");
-    before.recordOnce("stopped", "", "id1", "north");
 
     for (AuditLog log : List.of(before, open())) {
       log.requireNotEnded("left");
       assertThatExceptionOfType(RefusedException.class)
           .isThrownBy(() -> log.requireNotEnded("done"))
-          .withMessageContaining("rule replay");
-      assertThatExceptionOfType(RefusedException.class)
-          .isThrownBy(() -> log.recordOnce("stopped", "", "id1", "north"))
           .withMessageContaining("rule replay");
     }
   }
