@@ -1,0 +1,196 @@
+package dev.starling.site;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.starling.federation.SiteFault;
+import dev.starling.federation.SiteProgress;
+import dev.starling.federation.SiteRequest;
+import dev.starling.policy.SitePolicy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Checks each message, answer and step of one site at the moment at which it happens. */
+final class SiteMonitor {
+  /** The silence of a link, then that of a peer's link, and the heartbeats that tell of them. */
+  private static final double MAX_SECONDS_WITHOUT_QUORUM = 5;
+
+  /** The steps that the site has reported, including those that a crash made it forget. */
+  long steps;
+
+  /** The updates of the site's learners, which are counted apart from the ledger's account. */
+  private long updates;
+
+  private final VirtualSite site;
+  private final VirtualFederation federation;
+
+  /** The audit log's releases that no message has used yet, by kind and receiver. */
+  private final Map<List<String>, Integer> unused = new HashMap<>();
+
+  private int entriesRead;
+  private List<String> vote = List.of();
+
+  /** Null while the site is in no run. */
+  private SiteState last;
+
+  SiteMonitor(VirtualSite site, VirtualFederation federation) {
+    this.site = site;
+    this.federation = federation;
+  }
+
+  void onCrash() {
+    last = null;
+  }
+
+  void onPolled(SiteState state) {
+    if (state != null && last != null) {
+      if (state.phase() != last.phase() || !state.vote().equals(last.vote())) {
+        federation.trace(site.name + " is " + state.phase() + ", vote " + state.vote());
+      }
+      countSteps(last.progress(), state.progress());
+    }
+    last = state;
+  }
+
+  private void countSteps(SiteProgress before, SiteProgress after) {
+    steps += after.steps() - before.steps();
+    boolean hasSkipped = after.elapsedNs() - before.elapsedNs() > RunPeer.ABSENT_NS;
+    updates += !hasSkipped && after.updates() == before.updates() + 1 ? 1 : 0;
+    if (after.steps() > before.steps() && !hadQuorumLately()) {
+      federation.observeLinks();
+      require(hadQuorumLately(), "steps without a quorum");
+    }
+    if (federation.submitter.isPrivate()) {
+      long charged = site.disk.chargedSteps;
+      require(steps <= charged, "has taken more steps than its ledger counts");
+      // Once all planned steps are charged, a learner's updates read no row.
+      require(
+          updates <= charged || charged == federation.submitter.updates(),
+          "has made more updates than its ledger counts");
+    }
+  }
+
+  private boolean hadQuorumLately() {
+    return federation.hadQuorum(site, MAX_SECONDS_WITHOUT_QUORUM);
+  }
+
+  void onSend(String to, RunMessage message) {
+    require(site.policy.allowsPeer(to), "talks to a site that is not among its peers");
+    if (message instanceof RunMessage.Heartbeat heartbeat) {
+      onHeartbeat(to, heartbeat.state());
+    } else if (message instanceof RunMessage.Push) {
+      requireRelease("updates", to, 0);
+    } else if (message instanceof RunMessage.Ticket) {
+      requireRelease("request", to, 1);
+    } else if (message instanceof RunMessage.FinalModel) {
+      requireRelease("site-model", to, 1);
+    } else if (message instanceof RunMessage.Mean) {
+      requireRelease("mean", to, 1);
+    } else if (message instanceof RunMessage.Offer offer) {
+      SiteRequest outline = offer.outline();
+      require(
+          outline.sites().stream().allMatch(other -> other.rows() == 0)
+              && (outline.isSchemaDeclared() || outline.schema().isEmpty()),
+          "offers figures of the sites' rows");
+    }
+  }
+
+  private void onHeartbeat(String to, SiteState state) {
+    require(state.fault().text().isEmpty(), "tells a peer the text of an error");
+    if (state.validation().rows() > 0) {
+      require(releasesScores(), "releases losses against its policy");
+      requireRelease("losses", to, 0);
+    }
+    if (!state.vote().equals(vote)) {
+      require(vote.isEmpty(), "changes its vote");
+      vote = state.vote();
+      require(site.saved().vote().sites().equals(vote), "announces a vote that is not on disk");
+    }
+  }
+
+  private void requireRelease(String what, String to, int lines) {
+    require(federation.submitter.mayTakePart(site), "takes part against its policy");
+    require(
+        federation.submitter.mayTakePart(federation.site(to)),
+        "sends " + what + " to a site that refuses or was not selected");
+    requireAudited(what, to, lines);
+  }
+
+  void onAnswer(Caller caller, Answer answer) {
+    String to = caller.name();
+    if (answer instanceof Answer.Failure failure) {
+      SiteFault fault = failure.fault();
+      require(
+          fault.equals(SiteFaults.NO_AUDIT)
+              || fault.hasKind(SiteFault.UNKNOWN_RUN)
+              || !site.disk.audited("reason", fault.text()).isEmpty()
+              || !site.disk.audited("text", fault.text()).isEmpty(),
+          "tells of a fault that is not in its audit log");
+      return;
+    }
+    require(site.policy.allowsSubmitter(to), "answers a submitter that it does not accept");
+    if (answer instanceof Answer.Holdings holdings) {
+      requireAudited("rows", to, 1);
+      if (!holdings.statistics().isEmpty()) {
+        require(site.policy.budget().isEmpty(), "releases statistics despite its budget");
+        requireAudited("statistics", to, 1);
+      }
+    } else if (answer instanceof Answer.Running running
+        && running.state().validation().rows() > 0) {
+      require(releasesScores(), "releases losses against its policy");
+      requireAudited("losses", to, 0);
+    } else if (answer instanceof Answer.Outcome outcome) {
+      onOutcome(to, outcome);
+    }
+  }
+
+  private void onOutcome(String to, Answer.Outcome outcome) {
+    require(to.equals(ScriptedSubmitter.NAME), "gives its results to another submitter");
+    if (outcome.mean().theta().length > 0) {
+      require(
+          outcome.mean().sites().size() >= site.policy.minSites(),
+          "releases a mean of too few sites");
+      require(
+          site.policy.budget().isEmpty() || federation.submitter.isPrivate(),
+          "releases a model without DP-SGD despite its budget");
+      requireAudited("model", to, 1);
+    }
+    if (outcome.report().together().rows() + outcome.report().alone().rows() > 0) {
+      require(
+          releasesScores() && steps >= site.policy.minSteps(),
+          "releases scores against its policy");
+      requireAudited("scores", to, 1);
+    }
+    if (outcome.report().trainRows() > 0) {
+      requireAudited("rows", to, 1);
+    }
+  }
+
+  private boolean releasesScores() {
+    return site.policy.releasesScores()
+        && site.policy.budget().isEmpty()
+        && !federation.submitter.isPrivate();
+  }
+
+  /**
+   * Requires that the audit log has a release already.
+   *
+   * @param lines 1 if each message needs a line of its own, 0 if one line covers all
+   */
+  private void requireAudited(String what, String to, int lines) {
+    while (entriesRead < site.disk.auditEntries.size()) {
+      JsonNode entry = site.disk.auditEntries.get(entriesRead++);
+      for (JsonNode receiver : entry.path("to")) {
+        unused.merge(List.of(entry.path("what").asText(), receiver.asText()), 1, Integer::sum);
+      }
+    }
+    List<String> key = List.of(what, unused.containsKey(List.of(what, to)) ? to : SitePolicy.ANY);
+    require(unused.getOrDefault(key, 0) > 0, "releases " + what + " without an audit line");
+    unused.merge(key, -lines, Integer::sum);
+  }
+
+  private void require(boolean holds, String violation) {
+    if (!holds) {
+      throw new AssertionError("site " + site.name + " " + violation);
+    }
+  }
+}

@@ -1,0 +1,255 @@
+package dev.starling.site;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.starling.policy.SitePolicy;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Marker;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.LegacyAbstractLogger;
+import org.slf4j.helpers.MessageFormatter;
+
+/** Hosts a real {@link SiteProtocol} in a {@link VirtualFederation}, as a node does. */
+final class VirtualSite implements SiteNetwork, SiteWorker {
+  final String name;
+  final MemoryDisk disk;
+  final SiteMonitor monitor;
+
+  /** Applies from the next start. */
+  SitePolicy policy;
+
+  private final VirtualFederation federation;
+  private final VirtualClock clock;
+
+  /** Null while the site is down. */
+  private SiteProtocol protocol;
+
+  private int process;
+  private int downCauses = 1;
+  private long originNs;
+  private long pollAtNs;
+  private long workerFreeNs;
+
+  VirtualSite(VirtualFederation federation, String name, SitePolicy policy, Path tables) {
+    this.federation = federation;
+    this.name = name;
+    this.policy = policy;
+    clock = federation.clock;
+    disk = new MemoryDisk(tables, clock::epochMs);
+    monitor = new SiteMonitor(this, federation);
+  }
+
+  boolean isUp() {
+    return protocol != null;
+  }
+
+  boolean isBusy() {
+    return isUp() && protocol.isBusy();
+  }
+
+  boolean hasEntered() {
+    return disk.read("runs/.latest").isPresent();
+  }
+
+  SavedRun saved() {
+    return new RunFiles(disk, VirtualFederation.RUN).state().orElseThrow();
+  }
+
+  /** Returns the content of {@code model.npy}; null if there is none. */
+  float[] model() {
+    return disk.models.get("runs/run/model.npy");
+  }
+
+  JsonNode report() {
+    return MemoryDisk.parse(disk.text("runs/run/report.json").orElseThrow());
+  }
+
+  /** Returns a number that changes with each crash. */
+  int process() {
+    return process;
+  }
+
+  /** Returns the site's ports, as a new process has them. */
+  Site ports() {
+    return new Site(
+        name,
+        "test",
+        policy,
+        disk,
+        this,
+        this,
+        ticket -> new TicketVerifier.Verified(ScriptedSubmitter.NAME, ticket),
+        () -> originNs + clock.nowNs(),
+        clock::epochMs,
+        federation.random::nextLong,
+        new TraceLogger());
+  }
+
+  /** Starts the site's process, unless another crash still keeps it down. */
+  void start() {
+    if (--downCauses > 0) {
+      return;
+    }
+    federation.trace(name + " starts");
+    disk.reopen();
+    // The monotonic clocks of two processes have nothing in common.
+    originNs = federation.random.nextLong() >> 4;
+    protocol = new SiteProtocol(ports());
+    pollAtNs = Long.MAX_VALUE;
+    workerFreeNs = 0;
+    poll();
+  }
+
+  /** Ends the process, which writes nothing more. The work of its worker is lost. */
+  void crash() {
+    downCauses++;
+    if (isUp()) {
+      federation.observeLinks();
+      process++;
+      disk.blockers++;
+      protocol.close();
+      disk.blockers--;
+      protocol = null;
+      monitor.onCrash();
+      federation.trace(name + " has crashed");
+    }
+  }
+
+  void crashFor(double seconds) {
+    crash();
+    clock.after(seconds, this::start);
+  }
+
+  void fillDiskFor(double seconds) {
+    federation.trace(name + " has a full disk for " + seconds + " s");
+    disk.blockers++;
+    clock.after(seconds, () -> disk.blockers--);
+  }
+
+  /** Calls the protocol at that time, unless the process has ended by then. */
+  void callAt(long atNs, Consumer<SiteProtocol> call) {
+    int called = process;
+    if (isUp()) {
+      clock.at(
+          atNs,
+          () -> {
+            if (process == called) {
+              call.accept(protocol);
+              poll();
+            }
+          });
+    }
+  }
+
+  private void poll() {
+    long dueNs = Math.max(protocol.poll() - originNs, clock.nowNs() + 1000);
+    protocol.onQuestion(
+        Caller.LOCAL,
+        new Question.GetStatus(),
+        status -> monitor.onPolled(((Answer.Status) status).states().get(name)));
+    if (dueNs < pollAtNs || pollAtNs <= clock.nowNs()) {
+      pollAtNs = dueNs;
+      int polled = process;
+      clock.at(
+          dueNs,
+          () -> {
+            if (process == polled && pollAtNs == dueNs) {
+              poll();
+            }
+          });
+    }
+  }
+
+  /** Asks a question; the answer never comes if the site is down or crashes first. */
+  void ask(Caller caller, Question question, Consumer<Answer> reply) {
+    Consumer<Answer> checked = answer -> monitor.onAnswer(caller, answer);
+    callAt(
+        clock.nowNs() + federation.latencyNs,
+        asked -> asked.onQuestion(caller, question, checked.andThen(reply)));
+  }
+
+  @Override
+  public <T> void run(Supplier<T> work, Consumer<T> onResult, Consumer<Throwable> onFault) {
+    double seconds = federation.random.nextDouble(federation.maxWorkSeconds);
+    workerFreeNs = Math.max(workerFreeNs, clock.nowNs()) + VirtualClock.nanos(seconds);
+    callAt(
+        workerFreeNs,
+        worked -> {
+          try {
+            T result = work.get();
+            callAt(clock.nowNs() + 1_000_000, called -> onResult.accept(result));
+          } catch (RuntimeException thrown) {
+            callAt(clock.nowNs() + 1_000_000, called -> onFault.accept(thrown));
+          }
+        });
+  }
+
+  @Override
+  public void send(String site, RunMessage message) {
+    monitor.onSend(site, message);
+    federation.send(this, federation.site(site), message);
+  }
+
+  @Override
+  public Set<String> connected() {
+    return federation.sites().stream()
+        .filter(other -> !other.equals(this) && federation.reaches(this, other))
+        .map(other -> other.name)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  @Override
+  public void connect(String address) {
+    // All sites know each other.
+  }
+
+  /** Writes to the federation's trace. A site logs a stack trace only for a bug. */
+  private final class TraceLogger extends LegacyAbstractLogger {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    protected void handleNormalizedLoggingCall(
+        Level level, Marker marker, String pattern, Object[] arguments, Throwable bug) {
+      String line =
+          VirtualSite.this.name + ": " + MessageFormatter.basicArrayFormat(pattern, arguments);
+      federation.trace(line);
+      if (bug != null) {
+        throw new AssertionError(line, bug);
+      }
+    }
+
+    @Override
+    protected String getFullyQualifiedCallerName() {
+      return "";
+    }
+
+    @Override
+    public boolean isTraceEnabled() {
+      return false;
+    }
+
+    @Override
+    public boolean isDebugEnabled() {
+      return false;
+    }
+
+    @Override
+    public boolean isInfoEnabled() {
+      return true;
+    }
+
+    @Override
+    public boolean isWarnEnabled() {
+      return true;
+    }
+
+    @Override
+    public boolean isErrorEnabled() {
+      return true;
+    }
+  }
+}
