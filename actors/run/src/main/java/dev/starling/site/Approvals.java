@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.agrona.concurrent.EpochClock;
 
 /**
@@ -36,7 +37,7 @@ public final class Approvals {
    * @param purpose {@code train}, {@code evaluate} or {@code statistics}
    * @param schema as JSON; empty unless it is declared
    * @param startSha256 of the start model, or of the model to evaluate
-   * @param sites the sites that were asked; fewer may take part
+   * @param sites the sites that were asked, and those that may join later; fewer may take part
    */
   public record Terms(
       String submitter,
@@ -52,7 +53,9 @@ public final class Approvals {
           request.settings(),
           request.isSchemaDeclared() ? request.schema() : "",
           request.startSha256(),
-          request.siteNames());
+          Stream.concat(request.siteNames().stream(), request.joiners().stream())
+              .distinct()
+              .toList());
     }
 
     private boolean covers(Terms later) {

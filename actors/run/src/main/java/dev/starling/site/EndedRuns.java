@@ -35,9 +35,11 @@ final class EndedRuns {
       return;
     }
     SavedRun saved = run.saved;
-    // The site may have been given a budget since.
+    // The mean is for those who took part, and the site may have been given a budget since.
     boolean hasMean =
-        saved.end() == SavedRun.End.FINISHED && (run.isPrivate || site.policy().budget().isEmpty());
+        saved.end() == SavedRun.End.FINISHED
+            && saved.sites().stream().anyMatch(part -> part.site().equals(from))
+            && (run.isPrivate || site.policy().budget().isEmpty());
     if (asksForMean && hasMean) {
       site.audit().released(message.runId(), "mean", List.of(from), Map.of());
       site.network().send(from, new RunMessage.Mean(message.runId(), saved.result(), true));

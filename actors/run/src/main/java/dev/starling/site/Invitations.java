@@ -55,7 +55,7 @@ final class Invitations {
     site.worker()
         .run(
             () -> {
-              answers.requireOutline(offer.submitter(), offer.outline());
+              answers.requireOffer(offer.submitter(), offer.outline());
               return new RunMessage.Ask(offer.runId(), RunMessage.Item.TICKET);
             },
             ask -> site.network().send(from, ask),

@@ -19,7 +19,10 @@ public sealed interface Question extends SiteMessage {
   /** Asks for the {@link Answer.Holdings}, without a run. */
   record GetStatistics(SiteRequest request) implements WithRequest {}
 
-  /** Asks for the {@link Answer.Scores} of the request's start model. */
+  /**
+   * Asks for the {@link Answer.Scores} of the request's start model. Without the model, the site
+   * only checks the request, and answers {@link Answer.Done}.
+   */
   record Evaluate(SiteRequest request) implements WithRequest {}
 
   /**

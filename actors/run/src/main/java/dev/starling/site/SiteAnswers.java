@@ -66,13 +66,26 @@ final class SiteAnswers {
     return consent(submitter, request, rules);
   }
 
-  /** Checks an outline from the submitter or from a peer. Reads no table. */
-  void requireOutline(String submitter, SiteRequest outline) {
+  /** Checks an outline. Reads no table. */
+  private void requireOutline(String submitter, SiteRequest outline) {
     SiteRules rules = new SiteRules(site, submitter, outline);
     SitePrivacy privacy = rules.privacy(rules.outlinedTraining());
     privacy.offer();
     privacy.requireDpSgdIfBudgeted();
     requireApproval(TRAIN, submitter, outline);
+  }
+
+  /**
+   * Checks an outline from a peer, and that the site's tables could serve the run. Nothing leaves.
+   */
+  void requireOffer(String submitter, SiteRequest outline) {
+    requireOutline(submitter, outline);
+    SiteRules rules = new SiteRules(site, submitter, outline);
+    if (outline.isSchemaDeclared()) {
+      rules.read(rules.schema());
+    } else {
+      rules.statistics();
+    }
   }
 
   private void admit(String purpose, String event, String submitter, SiteRequest request) {
@@ -119,17 +132,28 @@ final class SiteAnswers {
         statistics,
         offer.map(PrivacyBudget::epsilon).orElse(0.0),
         offer.map(PrivacyBudget::delta).orElse(0.0),
-        site.policy().peers(),
+        // An owner approves a list of sites, so no other may join later.
+        site.policy().requiresApproval()
+            ? request.siteNames().stream().filter(site.policy()::allowsPeer).toList()
+            : site.policy().peers(),
         site.policy().minSites());
   }
 
   private Answer evaluate(String submitter, SiteRequest request, SiteRules rules) {
     rules.requireEvaluation();
+    if (request.schema().isEmpty()) {
+      return new Answer.Done();
+    }
+    if (request.start().length == 0) {
+      rules.requireSchema();
+      requireApproval("evaluate", submitter, request);
+      return new Answer.Done();
+    }
     admit("evaluate", "evaluated", submitter, request);
     AgreedSchema schema = rules.schema();
     ModelDescription model = rules.model(schema);
     if (!FinalMix.isUsable(request.start(), model.parameters())) {
-      throw new RefusedException(Rule.MODELS, "the model to evaluate is missing, or not finite");
+      throw new RefusedException(Rule.MODELS, "the model to evaluate is not finite");
     }
     SiteData data = rules.read(schema);
     TestScore score =

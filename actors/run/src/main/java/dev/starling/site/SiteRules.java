@@ -93,7 +93,7 @@ final class SiteRules {
     check.requirePeers(request.joiners(), site.name());
     check.requireQuorum(request.quorum());
     if (request.isSchemaDeclared()) {
-      schema();
+      requireSchema();
     } else {
       check.requireColumns(keys.getOrDefault(Keys.TARGET.name(), ""), request.columns());
     }
@@ -145,9 +145,18 @@ final class SiteRules {
 
   /** Returns the request's schema, if the policy allows its columns. */
   AgreedSchema schema() {
+    return schema(policy.budget().isPresent());
+  }
+
+  /** Checks the request's schema like {@link #schema()}, but does not make it the site's own. */
+  void requireSchema() {
+    schema(false);
+  }
+
+  private AgreedSchema schema(boolean pinsFirst) {
     AgreedSchema schema = SchemaJson.read(request.schema());
     check.requireColumns(schema.data().target().name(), schema.columnNames());
-    return pinned(site.disk(), schema, policy.budget().isPresent());
+    return pinned(site.disk(), schema, pinsFirst);
   }
 
   /**

@@ -12,6 +12,7 @@ import java.net.SocketTimeoutException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
@@ -21,6 +22,12 @@ import org.agrona.CloseHelper;
 public final class SiteClient implements AutoCloseable {
   /** The page of the manual for parties that cannot be reached from outside. */
   public static final String VPN_PAGE = "docs/vpn.md";
+
+  // A site that hangs on its disk still keeps its connections alive, so each answer has a deadline.
+  private static final long SHORT_SECONDS = 30;
+
+  /** A site may read a large table before it answers, or send a model over a slow link. */
+  private static final long LONG_SECONDS = 120;
 
   private final Party self;
 
@@ -70,8 +77,16 @@ public final class SiteClient implements AutoCloseable {
    */
   public CompletableFuture<Answer> ask(Answer.KnownSite site, Question question) {
     byte[] unused = SiteCodec.encode(question);
+    boolean isShort =
+        question instanceof Question.GetStatus || question instanceof Question.StopRun;
+    long seconds = isShort ? SHORT_SECONDS : LONG_SECONDS;
+    String late = "no answer at %s within %d s".formatted(site.address(), seconds);
     return CompletableFuture.supplyAsync(
-        () -> answer(site, question), work -> SiteThreads.start("site-client", work));
+            () -> answer(site, question), work -> SiteThreads.start("site-client", work))
+        .completeOnTimeout(
+            new Answer.Failure(new SiteFault(SiteFault.UNREACHABLE, late)),
+            seconds,
+            TimeUnit.SECONDS);
   }
 
   private Answer answer(Answer.KnownSite site, Question question) {

@@ -200,6 +200,20 @@ final class SiteGroup {
     }
   }
 
+  /** Puts a question to all sites that are still in, and repeats it while none can be reached. */
+  SortedMap<String, Answer> askUntilOneAnswers(Question question) {
+    long untilNs =
+        SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(selection.waitSeconds());
+    SortedMap<String, Answer> answers = ask(question);
+    while (answers.values().stream().allMatch(answer -> SitesText.fault(answer).mayPass())
+        && SystemNanoClock.INSTANCE.nanoTime() - untilNs < 0) {
+      output.noteOnce("no site answers: waiting for up to %d s".formatted(selection.waitSeconds()));
+      new SleepingMillisIdleStrategy(RETRY_MS).idle();
+      answers = ask(question);
+    }
+    return answers;
+  }
+
   /** Puts a question to all sites that are still in, once. */
   SortedMap<String, Answer> ask(Question question) {
     return ask(sites.keySet(), question);

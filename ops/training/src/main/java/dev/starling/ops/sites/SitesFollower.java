@@ -7,6 +7,7 @@ import dev.starling.site.Answer;
 import dev.starling.site.Answer.KnownSite;
 import dev.starling.site.Question;
 import dev.starling.site.SiteState;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -56,6 +57,7 @@ final class SitesFollower {
 
     private boolean isStopping;
     private boolean hasStopped;
+    private long answeredNs;
     private Latest latest = new Latest(new Answer.Failure(SiteFault.NONE), List.of(), 0);
 
     private Followed(KnownSite site) {
@@ -115,6 +117,7 @@ final class SitesFollower {
     if (site.open != null && site.open.isDone()) {
       Answer answer = site.open.join();
       site.open = null;
+      site.answeredNs = SystemNanoClock.INSTANCE.nanoTime();
       if (site.isStopping && !SitesText.fault(answer).mayPass()) {
         site.hasStopped = true;
       } else {
@@ -185,12 +188,16 @@ final class SitesFollower {
         .toList();
   }
 
-  /** Once a model has come, a site that waits for the others is no reason to wait here too. */
+  /**
+   * Once a model has come, a site that waits for the others is no reason to wait here too. A fault
+   * may never pass.
+   */
   private boolean isAnyWorking() {
     boolean hasModel =
         answers(Answer.Outcome.class).stream().anyMatch(outcome -> outcome.mean().isReleased());
     return answers(Answer.Running.class).stream()
         .map(running -> running.state().phase())
+        .filter(phase -> phase != SiteState.Phase.FAULT)
         .anyMatch(
             phase ->
                 !hasModel
@@ -210,8 +217,13 @@ final class SitesFollower {
       return;
     }
     shownNs = nowNs;
-    List<SiteState> states =
-        answers(Answer.Running.class).stream().map(Answer.Running::state).toList();
+    List<SiteState> states = new ArrayList<>();
+    for (Followed site : sites.values()) {
+      if (site.latest.answer instanceof Answer.Running running
+          && nowNs - site.answeredNs < PROGRESS_NS) {
+        states.add(running.state());
+      }
+    }
     List<SiteState> training =
         states.stream().filter(state -> state.phase() == SiteState.Phase.TRAINING).toList();
     boolean isWaiting =

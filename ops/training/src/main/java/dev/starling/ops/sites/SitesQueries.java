@@ -72,6 +72,10 @@ public final class SitesQueries {
                 sites.participants())
             .declaring(SchemaJson.write(AgreedSchema.of(description.data())))
             .startingFrom(model.theta());
+    // Model and schema stem from other sites' rows, so each goes only to sites that allow what they
+    // have seen.
+    sites.askAll(new Question.Evaluate(request.outline().withSchema("")), Answer.Done.class);
+    sites.askAll(new Question.Evaluate(request.outline()), Answer.Done.class);
     SortedMap<String, SiteReportJson.Entry> entries = new TreeMap<>();
     sites
         .askAll(new Question.Evaluate(request), Answer.Scores.class)

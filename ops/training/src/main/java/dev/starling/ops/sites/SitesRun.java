@@ -136,7 +136,7 @@ public final class SitesRun {
   /** A site that does not get the ticket now gets it from its peers, so only a refusal counts. */
   private void start(SiteRequest request, SiteGroup sites) {
     SortedMap<String, Answer> answers =
-        sites.ask(new Question.Start(known.client().credentials().sign(request)));
+        sites.askUntilOneAnswers(new Question.Start(known.client().credentials().sign(request)));
     List<String> refusals = new ArrayList<>();
     answers.forEach(
         (site, answer) -> {
