@@ -118,10 +118,11 @@ public final class CertificateAuthority {
                   true,
                   new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment))
               .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
+              // By key alone: with the serial number, a renewed authority would not match.
               .addExtension(
                   Extension.authorityKeyIdentifier,
                   false,
-                  new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate))
+                  new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()))
               .build(CertificateRequest.signer(key))
               .getEncoded();
       PemFiles.write(file, LABEL, encoded);

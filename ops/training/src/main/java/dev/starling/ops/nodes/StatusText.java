@@ -113,7 +113,7 @@ public final class StatusText {
                   NumberFormats.compact(now.lossMax()),
                   NumberFormats.compact(now.lossMedian()),
                   NumberFormats.compact(now.lossMin())));
-    } else {
+    } else if (!Double.isNaN(now.accuracyMedian())) {
       lines.add(
           "accuracy    worst %s %%  median %s %%  best %s %%"
               .formatted(
@@ -121,18 +121,26 @@ public final class StatusText {
                   NumberFormats.percent(now.accuracyMedian()),
                   NumberFormats.percent(now.accuracyMax())));
     }
+    String required =
+        Double.isNaN(now.gossipRateRequired())
+            ? ""
+            : " (required " + NumberFormats.compact(now.gossipRateRequired()) + ")";
+    if (!Double.isNaN(now.gossipRate())) {
     lines.add(
-        "gossip      λ %s pushes/s per learner (required %s), r %s"
+        "gossip      λ %s pushes/s per learner%s, r %s"
             .formatted(
                 NumberFormats.compact(now.gossipRate()),
-                NumberFormats.compact(now.gossipRateRequired()),
+                required,
                 NumberFormats.compact(now.updateRate())));
+    }
+    if (!Double.isNaN(now.stalenessRecent()) || !Double.isNaN(now.stalenessLaw())) {
     lines.add(
         "staleness   %s updates (predicted %s, target %s)"
             .formatted(
                 NumberFormats.compact(now.stalenessRecent()),
                 NumberFormats.compact(now.stalenessLaw()),
                 NumberFormats.compact(status.stalenessTarget())));
+    }
     if (now.slowest().isKnown()) {
       lines.add("slowest     " + last(now.slowest(), status));
     }
