@@ -14,7 +14,10 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.starling.learning.Learner;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.measure.StalenessSummary;
+import java.time.Clock;
 import java.util.Arrays;
+import org.agrona.concurrent.SystemEpochClock;
+import org.agrona.concurrent.SystemNanoClock;
 
 /** Holds the arrows of the house: who may see whom, and which library lives in which room. */
 @AnalyzeClasses(
@@ -136,6 +139,32 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(HOUSE + "cluster..", HOUSE + "sim..", HOUSE + "ops..");
+
+  /**
+   * The protocol of sites reaches time and the network through ports, so it runs in virtual time.
+   */
+  @ArchTest
+  static final ArchRule sitesShouldSeeNoHostSocketOrSystemClock =
+      noClasses()
+          .that()
+          .resideInAPackage(HOUSE + "site..")
+          .should()
+          .dependOnClassesThat(
+              JavaClass.Predicates.resideInAnyPackage(
+                      HOUSE + "cluster..",
+                      HOUSE + "sim..",
+                      HOUSE + "ops..",
+                      "akka..",
+                      "io.aeron..",
+                      "java.net..",
+                      "javax.net..",
+                      "java.nio.channels..")
+                  .or(
+                      JavaClass.Predicates.belongToAnyOf(
+                          SystemNanoClock.class,
+                          SystemEpochClock.class,
+                          Clock.class,
+                          Thread.class)));
 
   @ArchTest static final ArchRule kryoShouldSeeNothingOfOurs = mayOnlySee("kryo");
 

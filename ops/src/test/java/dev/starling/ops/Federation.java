@@ -2,31 +2,25 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.starling.cluster.HostPort;
+import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.Party;
 import dev.starling.cluster.site.SiteClient;
 import dev.starling.cluster.site.SiteNode;
+import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.federation.SiteFault;
 import dev.starling.learning.message.LearnerCounter;
-import dev.starling.ops.sites.KnownSites;
-import dev.starling.site.Answer;
-import dev.starling.site.Question;
-import dev.starling.site.SiteDirectory;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.starling.cluster.HostPort;
-import dev.starling.site.Answer.KnownSite;
-import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.sites.KnownSites;
 import dev.starling.random.RandomStream;
+import dev.starling.site.Answer;
+import dev.starling.site.Answer.KnownSite;
+import dev.starling.site.Question;
+import dev.starling.site.SiteDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,18 +31,23 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 
 /**
- * Sites in this process, and their submitter. Each site has a generated table in
- * which {@code ill} depends on {@code age} and {@code pain}, and whose ages differ from the
- * others'.
+ * Sites in this process, and their submitter. Each site has a generated table in which {@code ill}
+ * depends on {@code age} and {@code pain}, and whose ages differ from the others'.
  */
 final class Federation implements AutoCloseable {
   static final String HEADER = "age,weight,pain,ill\n";
@@ -168,7 +167,7 @@ final class Federation implements AutoCloseable {
   }
 
   /** Starts a site in a process of its own, which the caller must end. */
-  Process spawn(String site) throws IOException {
+  Process spawn(String site, String... options) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JvmFlags.inherited());
@@ -176,7 +175,7 @@ final class Federation implements AutoCloseable {
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     command.addAll(
         List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", classPath, Starling.class.getName()));
-    command.addAll(nodeCommand(site));
+    command.addAll(nodeCommand(site, options));
     return new ProcessBuilder(command)
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve(site + ".log").toFile()))
@@ -208,8 +207,15 @@ final class Federation implements AutoCloseable {
         site,
         new SiteNode(
             new SiteNode.Settings(
-                directory, credentials(site), version, cluster, site, "127.0.0.1", 0,
-                Optional.empty(), seeds)));
+                directory,
+                credentials(site),
+                version,
+                cluster,
+                site,
+                "127.0.0.1",
+                0,
+                Optional.empty(),
+                seeds)));
   }
 
   /** Shuts a site down, as Ctrl-C does. */

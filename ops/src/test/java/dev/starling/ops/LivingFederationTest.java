@@ -3,14 +3,12 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.starling.learning.message.LearnerCounter;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +27,8 @@ class LivingFederationTest {
       sites.awaitSites();
       Interruption stop = Interruption.none();
       Path out = folder.resolve("out");
-      List<String> options = List.of("--sites", "--target", "ill", "--updates", "1000000", "--update-rate", "200");
+      List<String> options =
+          List.of("--sites", "--target", "ill", "--updates", "1000000", "--update-rate", "200");
       CompletableFuture<Capture> training =
           Federation.inBackground(() -> sites.trainAs("alice", stop, out, options));
       sites.awaitSteps("a", 50, training);
@@ -38,7 +37,9 @@ class LivingFederationTest {
       sites.awaitSteps("d", 50, training);
       // The first site leads, and was the seed of all others.
       sites.leave("a");
-      long before = Federation.stepsOf(sites.awaitStatus("a to leave", status -> status.nodes().size() == 3), "b");
+      long before =
+          Federation.stepsOf(
+              sites.awaitStatus("a to leave", status -> status.nodes().size() == 3), "b");
       sites.awaitSteps("b", before + 50, training);
       Files.writeString(sites.of("a").resolve("train.csv"), Federation.table("a", 70));
       sites.start("a");

@@ -56,7 +56,10 @@ class PrivacyEndToEndTest {
 
   private Capture run(String command, String out, String options) {
     List<String> words = new ArrayList<>(List.of(command, "--data", table.toString()));
-    words.addAll(List.of("--split", "by:clinic", "--dp-epsilon", "1", "--dp-delta", "1e-4"));
+    words.addAll(List.of("--split", "by:clinic", "--dp-epsilon", "1"));
+    if (!options.contains("--dp-delta")) {
+      words.addAll(List.of("--dp-delta", "1e-4"));
+    }
     words.addAll(List.of("--out", folder.resolve(out).toString()));
     words.addAll(List.of("--set", "bounds.cache=" + folder, "--set", "output.report=false"));
     words.addAll(List.of(options.replace("SCHEMA", schema.toString()).split(" ", -1)));
@@ -70,9 +73,19 @@ class PrivacyEndToEndTest {
   }
 
   @Test
+  void shouldWarnOfADeltaThatAllowsWholeRowsToBeRevealed() {
+    Capture run =
+        run("simulate", "run", "--schema SCHEMA --updates 10 --no-baselines --dp-delta 0.002");
+
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    assertThat(run.err()).contains("warning: δ = 0.002 is not below 1 / rows");
+  }
+
+  @Test
   void shouldShowTheCostOfABudgetInASimulation() {
     Capture run = run("simulate", "run", "--schema SCHEMA");
 
+    assertThat(run.err()).doesNotContain("1 / rows");
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     assertThat(run.out()).contains("ε = 1, δ = 0.0001", "this model is not private");
     RunDirectory directory = RunDirectory.open(folder.resolve("run"));

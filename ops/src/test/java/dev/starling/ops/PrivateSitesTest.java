@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.federation.SitePrivacy;
-import dev.starling.learning.message.LearnerCounter;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.privacy.PrivacyLedger;
@@ -15,8 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,9 +128,11 @@ class PrivateSitesTest {
       Interruption stop = Interruption.none();
       String schema = folder.resolve("schema.json").toString();
       // Long enough for the site to return; the ledger charges 400 steps at a time.
-      List<String> options = List.of("--sites", "--schema", schema, "--updates", "8000", "--update-rate", "100");
+      List<String> options =
+          List.of("--sites", "--schema", schema, "--updates", "8000", "--update-rate", "100");
       CompletableFuture<Capture> training =
-          Federation.inBackground(() -> sites.trainAs("alice", stop, folder.resolve("out"), options));
+          Federation.inBackground(
+              () -> sites.trainAs("alice", stop, folder.resolve("out"), options));
       ClusterStatus before = sites.awaitSteps("c", 20, training);
       String id = before.runId();
 

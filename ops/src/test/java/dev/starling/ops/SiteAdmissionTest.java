@@ -1,38 +1,39 @@
 package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.Interruption;
 import dev.starling.site.Answer;
 import dev.starling.site.Question;
 import dev.starling.site.SiteState;
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.starling.cluster.NodeException;
-import dev.starling.cluster.site.Credentials;
-import dev.starling.cluster.tls.TlsSettings;
-import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.process.Interruption;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tries each certificate on the sites a and b, over real TLS. The policies list
- * the submitter alice, but not bob.
+ * Tries each certificate on the sites a and b, over real TLS. The policies list the submitter
+ * alice, but not bob.
  */
 class SiteAdmissionTest {
   private static final String POLICY = "submitters = [alice], min-sites = 2";
   private static final List<String> LONG_RUN =
-      List.of("--sites", "--target", "ill", "--seconds", "600", "--update-rate", "200", "--patience", "100000");
+      List.of(
+          "--sites",
+          "--target",
+          "ill",
+          "--seconds",
+          "600",
+          "--update-rate",
+          "200",
+          "--patience",
+          "100000");
 
   @TempDir private static Path shared;
   private static Federation sites;
@@ -103,7 +104,8 @@ class SiteAdmissionTest {
     Federation.await(
         "a validation loss",
         () ->
-            sites.ask("alice", "a", new Question.GetOutcome(runId)) instanceof Answer.Running running
+            sites.ask("alice", "a", new Question.GetOutcome(runId))
+                    instanceof Answer.Running running
                 && running.state().validation().rows() > 0);
 
     Answer.Status status = (Answer.Status) sites.ask("bob", "a", new Question.GetStatus());
@@ -139,7 +141,8 @@ class SiteAdmissionTest {
 
     assertThat(sites.runAs("alice", "stop", "--all-nodes").err()).contains("refused by rule stop");
     for (String other : List.of("alice", "bob", "a")) {
-      assertThat(sites.runAs(other, "stop", "--node", "c").err()).contains("site c: refused by rule stop");
+      assertThat(sites.runAs(other, "stop", "--node", "c").err())
+          .contains("site c: refused by rule stop");
       assertThat(sites.lastAudited("c")).isEqualTo("refused " + other + " stop");
     }
     assertThat(refusal("c", "c", new Question.StopSite("a")))

@@ -2,37 +2,29 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.data.schema.SchemaJson;
-import dev.starling.federation.SiteFault;
-import dev.starling.saved.ModelDescription;
-import dev.starling.site.Answer;
-import dev.starling.site.Question;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.cluster.site.Credentials;
-import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.data.schema.SchemaJson;
+import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteRequest;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.saved.ModelDescription;
 import dev.starling.saved.NpyFile;
+import dev.starling.site.Answer;
+import dev.starling.site.Question;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,7 +85,7 @@ class StrictSitesTest {
             "run.model = logistic ",
             "run.learners = 3 ",
             "run.updates = 1000 ",
-            "gossip.control = on ")
+            "# on; a controller holds the staleness target")
         .contains("training rows at all sites");
     assertThat(folder).isEmptyDirectory();
     assertThat(Files.readAllLines(sites.of("b").resolve("audit.jsonl")))
@@ -130,12 +122,7 @@ class StrictSitesTest {
         Federation.succeed("predict", model, sites.of("c").resolve("test.csv").toString());
     assertThat(predicted.out().lines()).hasSize(1 + Federation.TEST_ROWS);
     assertThat(sites.releases("b", id))
-        .contains(
-            "rows alice",
-            "statistics alice",
-            "updates a",
-            "model alice",
-            "scores alice");
+        .contains("rows alice", "statistics alice", "updates a", "model alice", "scores alice");
     assertThat(sites.releases("b", id)).anyMatch(release -> release.startsWith("site-model "));
     assertThat(sites.releases("c", id)).contains("model alice").doesNotContain("scores alice");
 
@@ -259,7 +246,9 @@ class StrictSitesTest {
     // The number of steps concerns only a run.
     if (!rule.equals("min-steps")) {
       for (Question question : List.of(evaluation(request), new Question.GetStatistics(request))) {
-        assertThat(refusal("b", question)).startsWith("refused by rule " + rule).doesNotContain(MARKER);
+        assertThat(refusal("b", question))
+            .startsWith("refused by rule " + rule)
+            .doesNotContain(MARKER);
         assertAuditedRefusal(rule);
       }
     }
@@ -284,8 +273,7 @@ class StrictSitesTest {
 
   @Test
   void shouldRefuseARunThatIsOpenToSitesOutsideTheListOfPeers() {
-    Question.Proposal open =
-        new Question.Proposal(request(SCHEMA).openTo(List.of(List.of("*"))));
+    Question.Proposal open = new Question.Proposal(request(SCHEMA).openTo(List.of(List.of("*"))));
 
     assertThat(refusal("b", open)).isEmpty();
     assertThat(refusal("c", open)).contains("refused by rule peers");
@@ -323,7 +311,7 @@ class StrictSitesTest {
             List.of("--placement", "local", "--data", heldOut));
 
     assertThat(run.exit()).isEqualTo(ExitCode.FAILED);
-    assertThat(run.err()).contains("is a site", "train --sites");
+    assertThat(run.err()).contains("refused by rule signature", "train --sites");
   }
 
   @Test
@@ -353,7 +341,8 @@ class StrictSitesTest {
       foreign = other.credentials("alice").sign(request);
     }
 
-    for (byte[] ticket : List.of(new Credentials(Optional.empty()).sign(request), altered, foreign)) {
+    for (byte[] ticket :
+        List.of(new Credentials(Optional.empty()).sign(request), altered, foreign)) {
       assertThat(refusal("b", new Question.Start(ticket))).contains("refused by rule signature");
       assertAuditedRefusal("signature");
     }
@@ -371,7 +360,8 @@ class StrictSitesTest {
     SITES.forEach(site -> assertThat(refusal(site, start)).isEmpty());
 
     for (String site : SITES) {
-      Federation.await("the end", () -> sites.ask("alice", site, results) instanceof Answer.Outcome);
+      Federation.await(
+          "the end", () -> sites.ask("alice", site, results) instanceof Answer.Outcome);
       Answer.Outcome outcome = (Answer.Outcome) sites.ask("alice", site, results);
       assertThat(outcome.mean().sites()).isEqualTo(SITES);
       assertThat(sites.releases(site, request.runId()))
@@ -379,7 +369,8 @@ class StrictSitesTest {
           .isSubsetOf("rows alice", "warnings alice", "model alice", "scores alice");
     }
     assertThat(refusal("b", new Question.Proposal(request))).contains("refused by rule replay");
-    Question again = new Question.Start(sites.credentials("alice").sign(request.withWaitSeconds(60)));
+    Question again =
+        new Question.Start(sites.credentials("alice").sign(request.withWaitSeconds(60)));
     assertThat(refusal("b", again)).contains("refused by rule replay");
     assertThat(refusal("b", start)).as("a repeated ticket starts nothing").isEmpty();
     assertThat(sites.status().runId()).isEmpty();
@@ -454,8 +445,13 @@ class StrictSitesTest {
         .as(what)
         .map(Federation::fault)
         .allMatch(
-            fault -> fault.hasKind(SiteFault.DATA) && fault.text().contains("in the log of node b"));
-    assertThat(answers + " " + statistics.stream().map(Federation::fault).toList() + sites.ask("alice", "b", new Question.GetStatus()))
+            fault ->
+                fault.hasKind(SiteFault.DATA) && fault.text().contains("in the log of node b"));
+    assertThat(
+            answers
+                + " "
+                + statistics.stream().map(Federation::fault).toList()
+                + sites.ask("alice", "b", new Question.GetStatus()))
         .doesNotContain(MARKER);
     if (!what.contains("name") && !what.contains("header")) {
       // Statistics name the columns that the policy offers, but never a single cell.
@@ -487,7 +483,8 @@ class StrictSitesTest {
     Files.writeString(table, Files.readString(table).replaceAll("(?m)^" + MARKER + ",", ""));
     assertThat(table).content().contains(MARKER);
     String merged = folder.resolve("merged.json").toString();
-    Capture statistics = sites.runAs("alice", "schema", "--sites", "--target", "ill", "--out", merged);
+    Capture statistics =
+        sites.runAs("alice", "schema", "--sites", "--target", "ill", "--out", merged);
     assertThat(statistics.exit()).as(statistics.err()).isEqualTo(ExitCode.OK);
     assertThat(statistics.toString()).contains("b 60").doesNotContain(MARKER);
     for (Path outside : List.of(folder, sites.of("a"), sites.of("c"))) {
@@ -506,22 +503,27 @@ class StrictSitesTest {
     Stream.of(settings).map(each -> each.split("=", 2)).forEach(pair -> keys.put(pair[0], pair[1]));
     List<SiteRequest.Participant> participants =
         SITES.stream()
-            .map(site -> new SiteRequest.Participant(site, sites.address(site), Federation.TRAIN_ROWS))
+            .map(
+                site ->
+                    new SiteRequest.Participant(site, sites.address(site), Federation.TRAIN_ROWS))
             .toList();
-    SiteRequest request = SiteRequest.of("request-" + ++requests, keys, participants).withQuorum(SITES.size());
+    SiteRequest request =
+        SiteRequest.of("request-" + ++requests, keys, participants).withQuorum(SITES.size());
     return schema.isEmpty() ? request : request.declaring(schema);
   }
 
   /** Returns the question for the scores of a logistic model. */
   private static Question evaluation(SiteRequest request) {
-    int parameters = ModelDescription.of("", "logistic", SchemaJson.read(SCHEMA).data()).parameters();
+    int parameters =
+        ModelDescription.of("", "logistic", SchemaJson.read(SCHEMA).data()).parameters();
     return new Question.Evaluate(request.startingFrom(new float[parameters]));
   }
 
   private static SiteRequest propose() {
     SiteRequest request = request(SCHEMA);
     for (String site : SITES) {
-      assertThat(sites.ask("alice", site, new Question.Proposal(request))).isInstanceOf(Answer.Consent.class);
+      assertThat(sites.ask("alice", site, new Question.Proposal(request)))
+          .isInstanceOf(Answer.Consent.class);
     }
     return request;
   }

@@ -122,7 +122,8 @@ public final class CertificateAuthority {
               .addExtension(
                   Extension.authorityKeyIdentifier,
                   false,
-                  new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()))
+                  new JcaX509ExtensionUtils()
+                      .createAuthorityKeyIdentifier(certificate.getPublicKey()))
               .build(CertificateRequest.signer(key))
               .getEncoded();
       PemFiles.write(file, LABEL, encoded);

@@ -8,6 +8,7 @@ import dev.starling.cluster.NodeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -59,6 +60,29 @@ class CertificateAuthorityTest {
     assertThat(identity.subject()).contains(NORTH);
     assertThat(identity.certificates().get(0).getBasicConstraints()).as("no CA").isNegative();
     assertThat(TlsIdentity.read(openssl.node("old", "ca", "starling")).subject()).isEmpty();
+  }
+
+  @Test
+  void shouldIssueACertificateThatOutlastsARenewalOfTheAuthority(@TempDir Path other)
+      throws Exception {
+    CertificatesForTests openssl = CertificatesForTests.in(other).authority("ca");
+    TlsSettings files = TlsSettings.of(other);
+    Files.copy(north.key(), files.key());
+    CertificateAuthority.read(other)
+        .sign(
+            CertificateRequest.read(folder.resolve("north/tls.csr")),
+            files.certificate(),
+            SiteCertificates.now(),
+            YEAR);
+
+    openssl.openssl("req -x509 -key ca.key -days 730 -subj /CN=ca -set_serial 2 -out ca.pem");
+
+    TlsIdentity identity = TlsIdentity.read(files);
+    identity
+        .trust()
+        .checkClientTrusted(identity.certificates().toArray(X509Certificate[]::new), "RSA");
+    assertThat(identity.subject()).contains(NORTH);
+    openssl.openssl("verify -CAfile ca.pem tls.pem");
   }
 
   @Test

@@ -11,6 +11,8 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.JoinProbe;
 import dev.starling.cluster.membership.TestMember;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -100,6 +102,17 @@ class TlsClusterTest {
             () ->
                 JoinProbe.require(new HostPort("no.such.name.invalid", 1), Optional.empty(), 1000))
         .withMessageContaining("unknown host no.such.name.invalid");
+  }
+
+  @Test
+  void shouldNotTakeAHandshakeThatTimesOutForANodeWithoutTls() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      HostPort address = new HostPort("127.0.0.1", silent.getLocalPort());
+
+      assertThat(messageOf(() -> JoinProbe.require(address, Optional.of(first), 500)))
+          .contains("did not complete the TLS handshake in time")
+          .doesNotContain("does not use TLS");
+    }
   }
 
   @Test

@@ -126,20 +126,20 @@ public final class StatusText {
             ? ""
             : " (required " + NumberFormats.compact(now.gossipRateRequired()) + ")";
     if (!Double.isNaN(now.gossipRate())) {
-    lines.add(
-        "gossip      λ %s pushes/s per learner%s, r %s"
-            .formatted(
-                NumberFormats.compact(now.gossipRate()),
-                required,
-                NumberFormats.compact(now.updateRate())));
+      lines.add(
+          "gossip      λ %s pushes/s per learner%s, r %s"
+              .formatted(
+                  NumberFormats.compact(now.gossipRate()),
+                  required,
+                  NumberFormats.compact(now.updateRate())));
     }
     if (!Double.isNaN(now.stalenessRecent()) || !Double.isNaN(now.stalenessLaw())) {
-    lines.add(
-        "staleness   %s updates (predicted %s, target %s)"
-            .formatted(
-                NumberFormats.compact(now.stalenessRecent()),
-                NumberFormats.compact(now.stalenessLaw()),
-                NumberFormats.compact(status.stalenessTarget())));
+      lines.add(
+          "staleness   %s updates (predicted %s, target %s)"
+              .formatted(
+                  NumberFormats.compact(now.stalenessRecent()),
+                  NumberFormats.compact(now.stalenessLaw()),
+                  NumberFormats.compact(status.stalenessTarget())));
     }
     if (now.slowest().isKnown()) {
       lines.add("slowest     " + last(now.slowest(), status));

@@ -40,6 +40,9 @@ final class SitesFollower {
   private long shownNs;
   private boolean isWaitingShown;
 
+  /** The open question for the other sites' addresses; null if there is none. */
+  private CompletableFuture<Answer> addresses;
+
   /**
    * The latest of one site.
    *
@@ -50,7 +53,7 @@ final class SitesFollower {
   record Latest(Answer answer, List<Participation> view, int silences) {}
 
   private static final class Followed {
-    private final KnownSite site;
+    private KnownSite site;
 
     /** Null while no question is open. */
     private CompletableFuture<Answer> open;
@@ -62,6 +65,10 @@ final class SitesFollower {
 
     private Followed(KnownSite site) {
       this.site = site;
+    }
+
+    private boolean isSilent() {
+      return SitesText.fault(latest.answer).hasKind(SiteFault.UNREACHABLE);
     }
 
     private boolean isSettled() {
@@ -94,6 +101,7 @@ final class SitesFollower {
       sites.values().forEach(site -> poll(site, isStopRequested.getAsBoolean()));
       long nowNs = SystemNanoClock.INSTANCE.nanoTime();
       findJoiners();
+      findMoved();
       if (isAnyWorking()) {
         workedNs = nowNs;
         showProgress(nowNs);
@@ -139,8 +147,7 @@ final class SitesFollower {
   private void take(Followed site, Answer answer) {
     Latest before = site.latest;
     boolean isSilent = SitesText.fault(answer).hasKind(SiteFault.UNREACHABLE);
-    if (isSilent != SitesText.fault(before.answer).hasKind(SiteFault.UNREACHABLE)
-        && !before.view.isEmpty()) {
+    if (isSilent != site.isSilent() && !before.view.isEmpty()) {
       output.note("site " + site.site.name() + (isSilent ? " does not answer" : " answers again"));
     }
     List<Participation> view = before.view;
@@ -177,6 +184,30 @@ final class SitesFollower {
             .forEach(site -> sites.put(name, new Followed(site)));
         output.noteOnce("site " + name + " has joined the run");
       }
+    }
+  }
+
+  /**
+   * Asks a site that answers where the silent ones are, since a site may restart at another
+   * address.
+   */
+  private void findMoved() {
+    if (addresses != null && addresses.isDone()) {
+      if (addresses.join() instanceof Answer.Status status) {
+        status.others().stream()
+            .filter(other -> other.isConnected() && sites.containsKey(other.name()))
+            .filter(other -> sites.get(other.name()).isSilent())
+            .forEach(other -> sites.get(other.name()).site = other);
+      }
+      addresses = null;
+    }
+    if (addresses == null && sites.values().stream().anyMatch(Followed::isSilent)) {
+      addresses =
+          sites.values().stream()
+              .filter(site -> !site.isSilent())
+              .findFirst()
+              .map(site -> known.client().ask(site.site, new Question.GetStatus()))
+              .orElse(null);
     }
   }
 

@@ -1,0 +1,92 @@
+package dev.starling.cluster.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.starling.cluster.tls.Role;
+import dev.starling.cluster.tls.SiteCertificates;
+import dev.starling.federation.SiteRequest;
+import dev.starling.policy.RefusedException;
+import dev.starling.policy.Rule;
+import dev.starling.site.Caller;
+import dev.starling.site.SiteCodec;
+import dev.starling.site.TicketVerifier;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CredentialsTest {
+  private static final SiteRequest REQUEST =
+      SiteRequest.of("run", Map.of("run.model", "logistic"), List.of());
+  private static final Credentials NONE = new Credentials(Optional.empty());
+
+  @TempDir static Path folder;
+  private static Credentials north;
+  private static Credentials alice;
+  private static Credentials aliceOfOtherAuthority;
+
+  @BeforeAll
+  static void issue() throws Exception {
+    SiteCertificates authority = new SiteCertificates(folder);
+    north = new Credentials(Optional.of(authority.issue("north", Role.SITE)));
+    alice = new Credentials(Optional.of(authority.issue("alice", Role.SUBMITTER)));
+    SiteCertificates other = new SiteCertificates(folder.resolve("other"));
+    aliceOfOtherAuthority = new Credentials(Optional.of(other.issue("alice", Role.SUBMITTER)));
+  }
+
+  @Test
+  void shouldReturnTheSubmitterAndTheRequestOfATicket() {
+    TicketVerifier.Verified verified = north.verify(alice.sign(REQUEST));
+
+    assertThat(verified.submitter()).isEqualTo("alice");
+    assertThat(verified.payload()).isEqualTo(SiteCodec.write(REQUEST));
+  }
+
+  @Test
+  void shouldRefuseATicketThatIsUnsignedForeignOrSignedByASite() {
+    assertRefused(Rule.SIGNATURE, () -> north.verify(NONE.sign(REQUEST)));
+    assertRefused(Rule.SIGNATURE, () -> north.verify(aliceOfOtherAuthority.sign(REQUEST)));
+    assertRefused(Rule.SUBMITTERS, () -> north.verify(north.sign(REQUEST)));
+  }
+
+  @Test
+  void shouldRefuseEveryAlteredOrTruncatedTicket() {
+    byte[] ticket = alice.sign(REQUEST);
+    for (int at = 0; at < ticket.length; at += 17) {
+      byte[] altered = ticket.clone();
+      altered[at] ^= (byte) (1 << at % 8);
+      byte[] truncated = Arrays.copyOf(ticket, at);
+      assertRefused(Rule.SIGNATURE, () -> north.verify(altered));
+      assertRefused(Rule.SIGNATURE, () -> north.verify(truncated));
+    }
+  }
+
+  @Test
+  void shouldRequireASitesCertificateExceptOnLoopback() {
+    NONE.requireOfSite("127.0.0.1", "::1");
+    north.requireOfSite("0.0.0.0");
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> NONE.requireOfSite("127.0.0.1", "0.0.0.0"))
+        .withMessageStartingWith("a site at 0.0.0.0 needs a certificate");
+    assertRefused(Rule.PEERS, () -> alice.requireOfSite("127.0.0.1"));
+  }
+
+  @Test
+  void shouldBelieveNoNameInATicketWithoutCertificates() {
+    assertThat(NONE.verify(NONE.sign(REQUEST)).payload()).isEqualTo(SiteCodec.write(REQUEST));
+    assertThat(NONE.verify(alice.sign(REQUEST)).submitter()).isEqualTo(Caller.LOCAL_NAME);
+  }
+
+  private static void assertRefused(Rule rule, Runnable check) {
+    assertThatExceptionOfType(RefusedException.class)
+        .isThrownBy(check::run)
+        .withMessageStartingWith("refused by rule " + rule.key() + ": ");
+  }
+}

@@ -1,0 +1,202 @@
+package dev.starling.cluster.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import dev.starling.cluster.HostPort;
+import dev.starling.cluster.NodeException;
+import dev.starling.cluster.joining.SiteFoundException;
+import dev.starling.cluster.tls.Role;
+import dev.starling.cluster.tls.SiteCertificates;
+import dev.starling.site.Answer;
+import dev.starling.site.LinkMessage;
+import dev.starling.site.Question;
+import dev.starling.site.RunMessage;
+import dev.starling.site.SiteCodec;
+import dev.starling.site.SiteDirectory;
+import dev.starling.site.SiteMessage;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.agrona.concurrent.SystemEpochClock;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tries the port of one site with other certificates, protocols and bytes. */
+class SiteNodeTest {
+  private static final String CLUSTER = "test";
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final long SEED = 51;
+
+  @TempDir static Path folder;
+  private static Credentials north;
+  private static Credentials south;
+  private static Credentials alice;
+
+  @TempDir Path directory;
+
+  @BeforeAll
+  static void issue() throws Exception {
+    SiteCertificates authority = new SiteCertificates(folder);
+    north = new Credentials(Optional.of(authority.issue("north", Role.SITE)));
+    south = new Credentials(Optional.of(authority.issue("south", Role.SITE)));
+    alice = new Credentials(Optional.of(authority.issue("alice", Role.SUBMITTER)));
+  }
+
+  private SiteNode start(Credentials credentials, String policy) throws IOException {
+    Files.writeString(directory.resolve("train.csv"), "age,ill\n50,no\n");
+    Files.writeString(directory.resolve("site.conf"), policy);
+    return new SiteNode(
+        new SiteNode.Settings(
+            new SiteDirectory(directory, SystemEpochClock.INSTANCE),
+            credentials,
+            "1.0",
+            CLUSTER,
+            credentials.name().orElse("north"),
+            LOOPBACK,
+            0,
+            Optional.empty(),
+            List.of()));
+  }
+
+  private static HostPort address(SiteNode site) {
+    return HostPort.parse(site.address(), 0);
+  }
+
+  private static Answer ask(SiteNode site, Credentials caller, Question question) {
+    try (SiteClient client = new SiteClient(Party.ofCommand(caller, "2.0", CLUSTER))) {
+      return client.ask(client.identify(address(site)), question).join();
+    }
+  }
+
+  static Stream<SiteMessage> messagesOfSites() {
+    return Stream.of(
+        new RunMessage.Ask("run", RunMessage.Item.FINAL_MODEL),
+        new RunMessage.Ask("run", RunMessage.Item.TICKET),
+        new RunMessage.Invitation("run"),
+        new RunMessage.FinalModel("run", new float[1], true, true),
+        new LinkMessage.Presence(List.of()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("messagesOfSites")
+  void shouldHangUpOnASubmitterThatSendsTheMessageOfASite(SiteMessage message) throws IOException {
+    try (SiteNode site = start(north, "");
+        SiteConnection ofSite =
+            SiteConnection.open(
+                address(site), new Party(south, "1.0", CLUSTER, "south", site.address()));
+        SiteConnection ofSubmitter =
+            SiteConnection.open(
+                address(site), new Party(alice, "1.0", CLUSTER, "south", site.address()))) {
+      ofSite.send(message);
+      ofSubmitter.send(message);
+
+      assertThat(ofSite.call(new Question.GetStatus())).isInstanceOf(Answer.Status.class);
+      assertThatIOException()
+          .isThrownBy(() -> ofSubmitter.call(new Question.GetStatus()))
+          .isNotInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  @Test
+  void shouldTakeNoNodeWithASubmittersCertificateForASite() throws IOException {
+    try (SiteNode impostor = start(alice, "")) {
+      assertThatExceptionOfType(NodeException.class)
+          .isThrownBy(() -> ask(impostor, south, new Question.GetStatus()))
+          .withMessageContaining("no certificate with the role site");
+    }
+  }
+
+  @Test
+  void shouldRefuseACallerWithoutACertificateIfThePolicyNamesItsSubmitters() throws IOException {
+    Credentials none = new Credentials(Optional.empty());
+    try (SiteNode site = start(none, "submitters = [alice]")) {
+      assertThat(ask(site, none, new Question.GetOutcome("run")).toString())
+          .contains("refused by rule submitters");
+    }
+  }
+
+  @Test
+  void shouldNameBothClusterNamesIfTheyDiffer() throws IOException {
+    try (SiteNode site = start(north, "");
+        SiteClient client = new SiteClient(Party.ofCommand(alice, "1.0", "other"))) {
+      assertThatExceptionOfType(NodeException.class)
+          .isThrownBy(() -> client.identify(address(site)))
+          .withMessageContaining("has the cluster name 'test', not 'other': set --cluster-name");
+    }
+  }
+
+  @Test
+  void shouldNameBothVersionsIfTheProtocolsDiffer() throws IOException {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK));
+        SiteClient client = new SiteClient(Party.ofCommand(alice, "1.0", CLUSTER))) {
+      HostPort address = new HostPort(LOOPBACK, server.getLocalPort());
+      CompletableFuture<Answer.KnownSite> found =
+          CompletableFuture.supplyAsync(
+              () -> client.identify(address), task -> new Thread(task).start());
+      try (Socket later = north.secure(server.accept(), false)) {
+        byte[] hello =
+            SiteCodec.encode(
+                new LinkMessage.Hello(
+                    SiteCodec.PROTOCOL + 1, "9.0", CLUSTER, "north", address.toString()));
+        DataOutputStream out = new DataOutputStream(later.getOutputStream());
+        out.writeBytes(SiteFoundException.PROTOCOL_NAME);
+        out.writeInt(hello.length);
+        out.write(hello);
+
+        assertThatExceptionOfType(CompletionException.class)
+            .isThrownBy(found::join)
+            .withMessageContainingAll(
+                "'9.0' with site protocol " + (SiteCodec.PROTOCOL + 1),
+                "1.0 with protocol " + SiteCodec.PROTOCOL,
+                "upgrade");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldGoOnAnsweringAfterGarbageOnItsPort(boolean isCertified) throws IOException {
+    Credentials none = new Credentials(Optional.empty());
+    Random random = new Random(SEED);
+    try (SiteNode site = start(isCertified ? north : none, "");
+        Socket silent = new Socket(LOOPBACK, address(site).port())) {
+      for (int round = 0; round < 30; round++) {
+        byte[] garbage = new byte[random.nextInt(300)];
+        random.nextBytes(garbage);
+        ByteBuffer bytes = ByteBuffer.allocate(garbage.length + 32);
+        if (round % 3 > 0) {
+          bytes.put(SiteFoundException.PROTOCOL_NAME.getBytes(StandardCharsets.UTF_8));
+          bytes.putInt(round % 3 == 1 ? garbage.length : random.nextInt());
+        }
+        try (Socket socket = new Socket(LOOPBACK, address(site).port())) {
+          socket.getOutputStream().write(bytes.put(garbage).array());
+        }
+      }
+
+      assertThat(silent.isConnected()).isTrue();
+      assertThat(ask(site, isCertified ? alice : none, new Question.GetStatus()))
+          .as("seed %d", SEED)
+          .isInstanceOf(Answer.Status.class);
+      assertThat(site.ended()).isNotDone();
+    }
+  }
+}
