@@ -44,6 +44,7 @@ final class ScriptedSubmitter {
   final Map<String, SiteFault> faults = new TreeMap<>();
 
   List<String> selected = List.of(SitePolicy.ANY);
+  Map<String, String> defaults = Map.of();
   boolean declaresSchema = true;
 
   /** Whether a ticket may be the first that the sites hear of the run, which saves CPU time. */
@@ -173,6 +174,7 @@ final class ScriptedSubmitter {
     return survey
         .openTo(peers)
         .with()
+        .defaults(defaults)
         .sites(sites)
         .schema(SchemaJson.write(schema))
         .columns(schema.columnNames())

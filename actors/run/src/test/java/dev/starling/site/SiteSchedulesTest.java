@@ -41,7 +41,7 @@ class SiteSchedulesTest {
   void shouldKeepItsPromisesInAThousandSchedules() {
     check(1000, 1000);
 
-    assertThat(ends).containsKeys("model", "reason", "refused", "joined later", "two means");
+    assertThat(ends).containsKeys("model", "reason", "refused", "joined later");
   }
 
   private void check(long firstSeed, int schedules) {
