@@ -1,0 +1,97 @@
+package dev.starling.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Types the commands of docs/tutorial-sites.md and docs/vpn.md into a shell. */
+@Tag("system")
+class SitesTutorialTest {
+  private static final List<String> SITES = List.of("east", "north", "south");
+  private static final ManualPage TUTORIAL = ManualPage.named("tutorial-sites");
+
+  /** Defines the functions that the scripts below call. */
+  private static final String PRELUDE =
+      "source '" + Path.of("src/test/bash/sites").toAbsolutePath() + "'\n";
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldTrainWithoutAndWithCertificatesAsTheTutorialSays() throws Exception {
+    List<String> scripts = TUTORIAL.blocks("sh");
+    List<String> commands = TUTORIAL.blocks("");
+    assertThat(scripts).hasSize(2);
+    assertThat(commands).hasSize(3);
+    String start = commands.get(0).replaceAll("(?m)^starling", "terminal $0") + "await_sites\n";
+
+    String output =
+        new ManualShell(folder)
+            .runIsolated(
+                PRELUDE
+                    + scripts.get(0)
+                    + start
+                    + commands.get(1)
+                    + "stop_sites\n"
+                    + scripts.get(1)
+                    + start
+                    + commands.get(2));
+
+    assertThat(output.lines().filter(line -> line.matches("\\d+,(none|dull|sharp),.*")))
+        .as(output)
+        .hasSize(80);
+    requireOneModel("together", "local");
+    requireOneModel("secured", "alice");
+  }
+
+  @Test
+  void shouldTrainThroughAnOpenVpnHubThatIsCutOffInMidRun() throws Exception {
+    ManualPage page = ManualPage.named("vpn");
+    Path hub = Files.createDirectory(folder.resolve("hub"));
+    Files.writeString(hub.resolve("hub.conf"), page.blocks("conf").get(0));
+    Files.writeString(hub.resolve("start"), page.blocks("sh").get(0));
+    Files.writeString(folder.resolve("vpn.conf"), page.blocks("conf").get(1));
+    Files.writeString(folder.resolve("commands"), page.blocks("").get(0));
+
+    new ManualShell(folder)
+        .runIsolated(
+            PRELUDE + String.join("", TUTORIAL.blocks("sh")) + "train_through_hub\n",
+            "nft",
+            "openssl",
+            "openvpn");
+
+    assertThat(folder.resolve("unreachable.txt"))
+        .content()
+        .contains("this site cannot be reached from outside", "docs/vpn.md");
+    for (JsonNode site : requireOneModel("together", "alice").path("sites")) {
+      // The cut lasts 8 s, and a site notices it after 2 s.
+      assertThat(site.path("waitedSeconds").asDouble()).as("%s", site).isGreaterThan(3);
+    }
+  }
+
+  /** Checks that all sites and the submitter have one good model, and returns sites.json. */
+  private JsonNode requireOneModel(String out, String submitter) throws IOException {
+    JsonNode results = read(folder.resolve(out).resolve("sites.json"));
+    assertThat(results.path("mixed")).map(JsonNode::asText).isEqualTo(SITES);
+    assertThat(results.path("sites")).hasSameSizeAs(SITES);
+    assertThat(results.at("/all/together/rocAuc").asDouble()).isGreaterThan(0.85);
+    for (String site : SITES) {
+      Path run = folder.resolve(site).resolve("runs").resolve(results.path("run").asText());
+      assertThat(run.resolve("model.npy"))
+          .hasSameBinaryContentAs(folder.resolve(out).resolve("model.npy"));
+      assertThat(read(run.resolve("report.json")).path("submitter").asText()).isEqualTo(submitter);
+    }
+    return results;
+  }
+
+  private static JsonNode read(Path file) throws IOException {
+    return new JsonMapper().readTree(file.toFile());
+  }
+}
