@@ -105,15 +105,17 @@ final class ControlRules {
     return new ControlSettings(
         true,
         settings.unlessAuto(COMPRESSION).isEmpty(),
-        mayLengthen ? maxUpdateLength(settings, isIid) : 1,
+        // Sites keep their pace, so a late push sets its receiver back by the whole delay. On long
+        // links, that costs more than the drift between rare pushes does.
+        mayLengthen ? maxUpdateLength(settings, isIid || isAtSites) : 1,
         isNatural,
         settings.unlessAuto(LEAD).isEmpty(),
         isIid);
   }
 
-  private static int maxUpdateLength(Settings settings, boolean isIid) {
+  private static int maxUpdateLength(Settings settings, boolean mayBeLong) {
     int byData = ControlSettings.MAX_NON_IID_LENGTH;
-    if (isIid) {
+    if (mayBeLong) {
       long updates = settings.unlessAuto(UPDATES).orElse(RunRules.DEFAULT_UPDATES);
       long byRun = updates == 0 ? Long.MAX_VALUE : updates / MIN_LONG_UPDATES;
       byData = (int) Math.max(byData, Math.min(ControlSettings.MAX_IID_LENGTH, byRun));

@@ -118,11 +118,13 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
       pushes.advance().ifPresent(outcome -> learner.onPushSent(outcome, runNs, this));
     }
     long endNs = site.nanos().nanoTime();
+    long passedNs = Math.min(endNs - polledNs, RunPeer.SILENT_NS);
+    long gossipNs = endNs - steppedNs;
+    // Under a paced clock, gossip takes nothing from the training while the thread has time to
+    // spare.
+    long stepNs = run.clock().isPaced() ? passedNs - gossipNs : steppedNs - startNs;
     measured.addWork(
-        learner.counters().get(LearnerCounter.UPDATES) - updates,
-        steppedNs - startNs,
-        endNs - steppedNs,
-        Math.min(endNs - polledNs, RunPeer.SILENT_NS));
+        learner.counters().get(LearnerCounter.UPDATES) - updates, stepNs, gossipNs, passedNs);
     polledNs = endNs;
     if (endNs - reportedNs >= NodeControl.REPORT_NS) {
       reportedNs = endNs;
