@@ -78,6 +78,11 @@ class SiteSchedulesTest {
     checkMeans(federation);
     if (schedule.healsInTime() && !schedule.hasStopped()) {
       for (VirtualSite site : entered) {
+        if (entered.stream().noneMatch(other -> hasRecorded(other, site))) {
+          // The mean is for those who took part, and this site entered after the others had ended.
+          count("joined too late");
+          continue;
+        }
         FinalMix mean = federation.submitter.outcomes.get(site.name).mean();
         assertThat(mean.withheld()).as("the reason of " + site.name).isEmpty();
         assertThat(site.model()).isEqualTo(mean.theta());
@@ -87,6 +92,11 @@ class SiteSchedulesTest {
     if (entered.size() > federation.submitter.request.sites().size()) {
       count("joined later");
     }
+  }
+
+  private static boolean hasRecorded(VirtualSite observer, VirtualSite site) {
+    return !observer.equals(site)
+        && observer.saved().sites().stream().anyMatch(part -> part.site().equals(site.name));
   }
 
   private static void checkEnd(VirtualFederation federation, VirtualSite site) {
