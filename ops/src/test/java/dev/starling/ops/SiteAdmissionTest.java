@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tries each certificate on the sites a and b, over real TLS. The policies list the submitter
  * alice, but not bob.
  */
+@Tag("system")
 class SiteAdmissionTest {
   private static final String POLICY = "submitters = [alice], min-sites = 2";
   private static final List<String> LONG_RUN =
@@ -90,8 +93,8 @@ class SiteAdmissionTest {
     Capture trained = Federation.await(training);
     assertThat(trained.exit()).as(trained.err()).isEqualTo(ExitCode.OK);
     assertThat(folder.resolve("model.npy")).exists();
-    // The first site that is told to stop tells the other.
-    assertThat(sites.audit("a"))
+    // The first site that is told to stop tells the other, which may end before it is told itself.
+    assertThat(Stream.concat(sites.audit("a").stream(), sites.audit("b").stream()))
         .filteredOn(entry -> entry.get("run").asText().equals(runId))
         .map(entry -> entry.get("event").asText() + " " + entry.path("from").asText())
         .containsSubsequence("surveyed alice", "proposed alice", "stopped alice");

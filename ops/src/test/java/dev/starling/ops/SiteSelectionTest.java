@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * {@code --only-sites} and {@code --min-sites}, among sites without certificates that state
  * different versions. Site d allows no logistic model, and e trains with a and b only.
  */
+@Tag("system")
 class SiteSelectionTest {
   /** The run lasts longer than the interval at which its sites invite others. */
   private static final String RUN = "--target ill --updates 150 --update-rate 100 ";

@@ -146,7 +146,7 @@ class SiteNodeTest {
 
   @Test
   void shouldNameBothVersionsIfTheProtocolsDiffer() throws IOException {
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK));
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         SiteClient client = new SiteClient(Party.ofCommand(alice, "1.0", CLUSTER))) {
       HostPort address = new HostPort(LOOPBACK, server.getLocalPort());
       CompletableFuture<Answer.KnownSite> found =
@@ -178,7 +178,7 @@ class SiteNodeTest {
     Credentials none = new Credentials(Optional.empty());
     Random random = new Random(SEED);
     try (SiteNode site = start(isCertified ? north : none, "");
-        Socket silent = new Socket(LOOPBACK, address(site).port())) {
+        Socket silent = new Socket(InetAddress.getLoopbackAddress(), address(site).port())) {
       for (int round = 0; round < 30; round++) {
         byte[] garbage = new byte[random.nextInt(300)];
         random.nextBytes(garbage);
@@ -187,7 +187,7 @@ class SiteNodeTest {
           bytes.put(SiteFoundException.PROTOCOL_NAME.getBytes(StandardCharsets.UTF_8));
           bytes.putInt(round % 3 == 1 ? garbage.length : random.nextInt());
         }
-        try (Socket socket = new Socket(LOOPBACK, address(site).port())) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), address(site).port())) {
           socket.getOutputStream().write(bytes.put(garbage).array());
         }
       }

@@ -106,7 +106,7 @@ class TlsClusterTest {
 
   @Test
   void shouldNotTakeAHandshakeThatTimesOutForANodeWithoutTls() throws IOException {
-    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       HostPort address = new HostPort("127.0.0.1", silent.getLocalPort());
 
       assertThat(messageOf(() -> JoinProbe.require(address, Optional.of(first), 500)))
