@@ -1,6 +1,7 @@
 package dev.starling.site;
 
 import dev.starling.federation.SiteRequest;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,13 @@ import java.util.function.Supplier;
  *
  * <p>The leader collects the final models of the sites that follow it, and proposes their mean.
  * Each site of that mean votes for it, unless it has voted before; a vote is on disk before it is
- * announced, and never changes. Any voter passes the proposal on, so the loss of the leader delays
- * the decision at most. A mean of m sites is decided with max(q, m/2 + q/4) votes, where q is the
- * run's least number of sites, and every site that hears of the decision adopts it.
+ * announced. Any voter passes the proposal on, so the loss of the leader delays the decision at
+ * most. A mean of m sites is decided with max(q, m/2 + q/4) votes, where q is the run's least
+ * number of sites, and every site that hears of the decision adopts it.
+ *
+ * <p>Two leaders in quick succession can split the votes. Proposals are therefore ordered, and a
+ * site moves its vote to a higher one once so many sites have voted for higher ones that its own
+ * can never be decided. No vote moves down, so no vote for a mean that can be decided ever moves.
  *
  * <p>Two sides of a split network may each decide. The danger in that is a submitter who subtracts
  * one mean from the other. But the two means have no voter in common, so at least 2·(v₁ + v₂) − m₁
@@ -29,6 +34,10 @@ import java.util.function.Supplier;
 final class MeanAgreement {
   /** The longest that a leader waits for the model of a site that it hears. */
   static final long COLLECTING_NS = 60_000_000_000L;
+
+  /** The order of proposals, by their sites; no vote at all is the lowest. */
+  private static final Comparator<List<String>> ORDER =
+      Comparator.<List<String>>comparingInt(List::size).thenComparing(List::toString);
 
   private final Site site;
   private final String runId;
@@ -98,11 +107,11 @@ final class MeanAgreement {
   /**
    * Asks one peer at a time for the decided mean, or for a proposal that awaits this site's vote.
    */
-  void fetchMean(boolean mayVote, long nowNs) {
+  void fetchMean(boolean hasFinalModel, FinalMix ownVote, long nowNs) {
     if (decided != null || (askedForMean != null && askedForMean.isAnswering())) {
       return;
     }
-    boolean wantsProposal = mayVote && proposal == null;
+    boolean wantsProposal = hasFinalModel && mayMove(ownVote) && !hasHigherProposal(ownVote);
     List<RunPeer> holders =
         peers.all().stream()
             .filter(RunPeer::isHeard)
@@ -111,7 +120,8 @@ final class MeanAgreement {
                     peer.state().hasMean()
                         || (wantsProposal
                             && peer.isLinked()
-                            && peer.state().vote().contains(site.name())))
+                            && peer.state().vote().contains(site.name())
+                            && isHigher(peer.state().vote(), ownVote)))
             .toList();
     // The holders take turns, since one of them may be unable to answer.
     askedForMean =
@@ -123,14 +133,32 @@ final class MeanAgreement {
     }
   }
 
-  /**
-   * Returns the mean for which this site should vote now, if any. Call it only while the site has a
-   * final model and has not voted.
-   */
-  Optional<FinalMix> nextVote(Supplier<RunMessage.FinalModel> own, long nowNs) {
-    if (proposal != null || !peers.leader(false).equals(site.name())) {
+  /** Returns whether the site has not voted, or has voted for a mean that can never be decided. */
+  private boolean mayMove(FinalMix ownVote) {
+    List<String> sites = ownVote.sites();
+    long lost =
+        peers.all().stream()
+            .filter(peer -> sites.contains(peer.name) && isHigher(peer.state().vote(), ownVote))
+            .count();
+    return sites.size() - lost < requiredVotes(sites.size(), quorum);
+  }
+
+  private boolean hasHigherProposal(FinalMix ownVote) {
+    return proposal != null && isHigher(proposal.sites(), ownVote);
+  }
+
+  private static boolean isHigher(List<String> sites, FinalMix ownVote) {
+    return ORDER.compare(sites, ownVote.sites()) > 0;
+  }
+
+  /** Returns the mean for which this site should vote now, if any. Requires a final model. */
+  Optional<FinalMix> nextVote(FinalMix ownVote, Supplier<RunMessage.FinalModel> own, long nowNs) {
+    if (proposal != null
+        || !ownVote.sites().isEmpty()
+        || !peers.leader(false).equals(site.name())) {
       isLeading = false;
-      return Optional.ofNullable(proposal);
+      return Optional.ofNullable(proposal)
+          .filter(any -> mayMove(ownVote) && hasHigherProposal(ownVote));
     }
     leadingSinceNs = isLeading ? leadingSinceNs : nowNs;
     isLeading = true;

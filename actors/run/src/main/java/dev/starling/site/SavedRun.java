@@ -15,8 +15,7 @@ import java.util.List;
  * @param theta the site's latest model; empty before its first
  * @param endCause as in {@link SiteState}; once it is set, {@code theta} is final
  * @param isCurrent as in {@link RunMessage.FinalModel}
- * @param vote the only mean for which the site will ever vote; {@link FinalMix#NONE} before the
- *     vote
+ * @param vote the mean for which the site has voted; {@link FinalMix#NONE} before the vote
  * @param end how the run has ended at this site
  * @param result the model that the site keeps, once there is an {@code end}
  * @param dataHash of the tables when the site first read them

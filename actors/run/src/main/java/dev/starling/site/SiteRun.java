@@ -141,7 +141,7 @@ final class SiteRun implements AutoCloseable {
     advanceClock(nowNs);
     long dueNs = nowNs + HEARTBEAT_NS;
     if (saved.end() == SavedRun.End.NONE) {
-      agreement.fetchMean(saved.hasFinalModel() && saved.vote().sites().isEmpty(), nowNs);
+      agreement.fetchMean(saved.hasFinalModel(), saved.vote(), nowNs);
     }
     if (!isWorkerBusy && !isOver && (fault.isNone() || nowNs - retryAtNs >= 0)) {
       try {
@@ -371,9 +371,7 @@ final class SiteRun implements AutoCloseable {
   }
 
   private long agree(long nowNs) {
-    if (saved.vote().sites().isEmpty()) {
-      agreement.nextVote(this::finalModel, nowNs).ifPresent(this::vote);
-    }
+    agreement.nextVote(saved.vote(), this::finalModel, nowNs).ifPresent(this::vote);
     return agreement.decision(saved.vote()).isPresent() ? 0 : HEARTBEAT_NS;
   }
 
