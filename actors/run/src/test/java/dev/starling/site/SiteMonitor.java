@@ -101,7 +101,14 @@ final class SiteMonitor {
       requireRelease("losses", to, 0);
     }
     if (!state.vote().equals(vote)) {
-      require(vote.isEmpty(), "changes its vote");
+      int order =
+          state.vote().size() == vote.size()
+              ? state.vote().toString().compareTo(vote.toString())
+              : state.vote().size() - vote.size();
+      require(order > 0, "moves its vote to a lower proposal");
+      require(
+          federation.sites().stream().noneMatch(other -> !vote.isEmpty() && other.hasDecided(vote)),
+          "withdraws its vote from a decided mean");
       vote = state.vote();
       require(site.saved().vote().sites().equals(vote), "announces a vote that is not on disk");
     }

@@ -9,8 +9,10 @@ import dev.starling.federation.SiteProgress;
 import dev.starling.policy.SitePolicy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,6 +107,39 @@ class SiteOutagesTest {
     assertOneModelOf("a", "b", "c");
     assertThat(steps()).containsOnly((long) UPDATES);
     assertThat(site("a").saved().progress().waitedNs() / 1e9).isCloseTo(28, within(1.0));
+  }
+
+  @Test
+  void shouldDecideAlthoughTwoLeadersHaveSplitTheVotes() {
+    train("abcd", "");
+    Set<String> proposers = new HashSet<>();
+    federation.onSend =
+        (sender, message) -> {
+          if (message instanceof RunMessage.Heartbeat heartbeat
+              && !heartbeat.state().vote().isEmpty()) {
+            if (sender.equals(site("a")) && proposers.add("a")) {
+              federation.cutLink(site("a"), site("b"), 25);
+              federation.cutLink(site("a"), site("d"), 25);
+              federation.cutLink(site("a"), site("c"), 12);
+            } else if (sender.equals(site("b")) && proposers.add("b")) {
+              federation.cutLink(site("c"), site("b"), 20);
+              federation.cutLink(site("c"), site("d"), 20);
+            }
+          }
+        };
+
+    List<Integer> split = List.of(4, 3, 4, 3);
+    assertThat(
+            clock.runUntil(
+                () ->
+                    federation.sites().stream()
+                        .map(site -> site.saved().vote().sites().size())
+                        .toList()
+                        .equals(split),
+                60))
+        .isTrue();
+
+    assertOneModelOf("a", "b", "c", "d");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.starling.site;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.policy.SitePolicy;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -53,6 +54,15 @@ final class VirtualSite implements SiteNetwork, SiteWorker {
 
   boolean hasEntered() {
     return disk.read("runs/.latest").isPresent();
+  }
+
+  /** Returns whether the site has recorded the mean of these sites as the run's result. */
+  boolean hasDecided(List<String> mean) {
+    return new RunFiles(disk, VirtualFederation.RUN)
+        .state()
+        .filter(
+            saved -> saved.end() == SavedRun.End.FINISHED && saved.result().sites().equals(mean))
+        .isPresent();
   }
 
   SavedRun saved() {
