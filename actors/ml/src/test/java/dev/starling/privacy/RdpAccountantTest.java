@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.util.CombinatoricsUtils;
@@ -43,11 +45,11 @@ class RdpAccountantTest {
     int steps = 100;
     double sigma =
         RdpAccountant.calibrate(new PrivacyBudget(rowEpsilon, delta), 1, steps).noiseMultiplier();
-    StringBuilder line = new StringBuilder("| " + rowEpsilon + " |");
+    List<String> figures = new ArrayList<>();
     for (int rows : new int[] {2, 5, 10, 20}) {
       double epsilon =
           RdpAccountant.EMPTY.plus(new SampledGaussian(1, sigma / rows, steps)).epsilon(delta);
-      line.append(String.format(Locale.ROOT, " %.1f |", Math.ceil(10 * epsilon) / 10));
+      figures.add(String.format(Locale.ROOT, "%.1f", Math.ceil(10 * epsilon) / 10));
 
       double shift = rows * Math.sqrt(steps) / sigma;
       assertThat(exactDelta(shift, epsilon)).as("the figure is a bound").isLessThan(delta);
@@ -55,11 +57,10 @@ class RdpAccountantTest {
         assertThat(exactDelta(shift, rows * rowEpsilon)).as("k·ε is none").isGreaterThan(delta);
       }
     }
-    assertThat(
-            Files.readAllLines(Path.of("../../docs/sites.md")).stream()
-                .map(String::strip)
-                .filter(each -> each.startsWith("| " + rowEpsilon + " |")))
-        .contains(line.toString());
+    assertThat(Files.readString(Path.of("../../docs/privacy.md")))
+        .containsIgnoringWhitespaces(
+            "ε = %d becomes %s and %s"
+                .formatted(rowEpsilon, String.join(", ", figures.subList(0, 3)), figures.get(3)));
   }
 
   /** Returns δ(ε) between two unit normal distributions (Balle and Wang 2018, theorem 8). */

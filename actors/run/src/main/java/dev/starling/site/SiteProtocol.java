@@ -311,7 +311,9 @@ public final class SiteProtocol implements AutoCloseable {
     if (thrown instanceof Approvals.PendingException pending) {
       if (pending.isNew) {
         site.log()
-            .warn("request {} awaits the owner's decision: see 'starling approve DIR'", runId);
+            .warn(
+                "request {} awaits the owner's decision: run 'starling approve' with this site's directory",
+                runId);
       }
       return new Answer.AwaitingApproval();
     }

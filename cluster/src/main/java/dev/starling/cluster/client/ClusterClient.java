@@ -60,7 +60,6 @@ public final class ClusterClient implements AutoCloseable {
   private final ActorSystem<Void> system;
   private final ActorRef<CoordinatorMessage> gate;
   private final String where;
-  private final HostPort contact;
   private volatile Runnable onWait = () -> {};
   private volatile boolean isSealing;
 
@@ -71,7 +70,6 @@ public final class ClusterClient implements AutoCloseable {
       boolean isSealing) {
     this.system = system;
     this.gate = gate;
-    this.contact = contact;
     where = system.name() + " at " + contact;
     this.isSealing = isSealing;
   }

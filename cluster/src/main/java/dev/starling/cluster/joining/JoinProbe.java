@@ -195,7 +195,7 @@ public final class JoinProbe {
     throw new NodeException(
         "the node at "
             + node
-            + " uses TLS: set cluster.tls.key, cluster.tls.certificate and"
+            + " uses TLS: pass --tls DIR, or set cluster.tls.key, cluster.tls.certificate and"
             + " cluster.tls.authority on this side too; or that node is shutting down, in"
             + " which case try again",
         null);

@@ -99,7 +99,7 @@ final class SiteLinks implements SiteNetwork, AutoCloseable {
   /** Forgets addresses that have long been dead, and the old address of a site that has moved. */
   synchronized void prune() {
     Set<String> connected = connected();
-    for (PeerLink link : byAddress.values()) {
+    for (PeerLink link : List.copyOf(byAddress.values())) {
       boolean hasMoved =
           link.idleNs() > TimeUnit.MILLISECONDS.toNanos(SiteConnection.SILENCE_MS)
               && connected.contains(link.name());

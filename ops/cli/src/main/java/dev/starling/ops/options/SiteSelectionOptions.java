@@ -29,7 +29,11 @@ public final class SiteSelectionOptions {
       paramLabel = "SECONDS",
       description =
           "With --sites: how long to wait while too few sites can exchange models, or for an owner's"
-              + " approval. Default: "
+              + " approval. From "
+              + SiteRequest.MIN_WAIT_SECONDS
+              + " to "
+              + SiteRequest.MAX_WAIT_SECONDS
+              + ". Default: "
               + SiteRequest.DEFAULT_WAIT_SECONDS
               + ".")
   private Integer waitSeconds;

@@ -98,6 +98,10 @@ final class SitesFollower {
     long workedNs = SystemNanoClock.INSTANCE.nanoTime();
     shownNs = workedNs;
     while (true) {
+      if (isStopRequested.getAsBoolean()) {
+        output.noteOnce(
+            "stopping the run; its results stay available with starling fetch " + runId);
+      }
       sites.values().forEach(site -> poll(site, isStopRequested.getAsBoolean()));
       long nowNs = SystemNanoClock.INSTANCE.nanoTime();
       findJoiners();
