@@ -197,10 +197,12 @@ class SiteOperationTest {
             "--tls",
             sites.of("b").toString());
 
-    Capture node =
-        Capture.of(Stream.concat(Stream.of("node"), options.stream()).toArray(String[]::new));
+    // The doctor goes first: the node's media driver is a process of its own, which holds the data
+    // ports for a moment after the node has ended.
     Capture doctor =
         Capture.of(Stream.concat(Stream.of("doctor"), options.stream()).toArray(String[]::new));
+    Capture node =
+        Capture.of(Stream.concat(Stream.of("node"), options.stream()).toArray(String[]::new));
 
     assertThat(node.err()).contains("is a site", "starling node --site");
     assertThat(node.exit()).isEqualTo(ExitCode.ENVIRONMENT);

@@ -65,7 +65,8 @@ class TlsClusterTest {
       assertThat(seed.members()).isEqualTo(1);
       assertThat(whyNot(seed, Optional.empty()))
           .isEqualTo(
-              "the node at 127.0.0.1:%d uses TLS: pass --tls DIR,".formatted(seed.port())
+              "the node at 127.0.0.1:%d uses TLS: pass --tls DIR, or set cluster.tls.key,"
+                      .formatted(seed.port())
                   + " cluster.tls.certificate and cluster.tls.authority on this side too; or that node"
                   + " is shutting down, in which case try again");
       assertThat(whyNot(seed, Optional.of(stranger)))
