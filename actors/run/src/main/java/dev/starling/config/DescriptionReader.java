@@ -136,7 +136,7 @@ final class DescriptionReader {
     if (isLocal && Partitioners.isBySite(settings.get(Keys.SPLIT))) {
       throw settings.refused(
           Keys.SPLIT.name(),
-          "needs data that every node reads; with data.placement = local, each node is a site already");
+          "needs data that every node reads; with data.placement = local, each node already has its own partition");
     }
     if (isLocal && !settings.get(Keys.HOLDOUT_BY).isEmpty()) {
       throw settings.refused(

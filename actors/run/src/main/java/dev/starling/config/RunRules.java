@@ -80,7 +80,8 @@ final class RunRules {
             ? in.data().sites()
             : in.sites().map(SiteConfig.Survey::sites);
     if (sites.isPresent()) {
-      return Choice.of(sites.get(), "one learner per site");
+      return Choice.of(
+          sites.get(), in.sites().isPresent() ? "one learner per site" : "one learner per client");
     }
     if (in.get(STAGES) > 1) {
       return Choice.of(2 * in.get(STAGES), "two replicas of the pipeline stages");
@@ -92,7 +93,7 @@ final class RunRules {
 
   private static Choice<String> split(Inputs in) {
     if (in.is(PLACEMENT, "shared") && in.data().hasFilesPerSite()) {
-      return Choice.of("sites", "the source has a table per site");
+      return Choice.of("sites", "the source has a table per client");
     }
     if (in.data().isTable() || in.get(STAGES) > 1) {
       return Choice.of(

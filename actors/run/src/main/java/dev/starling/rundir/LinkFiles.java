@@ -51,7 +51,7 @@ final class LinkFiles {
             .formatted(which)
         + (sites.isEmpty()
             ? ""
-            : "sourceSite,,\"the sender's site\"\ntargetSite,,\"the receiver's site\"\n");
+            : "sourceSite,,\"the sender's client\"\ntargetSite,,\"the receiver's client\"\n");
   }
 
   static String shares(StalenessDetail detail) {

@@ -38,7 +38,7 @@ public final class Partitioner {
         spec,
         (train, learners, random) -> {
           throw new DataException(
-              "split '%s' needs data with sites: a table with by:COLUMN, a folder or glob of tables, or LEAF's JSON"
+              "split '%s' needs data with clients: a table with by:COLUMN, a folder or glob of tables, or LEAF's JSON"
                   .formatted(spec));
         });
   }
@@ -55,7 +55,7 @@ public final class Partitioner {
     }
     if (learners != sites.names().size()) {
       throw new DataException(
-          "split '%s' makes one learner for each of %d sites, but run.learners is %d; remove --learners, or choose another --split"
+          "split '%s' makes one learner for each of %d clients, but run.learners is %d; remove --learners, or choose another --split"
               .formatted(spec, sites.names().size(), learners));
     }
     int[][] rows = IntStream.range(0, learners).mapToObj(sites::trainRows).toArray(int[][]::new);

@@ -165,7 +165,8 @@ final class FileSamples {
 
   private static void requireOneFile(SourceSpec source) {
     if (SiteFiles.isOfSites(source.path())) {
-      throw new DataException(source.path() + " has the tables of sites; expected a single table");
+      throw new DataException(
+          source.path() + " has the tables of several clients; expected a single table");
     }
   }
 

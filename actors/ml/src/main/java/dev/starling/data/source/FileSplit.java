@@ -211,9 +211,9 @@ final class FileSplit {
     Set<String> trained = new HashSet<>(sites.names());
     long untrained = testSites.stream().distinct().filter(site -> !trained.contains(site)).count();
     if (!trained.isEmpty() && testSites.isEmpty()) {
-      all.add("the test set does not name its sites, so there are no scores per site");
+      all.add("the test set does not name its clients, so there are no scores per client");
     } else if (!trained.isEmpty() && untrained > 0) {
-      all.add("sites with test rows only, which get no learner: %,d".formatted(untrained));
+      all.add("clients with test rows only, which get no learner: %,d".formatted(untrained));
     }
     if (known == null && isStratified()) {
       all.addAll(SplitWarnings.ofClasses(data));

@@ -66,7 +66,7 @@ final class SiteFiles {
     List<SiteFile> files = find(path);
     if (files.size() > 1 && files.stream().anyMatch(file -> file.site().equals(TEST))) {
       throw new DataException(
-          "%s has one table per site, but one of them is called test; for a test set, use --data train.csv --test test.csv"
+          "%s has one table per client, but one of them is called test; for a test set, use --data train.csv --test test.csv"
               .formatted(path));
     }
     Map<SiteFile, Path> seen = new HashMap<>();
@@ -74,7 +74,7 @@ final class SiteFiles {
       Path other = seen.put(new SiteFile(path, file.site(), file.isTest()), file.path());
       if (other != null) {
         throw new DataException(
-            "%s and %s are both site '%s'; rename or remove one"
+            "%s and %s are both client '%s'; rename or remove one"
                 .formatted(other, file.path(), file.site()));
       }
     }

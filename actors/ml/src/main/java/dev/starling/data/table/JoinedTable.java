@@ -162,7 +162,7 @@ public final class JoinedTable {
 
   private static DataException mismatch(Path lacking, String column, Path having) {
     return new DataException(
-        "%s lacks the column '%s' of %s; all sites need the same columns"
+        "%s lacks the column '%s' of %s; all clients need the same columns"
             .formatted(lacking, column, having));
   }
 
@@ -225,7 +225,7 @@ public final class JoinedTable {
    */
   public TableFile table() {
     if (origins.isEmpty()) {
-      throw new DataException(name + " has no samples; at least one site with rows is needed");
+      throw new DataException(name + " has no samples; at least one client with rows is needed");
     }
     StringBuilder header = new StringBuilder();
     append(columns, siteColumn(), setColumn(), header);
@@ -245,7 +245,7 @@ public final class JoinedTable {
   public List<String> notes() {
     List<String> first = new ArrayList<>(notes.subList(0, Math.min(notes.size(), MAX_NOTES)));
     if (notes.size() > MAX_NOTES) {
-      first.add("and %,d more notes on the sites' files".formatted(notes.size() - MAX_NOTES));
+      first.add("and %,d more notes on the clients' files".formatted(notes.size() - MAX_NOTES));
     }
     return first;
   }

@@ -85,7 +85,7 @@ class SiteDataTest {
                 .toTable(data.schema().target(), 80))
         .contains("north       1     105");
     assertThatThrownBy(() -> Partitioners.parse("by:site").partition(data, 4, SEED))
-        .hasMessageContaining("each of 3 sites, but run.learners is 4");
+        .hasMessageContaining("each of 3 clients, but run.learners is 4");
   }
 
   @Test
@@ -140,7 +140,7 @@ class SiteDataTest {
 
     assertThat(data.sites().testRows(0)).isEmpty();
     assertThat(data.sites().testRows(1)).containsExactly(0, 1, 2, 3);
-    assertThat(data.notes()).contains("sites with test rows only, which get no learner: 1");
+    assertThat(data.notes()).contains("clients with test rows only, which get no learner: 1");
   }
 
   @Test

@@ -105,7 +105,7 @@ final class LearnerTables {
     if (rows.size() > ROWS_MAX) {
       page.element(
           "p",
-          "The first %d of %s sites; summary.json has all."
+          "The first %d of %s clients; summary.json has all."
               .formatted(ROWS_MAX, NumberFormats.count(rows.size())));
     }
     page.openTable("classes", table.header().toArray(String[]::new));

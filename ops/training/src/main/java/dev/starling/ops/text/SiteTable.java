@@ -82,7 +82,7 @@ public final class SiteTable {
 
   /** Returns a sentence that names the measure and counts the sites that gain and lose. */
   public String caption() {
-    String what = measure.label + " of each site's model on its own test samples";
+    String what = measure.label + " of each client's model on its own test samples";
     List<Double> gains = sites.stream().map(this::gain).filter(Objects::nonNull).toList();
     return gains.isEmpty()
         ? what
@@ -95,7 +95,7 @@ public final class SiteTable {
   }
 
   public List<String> header() {
-    List<String> header = new ArrayList<>(List.of("site", "train", "test", "collaborative"));
+    List<String> header = new ArrayList<>(List.of("client", "train", "test", "collaborative"));
     header.addAll(hasBaselines ? List.of("local-only", "gain", "centralised") : List.of());
     return header;
   }
@@ -151,7 +151,7 @@ public final class SiteTable {
                         .max()
                         .orElseThrow())
             .toArray();
-    lines.add("sites", "%s", caption());
+    lines.add("clients", "%s", caption());
     for (List<String> row : shown) {
       StringBuilder line = new StringBuilder(TextCell.left(row.get(0), widths[0]));
       for (int column = 1; column < widths.length; column++) {
@@ -162,7 +162,7 @@ public final class SiteTable {
     if (all.size() > TERMINAL_ROWS_MAX) {
       lines.add(
           "",
-          "showing %d of %s sites%s; summary.json has all",
+          "showing %d of %s clients%s; summary.json has all",
           TERMINAL_ROWS_MAX,
           NumberFormats.count(all.size()),
           hasBaselines ? ", the most harmed and the most helped" : "");

@@ -43,7 +43,7 @@ class SiteTableTest {
         .addTo(lines);
 
     assertThat(lines.text(false))
-        .contains("<0>", "<9>", "<40>", "<49>", "showing 20 of 50 sites")
+        .contains("<0>", "<9>", "<40>", "<49>", "showing 20 of 50 clients")
         .doesNotContain("<10>", "<39>");
   }
 }
