@@ -15,6 +15,7 @@
     <!-- Holds starling-ops.jar and lib, from which the archive is made. -->
     <dist.directory>${project.build.directory}</dist.directory>
     <assembly.skipAssembly>false</assembly.skipAssembly>
+    <test.classes.directory>${project.build.directory}/test-classes</test.classes.directory>
   </properties>
 
   <dependencies>
@@ -64,12 +65,15 @@
 
   <build>
     <finalName>starling-ops</finalName>
+    <testOutputDirectory>${test.classes.directory}</testOutputDirectory>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <outputDirectory>${dist.directory}</outputDirectory>
+          <!-- bin/starling rebuilds if this jar is older than a source file of any module. -->
+          <forceCreation>true</forceCreation>
           <archive>
             <manifest>
               <mainClass>dev.starling.ops.Starling</mainClass>
@@ -253,6 +257,8 @@
       <properties>
         <!-- Options of JMH, last of all a pattern of names; without any, the names are listed. -->
         <bench>-l</bench>
+        <!-- A later build without this profile lacks JMH, and would fail on the benchmarks' classes and sources. -->
+        <test.classes.directory>${project.build.directory}/bench-classes</test.classes.directory>
       </properties>
       <dependencies>
         <dependency>
@@ -295,6 +301,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <generatedTestSourcesDirectory>${project.build.directory}/generated-bench-sources</generatedTestSourcesDirectory>
               <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>org.openjdk.jmh</groupId>
