@@ -10,6 +10,7 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.summary.NodeDeparture;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +26,7 @@ final class LearnerStarter {
   private final MembershipLog membershipLog;
   private final RunClock clock;
   private final RunTimers timers;
+  private final List<LearnerEvent.Left> leftBeforeClocks = new ArrayList<>();
 
   LearnerStarter(
       CoordinatorContext coordinator,
@@ -101,6 +103,9 @@ final class LearnerStarter {
   boolean onStarted(LearnerEvent.Started started) {
     int learner = started.learner();
     double nowSeconds = clock.nowSeconds();
+    // A repeated start message can bring a learner back to the node that it has left.
+    leftBeforeClocks.removeIf(
+        left -> left.learner() == learner && left.node().equals(started.node()));
     run.learnerSlots().noteUpdates(learner, started.updates());
     Optional<RunNode> home = run.node(started.node());
     home.ifPresent(node -> run.learnerSlots().noteLife(learner, started.incarnation()));
@@ -130,9 +135,20 @@ final class LearnerStarter {
     }
   }
 
-  /** Restarts a learner whose shard is moving to another node. */
+  /** Restarts the learners whose shards have moved since they confirmed their slots. */
+  void onClocksStarted() {
+    leftBeforeClocks.forEach(this::onLeft);
+    leftBeforeClocks.clear();
+  }
+
+  /**
+   * Restarts a learner whose shard is moving to another node. The restart waits until the clocks
+   * start, because only a running run publishes a changed placement.
+   */
   void onLeft(LearnerEvent.Left left) {
-    if (run.isRunning() && run.learnerSlots().livesOn(left.learner(), left.node())) {
+    if (run.hasNotBegun()) {
+      leftBeforeClocks.add(left);
+    } else if (run.isRunning() && run.learnerSlots().livesOn(left.learner(), left.node())) {
       run.learnerSlots().noteUpdates(left.learner(), left.updates());
       run.handOver(left.learner(), clock.nowSeconds());
       run.missing().filter(learner -> learner == left.learner()).forEach(this::start);

@@ -257,6 +257,7 @@ final class RunLifecycle {
     clock.start(run.description().checkpoints().fromSeconds());
     run.nodes().forEach(this::beginOn);
     tellBegun();
+    learnerStarter.onClocksStarted();
     records.send();
     timers.awaitEnd();
     timers.awaitChange();

@@ -12,7 +12,9 @@ import akka.cluster.sharding.typed.ClusterShardingSettings;
 import akka.cluster.sharding.typed.ShardingEnvelope;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import com.typesafe.config.ConfigFactory;
+import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.LearnerMessage;
+import dev.starling.actor.StateSource;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.MembershipLog;
@@ -35,8 +37,10 @@ import java.time.Duration;
 import java.util.List;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A new coordinator takes a run over from one that was lost. */
+/** A coordinator starts a run, or takes one over from a coordinator that was lost. */
 class RunCoordinatorTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final RunSecret SECRET = RunSecret.draw();
@@ -140,6 +144,44 @@ class RunCoordinatorTest {
     }
   }
 
+  @ParameterizedTest(name = "after {0} of 2 learners have started")
+  @ValueSource(ints = {1, 2})
+  void shouldRestartALearnerWhoseShardMovesBeforeTheClocksStart(int startedBefore) {
+    try (TestMember member = new TestMember(ConfigFactory.empty()).form()) {
+      TestProbe<ReporterMessage> node = TestProbe.create(member.system);
+      TestProbe<RunEvent> submitter = TestProbe.create(member.system);
+      TestProbe<ShardingEnvelope<LearnerMessage>> learners = TestProbe.create(member.system);
+      ActorRef<CoordinatorMessage> coordinator = coordinatorOn(member, learners);
+      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, node.getRef()));
+      next(node, ReporterMessage.Recall.class)
+          .coordinator()
+          .tell(
+              new CoordinatorMessage.Recalled(
+                  node.getRef(), new ReporterMessage.Remember(List.of(), false)));
+      coordinator.tell(
+          new CoordinatorMessage.Submit(
+              TestRun.describe("kept", 2, 100), false, submitter.getRef()));
+      prepare(coordinator, node, Route.local("here", "127.0.0.1", 1, 1), -1);
+      ActorRef<LearnerEvent> events =
+          ((LearnerMessage.Start) learners.receiveMessage(TIMEOUT).message()).replyTo();
+
+      for (int learner = 0; learner < 2; learner++) {
+        events.tell(new LearnerEvent.Started("kept", learner, "here", 0, StateSource.NEW, 0));
+        if (learner + 1 == startedBefore) {
+          events.tell(new LearnerEvent.Left("kept", 0, "here", 0));
+        }
+      }
+      next(node, ReporterMessage.Connect.class);
+      coordinator.tell(new CoordinatorMessage.NodeConnected("kept", "here"));
+
+      ShardingEnvelope<LearnerMessage> restart;
+      do {
+        restart = learners.receiveMessage(TIMEOUT);
+      } while (((LearnerMessage.Start) restart.message()).incarnation() == 0);
+      assertThat(restart.entityId()).isEqualTo("0");
+    }
+  }
+
   private static void prepare(
       ActorRef<CoordinatorMessage> coordinator,
       TestProbe<ReporterMessage> node,
@@ -182,7 +224,11 @@ class RunCoordinatorTest {
   }
 
   private static ActorRef<CoordinatorMessage> coordinatorOn(TestMember member) {
-    TestProbe<ShardingEnvelope<LearnerMessage>> learners = TestProbe.create(member.system);
+    return coordinatorOn(member, TestProbe.create(member.system));
+  }
+
+  private static ActorRef<CoordinatorMessage> coordinatorOn(
+      TestMember member, TestProbe<ShardingEnvelope<LearnerMessage>> learners) {
     RestingAllocation allocation =
         new RestingAllocation(
             ClusterSharding.get(member.system)
