@@ -15,6 +15,18 @@ import java.util.List;
  */
 final class ChurnSchedule {
   private final ChurnPlan plan;
+  private final BitSet liveAtFirst;
+
+  /** The learners that are present according to the plan, with or without a slot. */
+  private final BitSet planned;
+
+  /** The learners that have lost their slot and have no new one yet. */
+  private final BitSet lost = new BitSet();
+
+  /** The learners that have taken a new slot since the last {@link #take}. */
+  private final BitSet moved = new BitSet();
+
+  /** The planned learners that are not lost. */
   private final BitSet live;
 
   /** The learners that their peers believe to be live. */
@@ -30,7 +42,9 @@ final class ChurnSchedule {
 
   ChurnSchedule(ChurnPlan plan, int learners) {
     this.plan = plan;
-    live = plan.liveAtFirst(learners);
+    liveAtFirst = plan.liveAtFirst(learners);
+    planned = (BitSet) liveAtFirst.clone();
+    live = (BitSet) liveAtFirst.clone();
     known = (BitSet) live.clone();
     incarnations = new int[learners];
     live.stream().forEach(learner -> incarnations[learner] = 1);
@@ -47,10 +61,17 @@ final class ChurnSchedule {
   ReporterMessage.Change take(String runId, double nowSeconds) {
     countUntil(nowSeconds);
     List<LearnerChange> changes = new ArrayList<>();
+    // A node admits a learner to a new slot as present or absent by the start of the plan.
+    moved.stream()
+        .filter(learner -> planned.get(learner) != liveAtFirst.get(learner))
+        .mapToObj(
+            learner -> planned.get(learner) ? coming(learner) : LearnerChange.leaving(learner))
+        .forEach(changes::add);
+    moved.clear();
     while (nextSeconds() <= nowSeconds) {
       if (!notices.isEmpty() && notices.peek().seconds() <= nextSeconds()) {
         Notice notice = notices.poll();
-        known.set(notice.learner(), notice.isPresent());
+        known.set(notice.learner(), notice.isPresent() && !lost.get(notice.learner()));
       } else {
         add(plan.events().get(next++), changes);
       }
@@ -65,16 +86,20 @@ final class ChurnSchedule {
    */
   int lose(int learner, double nowSeconds) {
     countUntil(nowSeconds);
+    lost.set(learner);
+    moved.clear(learner);
     live.clear(learner);
     known.clear(learner);
     return incarnations[learner]++;
   }
 
-  /** Records that a lost learner has a slot again. */
+  /** Records that a learner has a new slot; the plan decides whether the learner is live. */
   void regain(int learner, double nowSeconds) {
     countUntil(nowSeconds);
-    live.set(learner);
-    known.set(learner);
+    lost.clear(learner);
+    moved.set(learner);
+    live.set(learner, planned.get(learner));
+    known.set(learner, planned.get(learner));
   }
 
   /** Continues from the incarnations that an earlier schedule had reached. */
@@ -103,17 +128,15 @@ final class ChurnSchedule {
     int learner = event.learner();
     switch (event.kind()) {
       case JOIN -> {
-        if (!live.get(learner)) {
-          int incarnation = incarnations[learner]++;
-          boolean findsAModel = incarnation > 0 && !live.isEmpty();
-          LearnerChange.Kind kind =
-              findsAModel ? LearnerChange.Kind.AWAIT_MODEL : LearnerChange.Kind.START;
-          changes.add(LearnerChange.coming(learner, kind, incarnation));
+        if (!planned.get(learner) && !lost.get(learner)) {
+          changes.add(coming(learner));
           live.set(learner);
           giveNotice(event);
         }
+        planned.set(learner);
       }
       case LEAVE, CRASH -> {
+        planned.clear(learner);
         if (live.get(learner)) {
           changes.add(LearnerChange.leaving(learner));
           live.clear(learner);
@@ -126,6 +149,15 @@ final class ChurnSchedule {
       }
       case SPEED -> changes.add(LearnerChange.speed(learner, event.speed()));
     }
+  }
+
+  /** Returns the change that starts a learner's next incarnation. */
+  private LearnerChange coming(int learner) {
+    int incarnation = incarnations[learner]++;
+    boolean findsAModel = incarnation > 0 && live.stream().anyMatch(peer -> peer != learner);
+    LearnerChange.Kind kind =
+        findsAModel ? LearnerChange.Kind.AWAIT_MODEL : LearnerChange.Kind.START;
+    return LearnerChange.coming(learner, kind, incarnation);
   }
 
   /** Schedules the notice to peers after the plan's detection time. */

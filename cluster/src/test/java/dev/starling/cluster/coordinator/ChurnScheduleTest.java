@@ -1,6 +1,7 @@
 package dev.starling.cluster.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.messages.ReporterMessage;
@@ -9,6 +10,8 @@ import dev.starling.run.ChurnPlan;
 import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChurnScheduleTest {
   @Test
@@ -74,6 +77,47 @@ class ChurnScheduleTest {
     assertThat(schedule.learnerSeconds(4)).isEqualTo(12);
     schedule.take("run", 4);
     assertThat(schedule.learnerSeconds(6)).isEqualTo(16);
+  }
+
+  @Test
+  void shouldKeepALearnerThatMovesBeforeItsJoinAbsentUntilThen() {
+    ChurnSchedule schedule = schedule(0, join(5, 2));
+    schedule.lose(2, 1);
+    schedule.regain(2, 2);
+    assertThat(schedule.take("run", 2).changes()).isEmpty();
+    assertThat(schedule.live().stream()).containsExactly(0, 1);
+    assertThat(schedule.take("run", 5).changes())
+        .containsExactly(LearnerChange.coming(2, LearnerChange.Kind.AWAIT_MODEL, 1));
+  }
+
+  @ParameterizedTest(name = "lost after {0} s")
+  @ValueSource(doubles = {4, 6})
+  void shouldStartALateLearnerInItsNewSlot(double lostSeconds) {
+    ChurnSchedule schedule = schedule(0, join(5, 2));
+    schedule.take("run", lostSeconds);
+    schedule.lose(2, lostSeconds);
+    ReporterMessage.Change withoutSlot = schedule.take("run", 7);
+    assertThat(withoutSlot.changes()).isEmpty();
+    assertThat(BitSet.valueOf(withoutSlot.live()).stream()).containsExactly(0, 1);
+    schedule.regain(2, 8);
+    ReporterMessage.Change change = schedule.take("run", 8);
+    assertThat(change.changes())
+        .extracting(LearnerChange::learner, LearnerChange::kind)
+        .containsExactly(tuple(2, LearnerChange.Kind.AWAIT_MODEL));
+    assertThat(BitSet.valueOf(change.known()).stream()).containsExactly(0, 1, 2);
+    assertThat(schedule.take("run", 9).changes()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "lost after {0} s")
+  @ValueSource(doubles = {4, 6})
+  void shouldNotBringBackALearnerThatThePlanHasRemoved(double lostSeconds) {
+    ChurnSchedule schedule = schedule(0, leave(5, 0));
+    schedule.take("run", lostSeconds);
+    schedule.lose(0, lostSeconds);
+    schedule.take("run", 7);
+    schedule.regain(0, 8);
+    assertThat(schedule.take("run", 8).changes()).containsExactly(LearnerChange.leaving(0));
+    assertThat(schedule.live().stream()).containsExactly(1, 2);
   }
 
   private static ChurnSchedule schedule(double detectionSeconds, ChurnEvent... events) {
