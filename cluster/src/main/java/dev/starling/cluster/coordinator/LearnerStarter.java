@@ -10,7 +10,6 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.summary.NodeDeparture;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +25,6 @@ final class LearnerStarter {
   private final MembershipLog membershipLog;
   private final RunClock clock;
   private final RunTimers timers;
-  private final List<LearnerEvent.Left> leftBeforeClocks = new ArrayList<>();
 
   LearnerStarter(
       CoordinatorContext coordinator,
@@ -103,9 +101,6 @@ final class LearnerStarter {
   boolean onStarted(LearnerEvent.Started started) {
     int learner = started.learner();
     double nowSeconds = clock.nowSeconds();
-    // A repeated start message can bring a learner back to the node that it has left.
-    leftBeforeClocks.removeIf(
-        left -> left.learner() == learner && left.node().equals(started.node()));
     run.learnerSlots().noteUpdates(learner, started.updates());
     Optional<RunNode> home = run.node(started.node());
     home.ifPresent(node -> run.learnerSlots().noteLife(learner, started.incarnation()));
@@ -135,20 +130,9 @@ final class LearnerStarter {
     }
   }
 
-  /** Restarts the learners whose shards have moved since they confirmed their slots. */
-  void onClocksStarted() {
-    leftBeforeClocks.forEach(this::onLeft);
-    leftBeforeClocks.clear();
-  }
-
-  /**
-   * Restarts a learner whose shard is moving to another node. The restart waits until the clocks
-   * start, because only a running run publishes a changed placement.
-   */
+  /** Restarts a learner whose shard is moving to another node. */
   void onLeft(LearnerEvent.Left left) {
-    if (run.hasNotBegun()) {
-      leftBeforeClocks.add(left);
-    } else if (run.isRunning() && run.learnerSlots().livesOn(left.learner(), left.node())) {
+    if (run.phase() != RunPhase.ENDING && run.learnerSlots().livesOn(left.learner(), left.node())) {
       run.learnerSlots().noteUpdates(left.learner(), left.updates());
       run.handOver(left.learner(), clock.nowSeconds());
       run.missing().filter(learner -> learner == left.learner()).forEach(this::start);

@@ -226,6 +226,10 @@ final class RunLifecycle {
 
   /** Advances through all phases whose conditions are met, performing their entry actions. */
   private void goOn() {
+    if (!isOver && run.revertIfPlacementChanged()) {
+      timers.limit(RunPhase.SEATING);
+      learnerStarter.startMissing();
+    }
     while (!isOver && run.advance()) {
       switch (run.phase()) {
         case SEATING -> {
@@ -238,7 +242,7 @@ final class RunLifecycle {
         case CONNECTING -> {
           coordinator.log().info("run {}: connecting", run.id());
           timers.limit(RunPhase.CONNECTING);
-          run.tellNodes(run.placementMessage());
+          run.connectNodes();
         }
         case RUNNING -> beginRunning();
         case PREPARING, ENDING ->
@@ -257,7 +261,6 @@ final class RunLifecycle {
     clock.start(run.description().checkpoints().fromSeconds());
     run.nodes().forEach(this::beginOn);
     tellBegun();
-    learnerStarter.onClocksStarted();
     records.send();
     timers.awaitEnd();
     timers.awaitChange();
@@ -305,6 +308,7 @@ final class RunLifecycle {
 
   void onLeft(LearnerEvent.Left left) {
     learnerStarter.onLeft(left);
+    goOn();
   }
 
   void onPublish() {

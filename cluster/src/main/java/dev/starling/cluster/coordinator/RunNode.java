@@ -88,6 +88,13 @@ final class RunNode {
     }
   }
 
+  /** Withdraws the confirmation that the streams are open, because the routes have changed. */
+  void disconnect() {
+    if (state == State.CONNECTED) {
+      state = State.PREPARED;
+    }
+  }
+
   /**
    * Records the invitation to the run.
    *

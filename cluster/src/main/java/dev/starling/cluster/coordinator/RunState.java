@@ -19,6 +19,7 @@ import dev.starling.metrics.ReportAggregator;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
@@ -60,6 +61,9 @@ final class RunState {
   private RunPhase phase = RunPhase.PREPARING;
   private RunEnd reason;
   private boolean isLast;
+
+  /** The placement for which the nodes open their streams before the clocks start. */
+  private ReporterMessage.Connect connecting;
 
   /**
    * Creates the state of a run in its first phase.
@@ -284,6 +288,34 @@ final class RunState {
       phase = phase.next();
     }
     return complete;
+  }
+
+  /** Tells every node to open its streams, and disregards earlier confirmations. */
+  void connectNodes() {
+    connecting = placementMessage();
+    nodes.values().forEach(RunNode::disconnect);
+    tellNodes(connecting);
+  }
+
+  /**
+   * Returns from connecting to starting the learners if a node has joined or left, or a learner has
+   * moved, since {@link #connectNodes}. The clocks thus start only with every learner placed, and
+   * with a placement that every node has received.
+   *
+   * @return whether the phase has changed
+   */
+  boolean revertIfPlacementChanged() {
+    if (phase != RunPhase.CONNECTING) {
+      return false;
+    }
+    ReporterMessage.Connect current = placementMessage();
+    boolean hasChanged =
+        !current.routes().equals(connecting.routes())
+            || !Arrays.equals(current.nodeByLearner(), connecting.nodeByLearner());
+    if (hasChanged) {
+      phase = RunPhase.SEATING;
+    }
+    return hasChanged;
   }
 
   private boolean allNodesAre(RunNode.State least) {

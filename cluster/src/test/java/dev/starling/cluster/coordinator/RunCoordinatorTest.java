@@ -34,7 +34,11 @@ import dev.starling.cluster.placement.SparingAllocation;
 import dev.starling.cluster.reporter.NodeReporter;
 import dev.starling.cluster.seal.RunSecret;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,38 +151,132 @@ class RunCoordinatorTest {
   @ParameterizedTest(name = "after {0} of 2 learners have started")
   @ValueSource(ints = {1, 2})
   void shouldRestartALearnerWhoseShardMovesBeforeTheClocksStart(int startedBefore) {
-    try (TestMember member = new TestMember(ConfigFactory.empty()).form()) {
-      TestProbe<ReporterMessage> node = TestProbe.create(member.system);
-      TestProbe<RunEvent> submitter = TestProbe.create(member.system);
-      TestProbe<ShardingEnvelope<LearnerMessage>> learners = TestProbe.create(member.system);
-      ActorRef<CoordinatorMessage> coordinator = coordinatorOn(member, learners);
-      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, node.getRef()));
-      next(node, ReporterMessage.Recall.class)
-          .coordinator()
-          .tell(
-              new CoordinatorMessage.Recalled(
-                  node.getRef(), new ReporterMessage.Remember(List.of(), false)));
-      coordinator.tell(
-          new CoordinatorMessage.Submit(
-              TestRun.describe("kept", 2, 100), false, submitter.getRef()));
-      prepare(coordinator, node, Route.local("here", "127.0.0.1", 1, 1), -1);
-      ActorRef<LearnerEvent> events =
-          ((LearnerMessage.Start) learners.receiveMessage(TIMEOUT).message()).replyTo();
-
+    try (StartingRun run = new StartingRun()) {
       for (int learner = 0; learner < 2; learner++) {
-        events.tell(new LearnerEvent.Started("kept", learner, "here", 0, StateSource.NEW, 0));
+        run.confirm(learner, "a");
         if (learner + 1 == startedBefore) {
-          events.tell(new LearnerEvent.Left("kept", 0, "here", 0));
+          run.events.tell(new LearnerEvent.Left("kept", 0, "a", 0));
         }
       }
-      next(node, ReporterMessage.Connect.class);
-      coordinator.tell(new CoordinatorMessage.NodeConnected("kept", "here"));
+      run.awaitStartOf(0);
+      run.confirm(0, "b");
 
-      ShardingEnvelope<LearnerMessage> restart;
+      run.assertBeginsWith(List.of("b", "a"), "a", "b");
+    }
+  }
+
+  @Test
+  void shouldSendThePlacementAgainIfALearnerConfirmsAnotherNodeWhileConnecting() {
+    try (StartingRun run = new StartingRun()) {
+      run.confirm(0, "a");
+      run.confirm(1, "a");
+      run.confirm(1, "b");
+
+      run.assertBeginsWith(List.of("a", "b"), "a", "b");
+    }
+  }
+
+  @Test
+  void shouldRestartTheLearnersOfANodeThatIsLostWhileConnecting() {
+    try (StartingRun run = new StartingRun()) {
+      run.confirm(0, "a");
+      run.confirm(1, "b");
+      next(run.nodes.get("a"), ReporterMessage.Connect.class);
+      run.coordinator.tell(new CoordinatorMessage.NodeConnected("kept", "a"));
+
+      run.nodes.remove("b").stop();
+      run.awaitStartOf(1);
+      run.confirm(1, "a");
+
+      run.assertBeginsWith(List.of("a", "a"), "a");
+    }
+  }
+
+  @Test
+  void shouldConnectANodeThatJoinsWhileConnecting() {
+    try (StartingRun run = new StartingRun()) {
+      run.confirm(0, "a");
+      run.confirm(1, "b");
+      next(run.nodes.get("a"), ReporterMessage.Connect.class);
+
+      prepare(run.coordinator, run.register("c"), StartingRun.routeOf("c"), -1);
+
+      run.assertBeginsWith(List.of("a", "b"), "a", "b", "c");
+    }
+  }
+
+  /** A run on the prepared nodes a and b, whose two learners have been told to start. */
+  private static final class StartingRun implements AutoCloseable {
+    final TestMember member = new TestMember(ConfigFactory.empty()).form();
+    final TestProbe<ShardingEnvelope<LearnerMessage>> learners = TestProbe.create(member.system);
+    final ActorRef<CoordinatorMessage> coordinator = coordinatorOn(member, learners);
+    final Map<String, TestProbe<ReporterMessage>> nodes = new LinkedHashMap<>();
+    final ActorRef<LearnerEvent> events;
+
+    StartingRun() {
+      TestProbe<ReporterMessage> first = register("a");
+      next(first, ReporterMessage.Recall.class)
+          .coordinator()
+          .tell(new CoordinatorMessage.Recalled(first.getRef(), ReporterMessage.Remember.NOTHING));
+      ActorRef<RunEvent> submitter = TestProbe.<RunEvent>create(member.system).getRef();
+      coordinator.tell(
+          new CoordinatorMessage.Submit(TestRun.describe("kept", 2, 100), false, submitter));
+      prepare(coordinator, register("b"), routeOf("b"), -1);
+      prepare(coordinator, first, routeOf("a"), -1);
+      events = awaitStartOf(1).replyTo();
+    }
+
+    static Route routeOf(String node) {
+      return Route.local(node, "127.0.0.1", node.charAt(0), 1);
+    }
+
+    TestProbe<ReporterMessage> register(String name) {
+      TestProbe<ReporterMessage> node = TestProbe.create(member.system);
+      nodes.put(name, node);
+      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, node.getRef()));
+      return node;
+    }
+
+    LearnerMessage.Start awaitStartOf(int learner) {
+      ShardingEnvelope<LearnerMessage> sent;
       do {
-        restart = learners.receiveMessage(TIMEOUT);
-      } while (((LearnerMessage.Start) restart.message()).incarnation() == 0);
-      assertThat(restart.entityId()).isEqualTo("0");
+        sent = learners.receiveMessage(TIMEOUT);
+      } while (!sent.entityId().equals(String.valueOf(learner)));
+      return (LearnerMessage.Start) sent.message();
+    }
+
+    void confirm(int learner, String node) {
+      events.tell(new LearnerEvent.Started("kept", learner, node, 0, StateSource.NEW, 0));
+    }
+
+    /** Each node must receive these routes and this placement before its clocks start. */
+    void assertBeginsWith(List<String> nodeByLearner, String... routes) {
+      nodes.forEach(
+          (name, node) -> {
+            ReporterMessage.Connect connect;
+            do {
+              ReporterMessage message = node.receiveMessage(TIMEOUT);
+              assertThat(message).isNotInstanceOf(ReporterMessage.Begin.class);
+              connect = message instanceof ReporterMessage.Connect sent ? sent : null;
+            } while (connect == null || !describes(connect, nodeByLearner, Set.of(routes)));
+            coordinator.tell(new CoordinatorMessage.NodeConnected("kept", name));
+          });
+      nodes.values().forEach(node -> next(node, ReporterMessage.Begin.class));
+    }
+
+    private static boolean describes(
+        ReporterMessage.Connect connect, List<String> nodeByLearner, Set<String> routes) {
+      List<String> names = connect.routes().stream().map(Route::node).toList();
+      return Set.copyOf(names).equals(routes)
+          && Arrays.stream(connect.nodeByLearner())
+              .mapToObj(names::get)
+              .toList()
+              .equals(nodeByLearner);
+    }
+
+    @Override
+    public void close() {
+      member.close();
     }
   }
 
