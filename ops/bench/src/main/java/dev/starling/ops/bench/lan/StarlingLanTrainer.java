@@ -17,6 +17,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Starling's side of {@link LanBenchmark}: {@code starling node} on three machines, and {@code
@@ -24,9 +26,11 @@ import java.util.stream.IntStream;
  */
 final class StarlingLanTrainer implements LanTrainer {
   private static final int SUBMITTER = LanWorkload.NODES;
-  private static final int MAX_STATUS_TRIES = 30;
   private static final long MAX_END_SECONDS = 10;
   private static final long POLL_MILLIS = 20;
+
+  /** The first node of an installation also writes the class archive, which takes a minute. */
+  private static final long MAX_FORMING_SECONDS = 240;
 
   /** An unmeasured first run lets the JIT compile the code, as on a long-running node. */
   private static final double WARM_UP_SECONDS = 15;
@@ -69,9 +73,9 @@ final class StarlingLanTrainer implements LanTrainer {
 
   private void awaitNodes() throws IOException {
     Path log = folder.resolve("status.log");
-    for (int tries = 0;
-        tries < MAX_STATUS_TRIES && nodes.stream().allMatch(Process::isAlive);
-        tries++) {
+    NanoClock clock = SystemNanoClock.INSTANCE;
+    long deadlineNs = clock.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_FORMING_SECONDS);
+    while (clock.nanoTime() - deadlineNs < 0 && nodes.stream().allMatch(Process::isAlive)) {
       List<String> words = List.of("status", "--cluster", ShapedLan.address(0), "--format", "json");
       start(SUBMITTER, words, log).onExit().join();
       String status = Files.readString(log, StandardCharsets.UTF_8);
