@@ -102,6 +102,16 @@ final class ChurnSchedule {
     known.set(learner, planned.get(learner));
   }
 
+  /** Makes the next {@link #take} state again which of these learners the plan has changed. */
+  void repeatFor(BitSet learners) {
+    moved.or(learners);
+  }
+
+  /** Returns whether a node starts a learner in a new slot at once, and the plan keeps it there. */
+  boolean beginsAtOnce(int learner) {
+    return liveAtFirst.get(learner) && planned.get(learner);
+  }
+
   /** Continues from the incarnations that an earlier schedule had reached. */
   void resume(int[] current) {
     for (int learner = 0; learner < incarnations.length; learner++) {
@@ -154,7 +164,9 @@ final class ChurnSchedule {
   /** Returns the change that starts a learner's next incarnation. */
   private LearnerChange coming(int learner) {
     int incarnation = incarnations[learner]++;
-    boolean findsAModel = incarnation > 0 && live.stream().anyMatch(peer -> peer != learner);
+    int first = live.nextSetBit(0);
+    boolean hasPeer = (first == learner ? live.nextSetBit(learner + 1) : first) >= 0;
+    boolean findsAModel = incarnation > 0 && hasPeer;
     LearnerChange.Kind kind =
         findsAModel ? LearnerChange.Kind.AWAIT_MODEL : LearnerChange.Kind.START;
     return LearnerChange.coming(learner, kind, incarnation);

@@ -151,8 +151,12 @@ final class RunLifecycle {
     if (run.nodes().isEmpty()) {
       fail("no node is left");
     } else if (run.isPinned() && run.hasNotBegun()) {
-      fail("node " + node.name() + ", which holds local data, left before training started");
+      failForPinned(node.name());
     }
+  }
+
+  private void failForPinned(String node) {
+    fail("node " + node + ", which holds local data, left before training started");
   }
 
   /** Records a node's sample count; once all are known, tells each node its learners. */
@@ -307,8 +311,12 @@ final class RunLifecycle {
   }
 
   void onLeft(LearnerEvent.Left left) {
-    learnerStarter.onLeft(left);
-    goOn();
+    if (run.isPinned() && run.hasNotBegun()) {
+      failForPinned(left.node());
+    } else {
+      learnerStarter.onLeft(left);
+      goOn();
+    }
   }
 
   void onPublish() {
@@ -325,7 +333,9 @@ final class RunLifecycle {
   }
 
   void onNodeConnected(CoordinatorMessage.NodeConnected connected) {
+    // A joining node can open its streams before it has reported its own route.
     run.node(connected.node())
+        .filter(node -> node.isAtLeast(RunNode.State.PREPARED))
         .ifPresent(
             node -> {
               node.heard(coordinator.clock().nanoTime());
@@ -337,6 +347,9 @@ final class RunLifecycle {
                   adoptClock(node, clock.elapsedNs());
                 }
                 beginOn(node);
+                // The node has ignored the changes that it received before its clocks started.
+                run.churn().repeatFor(run.learnerSlots().on(node));
+                run.tellNodes(run.change(clock.nowSeconds()));
                 membershipLog
                     .arrivals()
                     .add(node.name(), node.arrivedSeconds(), clock.nowSeconds())

@@ -42,7 +42,6 @@ final class RunState {
   private final RunListener listener;
   private final MembershipLog membershipLog;
   private final MessageParts parts;
-  private final BitSet liveAtFirst;
   private final Map<ActorRef<ReporterMessage>, RunNode> nodes = new LinkedHashMap<>();
   private final PlacementTable slots;
   private final DataAffinity dataAffinity;
@@ -82,7 +81,6 @@ final class RunState {
     listener = new RunListener(submitter, parts, description.learners());
     this.membershipLog = membershipLog;
     this.parts = parts;
-    liveAtFirst = description.churn().liveAtFirst(description.learners());
     slots = new PlacementTable(description.learners());
     dataAffinity = new DataAffinity(description.learners(), description.data().placement());
     stageAffinity = new StageAffinity(description);
@@ -290,7 +288,7 @@ final class RunState {
     return complete;
   }
 
-  /** Tells every node to open its streams, and disregards earlier confirmations. */
+  /** Tells every node to open its streams, and discards the confirmations received so far. */
   void connectNodes() {
     connecting = placementMessage();
     nodes.values().forEach(RunNode::disconnect);
@@ -355,7 +353,7 @@ final class RunState {
 
   /** Returns whether a learner starts as soon as it has a slot, rather than by the churn plan. */
   boolean beginsAtOnce(int learner) {
-    return liveAtFirst.get(learner);
+    return churn.beginsAtOnce(learner);
   }
 
   /** Releases a learner's slot; in a running run, the learner restarts as its next incarnation. */
@@ -456,7 +454,9 @@ final class RunState {
     for (String change : membershipLog.links().hear(report.node(), report.links())) {
       tell(new RunEvent.LinkChanged(change, report.elapsedSeconds()));
     }
-    unheard.hear(slots.on(node), report.learners());
+    BitSet present = slots.on(node);
+    present.and(churn.live());
+    unheard.hear(present, report.learners());
   }
 
   /** Returns whether every remaining node that has trained has sent its final scores. */

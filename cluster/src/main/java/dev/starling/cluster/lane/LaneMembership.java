@@ -53,7 +53,7 @@ final class LaneMembership {
       LearnerSlot slot = slots.get(change.learner());
       if (slot != null) {
         boolean awaitsModel = change.kind() == LearnerChange.Kind.AWAIT_MODEL;
-        slot.beginIfNew(awaitsModel ? StartingState.NEXT_PUSH : StartingState.NEW, null, nowNs);
+        slot.beginIfNew(awaitsModel ? StartingState.NEXT_PUSH : StartingState.NEW, known, nowNs);
       }
     }
   }

@@ -163,8 +163,13 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   /** Starts a learner that joins by the run's churn schedule, unless it has already started. */
   void beginIfNew(StartingState itsState, BitSet known, long nowNs) {
     if (learner.state() == LearnerState.CREATED) {
-      beginning.changeTo(itsState);
-      begin(known, nowNs);
+      // A learner that has moved here with a checkpoint keeps it.
+      boolean isRestored = beginning.isRestored();
+      if (!isRestored) {
+        beginning.changeTo(itsState);
+      }
+      // The caller has passed the peers on already, but a restore overwrites them.
+      begin(isRestored ? known : null, nowNs);
     }
   }
 

@@ -118,6 +118,18 @@ class ChurnScheduleTest {
     schedule.regain(0, 8);
     assertThat(schedule.take("run", 8).changes()).containsExactly(LearnerChange.leaving(0));
     assertThat(schedule.live().stream()).containsExactly(1, 2);
+    assertThat(schedule.beginsAtOnce(0)).as("no recovery is awaited").isFalse();
+  }
+
+  @Test
+  void shouldRepeatTheChangesForANodeThatBeginsLate() {
+    ChurnSchedule schedule = schedule(0, leave(1, 0), join(1, 2));
+    schedule.take("run", 1);
+    schedule.repeatFor(BitSet.valueOf(new long[] {0b111}));
+    assertThat(schedule.take("run", 2).changes())
+        .extracting(LearnerChange::learner, LearnerChange::kind)
+        .containsExactly(
+            tuple(0, LearnerChange.Kind.LEAVE), tuple(2, LearnerChange.Kind.AWAIT_MODEL));
   }
 
   private static ChurnSchedule schedule(double detectionSeconds, ChurnEvent... events) {

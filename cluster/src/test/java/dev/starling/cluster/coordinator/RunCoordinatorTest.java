@@ -15,6 +15,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StateSource;
+import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.MembershipLog;
@@ -199,7 +200,12 @@ class RunCoordinatorTest {
       run.confirm(1, "b");
       next(run.nodes.get("a"), ReporterMessage.Connect.class);
 
-      prepare(run.coordinator, run.register("c"), StartingRun.routeOf("c"), -1);
+      TestProbe<ReporterMessage> joiner = run.register("c");
+      next(joiner, ReporterMessage.Prepare.class);
+      // Until it has reported its route, the coordinator knows the node by its address.
+      String address = NodeAddress.text(run.member.system.address());
+      run.coordinator.tell(new CoordinatorMessage.NodeConnected("kept", address));
+      run.coordinator.tell(prepared(joiner, StartingRun.routeOf("c"), -1));
 
       run.assertBeginsWith(List.of("a", "b"), "a", "b", "c");
     }
@@ -286,9 +292,13 @@ class RunCoordinatorTest {
       Route route,
       long elapsedNs) {
     next(node, ReporterMessage.Prepare.class);
-    coordinator.tell(
-        new CoordinatorMessage.NodePrepared(
-            "kept", route, node.getRef(), elapsedNs, NodeStrength.UNKNOWN, List.of()));
+    coordinator.tell(prepared(node, route, elapsedNs));
+  }
+
+  private static CoordinatorMessage prepared(
+      TestProbe<ReporterMessage> node, Route route, long elapsedNs) {
+    return new CoordinatorMessage.NodePrepared(
+        "kept", route, node.getRef(), elapsedNs, NodeStrength.UNKNOWN, List.of());
   }
 
   /** Skips messages of other types. */
