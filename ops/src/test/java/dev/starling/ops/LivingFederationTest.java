@@ -35,6 +35,8 @@ class LivingFederationTest {
 
       sites.add("d", "peers = [a, b, c]\nmapping.weight.add = 50\n");
       sites.awaitSteps("d", 50, training);
+      // A site says goodbye only to the sites to which it is connected.
+      sites.awaitSites();
       // The first site leads, and was the seed of all others.
       sites.leave("a");
       long before =

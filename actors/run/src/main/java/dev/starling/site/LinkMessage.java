@@ -18,7 +18,7 @@ public sealed interface LinkMessage extends SiteMessage {
   /** Keeps a connection open, and lists the addresses to which the sender is connected. */
   record Presence(List<String> addresses) implements LinkMessage {}
 
-  /** Says that the sending site shuts down. */
+  /** Says that the sending site shuts down. The receiver acknowledges it by hanging up. */
   record Goodbye() implements LinkMessage {}
 
   /** Asks a site to connect to the address in the sender's {@link Hello}. */

@@ -98,11 +98,14 @@ final class PeerLink implements AutoCloseable {
     try (SiteConnection opened = SiteConnection.open(HostPort.parse(address, 0), self)) {
       name = opened.siteName();
       lastProblem = "";
-      queue.clear();
+      queue.removeIf(message -> !(message instanceof LinkMessage.Goodbye));
       connection = opened;
       LOG.info("connected to site {} at {}", name, address);
-      SiteThreads.start("site-watch-" + address, () -> closeWhenSilent(opened));
+      Thread watcher = SiteThreads.start("site-watch-" + address, () -> closeWhenSilent(opened));
       feed(opened);
+      // The other site hangs up when it has read the goodbye. Closing first would reset the
+      // connection at that site's next sign of life, and discard what the site has not read yet.
+      watcher.join();
     } catch (IOException | IllegalArgumentException fault) {
       String problem =
           isConnected()
@@ -147,12 +150,14 @@ final class PeerLink implements AutoCloseable {
   /** Tells the other site that this one shuts down; {@link #awaitEnd} waits for that. */
   void sayGoodbye() {
     isClosed = true;
-    send(new LinkMessage.Goodbye());
+    // Unlike other messages, the goodbye is kept for a handshake that is in progress.
+    queue.add(new LinkMessage.Goodbye());
   }
 
-  void awaitEnd(long millis) throws InterruptedException {
+  /** Waits until the other site has read the goodbye, or the connection has ended otherwise. */
+  void awaitEnd(long timeoutNs) throws InterruptedException {
     if (isConnected()) {
-      thread.join(millis);
+      TimeUnit.NANOSECONDS.timedJoin(thread, timeoutNs);
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * A site's links to all other sites that it has heard of. It learns addresses from its seeds, from
@@ -25,7 +26,8 @@ final class SiteLinks implements SiteNetwork, AutoCloseable {
   /** Longer than any run waits for a site. */
   private static final long FORGET_NS = TimeUnit.SECONDS.toNanos(2L * SiteRequest.MAX_WAIT_SECONDS);
 
-  private static final long GOODBYE_MS = 500;
+  /** How long a site that shuts down waits, in total, for the others to read its goodbye. */
+  private static final long GOODBYE_NS = TimeUnit.SECONDS.toNanos(3);
 
   private final Party self;
   private final Map<String, PeerLink> byAddress = new ConcurrentSkipListMap<>();
@@ -115,9 +117,10 @@ final class SiteLinks implements SiteNetwork, AutoCloseable {
       isClosed = true;
     }
     byAddress.values().forEach(PeerLink::sayGoodbye);
+    long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + GOODBYE_NS;
     try {
       for (PeerLink link : byAddress.values()) {
-        link.awaitEnd(GOODBYE_MS);
+        link.awaitEnd(deadlineNs - SystemNanoClock.INSTANCE.nanoTime());
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -59,6 +59,12 @@ final class SiteListener implements AutoCloseable {
           CloseHelper.quietClose(handshakes.poll());
         }
         sockets.add(socket);
+        if (server.isClosed()) {
+          // A blocked accept can still return a socket, which close() has missed. Its handshake
+          // would make the other site list this one again after the goodbye.
+          socket.close();
+          return;
+        }
         SiteThreads.start("site-connection", () -> serve(socket));
       } catch (IOException fault) {
         LOG.debug("cannot accept a connection", fault);
@@ -110,6 +116,8 @@ final class SiteListener implements AutoCloseable {
     } else if (message instanceof LinkMessage.Goodbye) {
       LOG.info("site {} has shut down", connection.siteName());
       links.onGoodbye(connection.siteName());
+      // The other site waits for this as the acknowledgement.
+      connection.close();
     } else if (message instanceof LinkMessage.CallBack) {
       CompletableFuture<Boolean> isReached = new CompletableFuture<>();
       SiteThreads.start(

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.SiteFoundException;
+import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.SiteCertificates;
 import dev.starling.site.Answer;
@@ -31,8 +32,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
+import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +67,12 @@ class SiteNodeTest {
   }
 
   private SiteNode start(Credentials credentials, String policy) throws IOException {
+    return start(directory, credentials, policy, List.of());
+  }
+
+  private static SiteNode start(
+      Path directory, Credentials credentials, String policy, List<HostPort> seeds)
+      throws IOException {
     Files.writeString(directory.resolve("train.csv"), "age,ill\n50,no\n");
     Files.writeString(directory.resolve("site.conf"), policy);
     return new SiteNode(
@@ -74,7 +85,7 @@ class SiteNodeTest {
             LOOPBACK,
             0,
             Optional.empty(),
-            List.of()));
+            seeds));
   }
 
   private static HostPort address(SiteNode site) {
@@ -84,6 +95,16 @@ class SiteNodeTest {
   private static Answer ask(SiteNode site, Credentials caller, Question question) {
     try (SiteClient client = new SiteClient(Party.ofCommand(caller, "2.0", CLUSTER))) {
       return client.ask(client.identify(address(site)), question).join();
+    }
+  }
+
+  /** Waits until a site is connected to one other site. */
+  private static void awaitConnection(SiteNode site) {
+    long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    IdleStrategy idle = new SleepingMillisIdleStrategy(10);
+    while (site.status().nodes().stream().filter(NodeStatus::isReachable).count() < 2) {
+      assertThat(SystemNanoClock.INSTANCE.nanoTime()).as("a connection").isLessThan(deadlineNs);
+      idle.idle();
     }
   }
 
@@ -113,6 +134,34 @@ class SiteNodeTest {
       assertThatIOException()
           .isThrownBy(() -> ofSubmitter.call(new Question.GetStatus()))
           .isNotInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  @Test
+  void shouldAcknowledgeAGoodbyeByHangingUp() throws IOException {
+    try (SiteNode site = start(north, "");
+        SiteConnection ofSite =
+            SiteConnection.open(
+                address(site), new Party(south, "1.0", CLUSTER, "south", site.address()))) {
+      ofSite.send(new LinkMessage.Goodbye());
+
+      assertThatIOException()
+          .isThrownBy(() -> ofSite.call(new Question.GetStatus()))
+          .isNotInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  @Test
+  void shouldNoLongerListASiteOnceThatSiteHasClosed(@TempDir Path ofSouth) throws IOException {
+    try (SiteNode staying = start(north, "")) {
+      for (int round = 0; round < 5; round++) {
+        try (SiteNode leaving = start(ofSouth, south, "", List.of(address(staying)))) {
+          awaitConnection(staying);
+          awaitConnection(leaving);
+        }
+
+        assertThat(staying.status().nodes()).as("round %d", round).hasSize(1);
+      }
     }
   }
 
