@@ -24,10 +24,7 @@ import dev.starling.site.SiteDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPairGenerator;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -77,10 +75,20 @@ final class Federation implements AutoCloseable {
   }
 
   Federation(Path folder, boolean isCertified) {
+    this(folder, isCertified, ReusedKeys::writeAuthority);
+  }
+
+  /** Returns a federation whose certificates no other federation accepts. */
+  static Federation withOwnAuthority(Path folder) {
+    return new Federation(
+        folder, true, directory -> succeed("certificate", "authority", directory.toString()));
+  }
+
+  private Federation(Path folder, boolean isCertified, Consumer<Path> writeAuthority) {
     this.folder = folder;
     this.isCertified = isCertified;
     if (isCertified) {
-      succeed("certificate", "authority", folder.resolve("ca").toString());
+      writeAuthority.accept(folder.resolve("ca"));
       certify("alice", "submitter");
     }
   }
@@ -91,21 +99,9 @@ final class Federation implements AutoCloseable {
     return run;
   }
 
-  /** Makes a short key, which is quick, and has the commands certify it. */
+  /** Gives {@code name} a key, and has the commands certify it. */
   void certify(String name, String role) {
-    try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-      generator.initialize(2048);
-      String key =
-          Base64.getMimeEncoder()
-              .encodeToString(generator.generateKeyPair().getPrivate().getEncoded());
-      Files.createDirectories(of(name));
-      Files.writeString(
-          TlsSettings.of(of(name)).key(),
-          "-----BEGIN PRIVATE KEY-----\n" + key + "\n-----END PRIVATE KEY-----\n");
-    } catch (GeneralSecurityException | IOException fault) {
-      throw new AssertionError(fault);
-    }
+    ReusedKeys.writeKey(of(name), name);
     succeed("certificate", "request", of(name).toString(), "--name", name, "--role", role);
     String request = of(name).resolve("tls.csr").toString();
     succeed(

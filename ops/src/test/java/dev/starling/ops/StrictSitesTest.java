@@ -337,7 +337,7 @@ class StrictSitesTest {
             .replace("\"run.updates\":\"20\"", "\"run.updates\":\"21\"")
             .getBytes(StandardCharsets.ISO_8859_1);
     byte[] foreign;
-    try (Federation other = new Federation(folder)) {
+    try (Federation other = Federation.withOwnAuthority(folder)) {
       foreign = other.credentials("alice").sign(request);
     }
 
