@@ -31,6 +31,9 @@ public record AlgorithmSettings(
   /** The name of push gossip with an {@link Anchor}. */
   public static final String ANCHORED_GOSSIP = "anchored-gossip";
 
+  /** The name of push gossip with {@link PrimalAveraging}. */
+  public static final String PRIMAL_GOSSIP = "primal-gossip";
+
   /** Gossip without compression. */
   public static final AlgorithmSettings GOSSIP =
       new AlgorithmSettings(
@@ -43,6 +46,16 @@ public record AlgorithmSettings(
   /** Returns whether each learner keeps an {@link Anchor}. */
   public boolean isAnchored() {
     return name.equals(ANCHORED_GOSSIP);
+  }
+
+  /** Returns whether each learner trains with {@link PrimalAveraging}. */
+  public boolean isPrimal() {
+    return name.equals(PRIMAL_GOSSIP);
+  }
+
+  /** Returns whether each learner keeps a moving average beside the model that it pushes. */
+  public boolean keepsAverage() {
+    return isAnchored() || isPrimal();
   }
 
   /** Returns the value of an integer setting. */

@@ -6,12 +6,13 @@ package dev.starling.gossiprate;
  * @param isOn whether nodes on different machines run a controller at all
  * @param choosesBits whether it may quantize pushes
  * @param maxUpdateLength the most configured updates that it may count as one, from 1 to {@value
- *     #MAX_IID_LENGTH}
+ *     #MAX_IID_LENGTH}; with {@code exchanges} up to {@value #MAX_EXCHANGE_LENGTH}, see {@link
+ *     #savesCpu}
  * @param choosesPace whether it may slow learners down
  * @param choosesLead whether it may widen the learners' lead (the staleness bound)
  * @param isIid whether the partitions are IID, so that long updates do little harm
  * @param exchanges whether machines exchange in pairs, under an {@link ExchangeController}, which
- *     ignores {@code maxUpdateLength}, {@code choosesPace} and {@code isIid}
+ *     ignores {@code choosesPace} and {@code isIid}
  * @param maxStaleness the mean staleness, in configured updates, above which that controller slows
  *     the learners down; infinite for no bound
  */
@@ -29,6 +30,9 @@ public record ControlSettings(
   public static final int MAX_NON_IID_LENGTH = 4;
 
   public static final int MAX_IID_LENGTH = 64;
+
+  /** Ends the growth of the update if gossip has a cost that does not fall with its rate. */
+  public static final int MAX_EXCHANGE_LENGTH = 1 << 10;
 
   public static final ControlSettings OFF =
       new ControlSettings(false, false, 1, false, false, false);
@@ -58,14 +62,29 @@ public record ControlSettings(
 
   /** Returns the settings of an {@link ExchangeController}. */
   public static ControlSettings ofExchange(boolean choosesBits, double maxStaleness) {
-    return new ControlSettings(true, choosesBits, 1, false, true, false, true, maxStaleness);
+    return ofExchange(choosesBits, 1, maxStaleness);
+  }
+
+  /** Returns the settings of an {@link ExchangeController} that may lengthen updates freely. */
+  public static ControlSettings ofExchange(
+      boolean choosesBits, int maxUpdateLength, double maxStaleness) {
+    return new ControlSettings(
+        true, choosesBits, maxUpdateLength, false, true, false, true, maxStaleness);
+  }
+
+  /**
+   * Returns whether an {@link ExchangeController} lengthens the update until gossip takes a small
+   * share of the CPU time, also on a single machine.
+   */
+  public boolean savesCpu() {
+    return exchanges && maxUpdateLength > 1;
   }
 
   public ControlSettings {
-    if (maxUpdateLength < 1 || maxUpdateLength > MAX_IID_LENGTH) {
+    int limit = exchanges ? MAX_EXCHANGE_LENGTH : MAX_IID_LENGTH;
+    if (maxUpdateLength < 1 || maxUpdateLength > limit) {
       throw new IllegalArgumentException(
-          "the longest update must lie in [1, %d], was %d"
-              .formatted(MAX_IID_LENGTH, maxUpdateLength));
+          "the longest update must lie in [1, %d], was %d".formatted(limit, maxUpdateLength));
     }
   }
 }

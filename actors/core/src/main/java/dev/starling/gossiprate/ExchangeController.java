@@ -18,6 +18,10 @@ import java.util.function.IntToDoubleFunction;
  * the CPU time of training. Learners are slowed down only for {@link
  * ControlSettings#maxStaleness()}.
  *
+ * <p><b>Cheap gossip.</b> IID data tolerate staleness. Where the run {@link
+ * ControlSettings#savesCpu saves CPU time}, the limit is a twentieth of the time of training. That
+ * limit also applies on a single machine, where the controller sets only the update length.
+ *
  * <p>An exchange is symmetric, so nodes need not agree on anything. Used by one thread at a time.
  */
 public final class ExchangeController implements NodeController {
@@ -39,8 +43,11 @@ public final class ExchangeController implements NodeController {
   private static final double MAX_EFFORT = 4;
   private static final double MAX_GOSSIP_PER_STEP_TIME = 2;
 
-  /** Ends the growth of the update if gossip has a cost that does not fall with its rate. */
-  private static final int MAX_CPU_LENGTH = 1 << 10;
+  /** That ratio where the run {@link ControlSettings#savesCpu saves CPU time}. */
+  private static final double CHEAP_GOSSIP_PER_STEP_TIME = 0.05;
+
+  /** The shortest update of such a run: its pushed models change only once in so many steps. */
+  private static final int MIN_CHEAP_LENGTH = 8;
 
   /** The smallest factor on the lead, which applies within the machine. */
   private static final int MIN_LEAD_FACTOR = 2;
@@ -81,7 +88,7 @@ public final class ExchangeController implements NodeController {
 
   private long periodNs = FIRST_PERIOD_NS;
   private int bits;
-  private int cpuLength = 1;
+  private int cpuLength;
   private double effort = 1;
 
   /** Time since the last period with a completed exchange began. */
@@ -109,6 +116,7 @@ public final class ExchangeController implements NodeController {
     choosesBits =
         settings.choosesBits() && modelBytes.applyAsDouble(Float.SIZE) > SMALL_MODEL_BYTES;
     bits = choosesBits ? MIN_BITS : Float.SIZE;
+    cpuLength = cpuLengthFor(1);
   }
 
   @Override
@@ -120,7 +128,8 @@ public final class ExchangeController implements NodeController {
   public NodeChoice place(Placement placement, int machine, int hosted, int threads) {
     this.hosted = hosted;
     machines = placement.machines();
-    neighbours = machines < 2 || hosted == 0 ? null : placement.learnersOn(machine);
+    boolean hasChoice = machines > 1 || (settings.savesCpu() && placement.placed() > 1);
+    neighbours = hasChoice && hosted > 0 ? placement.learnersOn(machine) : null;
     if (neighbours == null) {
       choice = NodeChoice.NONE;
     } else {
@@ -180,10 +189,11 @@ public final class ExchangeController implements NodeController {
   }
 
   private void adapt(NodeMeasurements measured) {
-    double cpuNeed = gossipTimeRatio / MAX_GOSSIP_PER_STEP_TIME;
+    double cpuNeed =
+        gossipTimeRatio
+            / (settings.savesCpu() ? CHEAP_GOSSIP_PER_STEP_TIME : MAX_GOSSIP_PER_STEP_TIME);
     if (cpuNeed > cpuLength * (1 + HYSTERESIS) || cpuNeed < (cpuLength - 1) * (1 - HYSTERESIS)) {
-      cpuLength =
-          lengthFor(Math.min(cpuNeed, Math.min(MAX_CPU_LENGTH, settings.maxStaleness() / target)));
+      cpuLength = cpuLengthFor(cpuNeed);
     }
     if (measured.remote().count() > 0) {
       double error = staleness / (cpuLength * target);
@@ -200,7 +210,27 @@ public final class ExchangeController implements NodeController {
     }
   }
 
+  /** Returns the update length nearest to {@code need} that the run allows. */
+  private int cpuLengthFor(double need) {
+    double wanted =
+        settings.savesCpu()
+            ? Math.min(settings.maxUpdateLength(), Math.max(MIN_CHEAP_LENGTH, need))
+            : Math.min(ControlSettings.MAX_EXCHANGE_LENGTH, need);
+    return lengthFor(Math.min(wanted, settings.maxStaleness() / target));
+  }
+
   private NodeChoice choose() {
+    if (machines < 2) {
+      return new NodeChoice(
+          GossipPlan.ofLength(cpuLength),
+          Float.SIZE,
+          0,
+          NodeChoice.NONE.demand(),
+          bottleneck(cpuLength),
+          false,
+          Double.POSITIVE_INFINITY,
+          target);
+    }
     int length = Math.max(cpuLength, linkLength());
     double seconds = Double.isNaN(stalenessSeconds) ? unmeasuredSeconds : stalenessSeconds;
     double maxRate = settings.maxStaleness() / Math.max(seconds, 1 / NS_PER_SECOND);
@@ -231,7 +261,7 @@ public final class ExchangeController implements NodeController {
 
   private double exchangesPerSecond() {
     if (Double.isNaN(updateRate)) {
-      return FIRST_EXCHANGES_PER_SECOND;
+      return FIRST_EXCHANGES_PER_SECOND / cpuLength;
     }
     double whole = cpuLength * target;
     double rest = (whole - Math.min(localStaleness(), LOCAL_SHARE * whole)) / remotePairs;

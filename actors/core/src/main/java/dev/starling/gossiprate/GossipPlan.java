@@ -43,6 +43,16 @@ public record GossipPlan(
     }
   }
 
+  /** Returns a plan that sets only the update length; each learner's own policy sets the rate. */
+  public static GossipPlan ofLength(int updateLength) {
+    return new GossipPlan(updateLength, 1, 0, 0, 1, Double.POSITIVE_INFINITY, NONE.neighbours);
+  }
+
+  /** Returns whether this plan changes anything, if only the update length. */
+  public boolean hasEffect() {
+    return isActive() || updateLength > 1;
+  }
+
   /** Returns whether this plan replaces the learner's own choices. */
   public boolean isActive() {
     return neighbours.length > 0;

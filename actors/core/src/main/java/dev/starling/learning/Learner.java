@@ -266,7 +266,8 @@ public final class Learner implements LearnerView, AutoCloseable {
     // If the learner already knew of peers, their progress during its absence shows in their
     // version counts.
     boolean knewNoPeer = versions.isCatchingUp() && versions.countHeard(learner -> true) == 1;
-    if (silence.isActive(nowNs)) {
+    boolean isOutdated = silence.isActive(nowNs);
+    if (isOutdated) {
       parts.anchor().ifPresent(Anchor::onReturned);
     }
     GossipProtocol.Mixed mixed = protocol.onFrame(frame, replacing, nowNs, effects);
@@ -286,10 +287,14 @@ public final class Learner implements LearnerView, AutoCloseable {
     } else if (mixed == GossipProtocol.Mixed.REPLACEMENT) {
       restart(nowNs, effects);
     } else {
+      if (isOutdated) {
+        parts.primal().ifPresent(primal -> primal.resetTo(theta));
+      }
       armGossip(nowNs, effects);
       if (state == LearnerState.RUNNING) {
         updates.onVersionsAdvanced(nowNs, effects);
       }
+      endBlock();
     }
   }
 
@@ -356,14 +361,18 @@ public final class Learner implements LearnerView, AutoCloseable {
   }
 
   /**
-   * Returns the model to evaluate and save: the anchor under anchored gossip, otherwise θ, or its
-   * {@link ModelAverage} if one is configured. Owned like {@link #parameters()}.
+   * Returns the model to evaluate and save: the moving average of anchored or primal gossip,
+   * otherwise θ, or its {@link ModelAverage} if one is configured. Owned like {@link
+   * #parameters()}.
    */
   public ParameterVector model() {
     return average == null ? currentModel() : average.model(currentModel());
   }
 
   private ParameterVector currentModel() {
+    if (parts.primal().isPresent()) {
+      return parts.primal().get().model();
+    }
     return parts.anchor().isPresent() ? parts.anchor().get().model() : theta;
   }
 
@@ -373,13 +382,19 @@ public final class Learner implements LearnerView, AutoCloseable {
     }
   }
 
-  /** Returns the updates by which the anchor trails the pushed models; NaN without an anchor. */
+  /** Returns the updates by which the moving average trails the pushed models; NaN without one. */
   public double anchorLagUpdates() {
+    if (parts.primal().isPresent()) {
+      return parts.primal().get().lagSteps() / settings.updates().stepsPerUpdate();
+    }
     return parts.anchor().isPresent() ? parts.anchor().get().lagUpdates() : Double.NaN;
   }
 
-  /** Returns the steps that anchored gossip has not yet applied to θ; NaN without an anchor. */
+  /** Returns the steps that anchored or primal gossip has not yet applied to θ; otherwise NaN. */
   public double pendingSteps() {
+    if (parts.primal().isPresent()) {
+      return parts.primal().get().pendingSteps();
+    }
     return parts.anchor().isPresent() ? parts.anchor().get().pendingSteps() : Double.NaN;
   }
 
@@ -519,6 +534,15 @@ public final class Learner implements LearnerView, AutoCloseable {
     updates.onMixed(theta);
     if (isComplete) {
       armGossip(nowNs, effects);
+      endBlock();
+    }
+  }
+
+  /** Ends the current block of primal gossip, which changes θ. */
+  private void endBlock() {
+    if (parts.primal().isPresent()) {
+      check.forget();
+      updates.endBlock(theta);
     }
   }
 
@@ -588,6 +612,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     if (state == LearnerState.RUNNING) {
       updates.next(protocol.isSending(), protocol.nextUpdateNs(nowNs), nowNs, effects);
     } else {
+      endBlock();
       protocol.onFinished(nowNs, effects);
     }
   }
@@ -617,6 +642,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     countHeard();
     updates.reset();
     parts.anchor().ifPresent(anchor -> anchor.resetTo(theta));
+    parts.primal().ifPresent(primal -> primal.resetTo(theta));
     resetAverage();
     resume(nowNs, effects);
   }

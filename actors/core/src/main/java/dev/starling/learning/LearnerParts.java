@@ -5,6 +5,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.DriftLimit;
 import dev.starling.algorithm.Optimizer;
+import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundSetup;
 import dev.starling.algorithm.async.AsyncAlgorithm;
@@ -62,6 +63,7 @@ record LearnerParts(
     ReturnSilence silence,
     GossipProtocol protocol,
     Optional<Anchor> anchor,
+    Optional<PrimalAveraging> primal,
     IncomingMoves moves,
     AdamOptimizer sharedAdam,
     DivergenceGuard guard) {
@@ -126,9 +128,17 @@ record LearnerParts(
     if (anchor != null) {
       anchor.resetTo(theta);
     }
+    Optional<PrimalAveraging> primal =
+        settings
+            .gossip()
+            .algorithm()
+            .filter(AlgorithmSettings::isPrimal)
+            .map(
+                values -> new PrimalAveraging(values, task.parameters(), task.runningStatistics()));
+    primal.ifPresent(each -> each.resetTo(theta));
     UpdateProcess updates =
         new UpdateProcess(
-            settings.updates(),
+            settings,
             new UpdateClock(settings.updates().pace(), streams.named("update-clock")),
             new LocalTraining(
                 task,
@@ -142,7 +152,8 @@ record LearnerParts(
                     counters),
                 guard,
                 streams.named("data-order"),
-                anchor),
+                anchor,
+                primal.orElse(null)),
             guard,
             versions,
             peers,
@@ -180,6 +191,7 @@ record LearnerParts(
             .<GossipProtocol>map(passes -> new StageProtocol(protocol, passes, model))
             .orElse(protocol),
         Optional.ofNullable(anchor),
+        primal,
         new IncomingMoves(model, updates, task.runningVariances()),
         anchor != null && method.optimizer() instanceof AdamOptimizer adam ? adam : null,
         guard);
@@ -196,6 +208,7 @@ record LearnerParts(
     protocol.save(out);
     counters.save(out);
     anchor.ifPresent(each -> each.save(out));
+    primal.ifPresent(each -> each.save(out));
   }
 
   /**
@@ -214,6 +227,7 @@ record LearnerParts(
     protocol.restore(saved);
     counters.restore(saved);
     anchor.ifPresent(each -> each.restore(saved));
+    primal.ifPresent(each -> each.restore(saved));
   }
 
   /** Returns hashes of the seeded random draws so far. */
@@ -233,6 +247,7 @@ record LearnerParts(
     moves.close();
     updates.close();
     anchor.ifPresent(Anchor::close);
+    primal.ifPresent(PrimalAveraging::close);
     theta.close();
   }
 

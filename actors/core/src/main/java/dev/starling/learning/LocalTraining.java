@@ -3,6 +3,7 @@ package dev.starling.learning;
 import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.DriftCorrection;
 import dev.starling.algorithm.Optimizer;
+import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.learning.settings.Objective;
@@ -35,6 +36,9 @@ final class LocalTraining implements AutoCloseable {
   /** Null unless the algorithm is anchored gossip. */
   private final Anchor anchor;
 
+  /** Null unless the algorithm is primal gossip. */
+  private final PrimalAveraging primal;
+
   private final DriftCorrection correction;
 
   /** The learning rate of the update in progress, without any factor. */
@@ -48,6 +52,7 @@ final class LocalTraining implements AutoCloseable {
   /**
    * @param optimizer owned by this object from now on
    * @param anchor borrowed; null unless the algorithm is anchored gossip
+   * @param primal borrowed; null unless the algorithm is primal gossip
    */
   LocalTraining(
       LocalTask task,
@@ -56,9 +61,11 @@ final class LocalTraining implements AutoCloseable {
       ObjectiveScale scale,
       DivergenceGuard guard,
       RandomStream order,
-      Anchor anchor) {
+      Anchor anchor,
+      PrimalAveraging primal) {
     this.task = task;
     this.anchor = anchor;
+    this.primal = primal;
     schedule = settings.schedule();
     decouplesDecay = settings.rule() != OptimizerSettings.Rule.SGD;
     this.scale = scale;
@@ -88,6 +95,11 @@ final class LocalTraining implements AutoCloseable {
     stepSize = scheduledRate * factor * taper;
   }
 
+  /** Returns null unless the algorithm is primal gossip. */
+  PrimalAveraging primal() {
+    return primal;
+  }
+
   boolean isAnchored() {
     return anchor != null;
   }
@@ -105,7 +117,7 @@ final class LocalTraining implements AutoCloseable {
       return lastLoss;
     }
     task.beforeStep(step, decouplesDecay);
-    ParameterVector point = anchor == null ? theta : anchor.beginStep(theta);
+    ParameterVector point = beginStep(theta);
     double loss = task.nextBatch(point, order);
     lastLoss = loss;
     if (guard.isSane(loss)) {
@@ -124,20 +136,34 @@ final class LocalTraining implements AutoCloseable {
     return loss;
   }
 
-  /** See {@link DriftCorrection#onMove}. */
+  /** Returns the model at which the gradient is taken, and which the optimizer moves. */
+  private ParameterVector beginStep(ParameterVector theta) {
+    if (primal != null) {
+      return primal.point();
+    }
+    return anchor == null ? theta : anchor.beginStep(theta);
+  }
+
+  /** See {@link DriftCorrection#onMove}. The IID partitions of primal gossip have no drift. */
   void onMove(int offset, ParameterView move, double moveRate) {
-    correction.onMove(offset, move, moveRate, scheduledRate);
+    if (primal == null) {
+      correction.onMove(offset, move, moveRate, scheduledRate);
+    }
   }
 
   void resetCorrection() {
     correction.reset();
   }
 
-  /** Restores the task's local parameters in θ and in the anchor, after mixing has changed them. */
+  /**
+   * Restores the task's local parameters in θ and in its average, after mixing has changed them.
+   */
   void putBackOwn(ParameterVector theta) {
     task.putBackOwn(theta);
     if (anchor != null) {
       task.putBackOwn(anchor.model());
+    } else if (primal != null) {
+      task.putBackOwn(primal.model());
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.starling.learning;
 
+import dev.starling.algorithm.PrimalAveraging;
+import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
@@ -10,6 +12,7 @@ import dev.starling.learning.mixing.FirstDraws;
 import dev.starling.learning.mixing.GossipProcess;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.UpdateRateEstimator;
+import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
@@ -47,7 +50,9 @@ final class UpdateProcess implements AutoCloseable {
    */
   static final long MAX_WAIT_NS = 32 * MIN_WAIT_NS;
 
-  /** Update lengths without a move after which the other machines count as stalled. */
+  /**
+   * Multiples of the expected staleness without a move after which other machines count as stalled.
+   */
   private static final long STALL_LENGTHS = 16;
 
   /** Updates that may follow each other at once under a plan's pace, after a late start. */
@@ -63,6 +68,12 @@ final class UpdateProcess implements AutoCloseable {
   private final LivePeers peers;
   private final UpdateRateEstimator rates;
   private final LearnerCounters counters;
+
+  /** The staleness target in update lengths, and at least 1. */
+  private final double expectedStaleness;
+
+  /** Null unless the algorithm is primal gossip. */
+  private final PrimalAveraging primal;
 
   /** Null unless the learners share the update limit. */
   private final SharedProgress shared;
@@ -104,7 +115,7 @@ final class UpdateProcess implements AutoCloseable {
   private long lead;
 
   UpdateProcess(
-      UpdateSettings settings,
+      LearnerSettings learnerSettings,
       UpdateClock clock,
       LocalTraining training,
       DivergenceGuard guard,
@@ -112,8 +123,12 @@ final class UpdateProcess implements AutoCloseable {
       LivePeers peers,
       UpdateRateEstimator rates,
       LearnerCounters counters) {
-    this.settings = settings;
-    allowedLead = settings.lead();
+    settings = learnerSettings.updates();
+    expectedStaleness =
+        learnerSettings.capacity() instanceof CapacitySettings.Law law
+            ? Math.max(1, law.target())
+            : 1;
+    primal = training.primal();
     this.clock = clock;
     this.training = training;
     this.guard = guard;
@@ -124,6 +139,7 @@ final class UpdateProcess implements AutoCloseable {
     this.counters = counters;
     shared = settings.isLimitShared() ? new SharedProgress(settings, versions, rates) : null;
     hasOwnParameters = training.task().hasOwnParameters();
+    follow(GossipPlan.NONE);
   }
 
   /** Records that this learner's run starts now. */
@@ -163,6 +179,9 @@ final class UpdateProcess implements AutoCloseable {
     plan = next;
     gapNs = (long) (NS_PER_SECOND / plan.maxRate());
     allowedLead = (long) settings.lead() * plan.leadFactor();
+    if (primal != null) {
+      rates.scaleWindow(expectedStaleness * plan.updateLength());
+    }
   }
 
   /** Starts the update clock at {@code nowNs}. */
@@ -224,12 +243,24 @@ final class UpdateProcess implements AutoCloseable {
       loss = training.step(theta, step, stepsDone + 1 == settings.stepsPerUpdate());
       counters.increment(LearnerCounter.STEPS);
       stepsDone++;
+      if (primal != null && primal.countStep()) {
+        endBlock(theta);
+      }
       effects.record(LearnerEffects.Measure.BATCH_LOSS, loss);
     }
     if (guard.isSane(loss) && !isUpdateComplete()) {
       wake(nowNs, effects);
     }
     return loss;
+  }
+
+  /** Ends the current block of {@link PrimalAveraging}; only under primal gossip. */
+  void endBlock(ParameterVector theta) {
+    primal.endBlock(
+        theta,
+        progress() * settings.stepsPerUpdate() + (double) stepsDone / versions.heard(),
+        peers.count());
+    onMixed(theta);
   }
 
   /** Whether the current update's τ mini-batches are done. */
@@ -259,7 +290,7 @@ final class UpdateProcess implements AutoCloseable {
    * @param sending whether a push is blocked by back-pressure
    */
   void next(boolean sending, long allowedNs, long nowNs, LearnerEffects effects) {
-    held = sending && !clock.isPaced();
+    held = sending && !clock.isPaced() && primal == null;
     isAhead = leads();
     long dueNs = held ? nowNs + MAX_HOLD_NS : isAhead ? nowNs + waitNs() : clock.next(nowNs);
     long notBeforeNs = gapNs == 0 ? allowedNs : Math.max(allowedNs, pace(nowNs));
@@ -311,7 +342,8 @@ final class UpdateProcess implements AutoCloseable {
   private boolean leadsBy(long times) {
     long lead = times * allowedLead;
     if (plan.isLocal()) {
-      return (updatesSinceMove > times * STALL_LENGTHS * plan.updateLength() && hasPeerElsewhere())
+      return (updatesSinceMove > expectedStaleness * times * STALL_LENGTHS * plan.updateLength()
+              && hasPeerElsewhere())
           || versions.isAheadOfMany(lead, isLiveNeighbour);
     }
     return peers.areAll()

@@ -4,8 +4,9 @@ import org.bytedeco.openblas.global.openblas;
 
 /**
  * The fused passes of anchored gossip over the pushed model y, the anchor z and the pending steps
- * p. Each pass works in blocks that stay in the CPU cache, so it reads every vector from memory
- * once. All vectors must be distinct and of equal length. Allocates nothing; stateless.
+ * p, and the one pass of primal gossip. Each pass works in blocks that stay in the CPU cache, so it
+ * reads every vector from memory once. All vectors must be distinct and of equal length. Allocates
+ * nothing; stateless.
  */
 public final class AnchorKernels {
   /** Parameters per block: 16 KiB of each operand. */
@@ -151,6 +152,38 @@ public final class AnchorKernels {
       if (b > 0) {
         blend(count, b, pushed, z.cursorAt(from, count));
       }
+    }
+  }
+
+  /**
+   * Ends a block of primal gossip, whose steps have moved x away from x₀:
+   *
+   * <pre>  y ← y + gain·(x − x₀)     z ← (1−a)·z + a·y     x, x₀ ← (1−ν)·z + ν·y</pre>
+   */
+  public static void endBlock(
+      ParameterVector y,
+      ParameterVector z,
+      ParameterVector x,
+      ParameterVector x0,
+      float gain,
+      float a,
+      float nu) {
+    int length = y.length();
+    for (int from = 0; from < length; from += BLOCK) {
+      int count = Math.min(BLOCK, length - from);
+      FloatCursor pushed = y.cursorAt(from, count);
+      FloatCursor average = z.cursorAt(from, count);
+      FloatCursor point = x.cursorAt(from, count);
+      FloatCursor start = x0.cursorAt(from, count);
+      openblas.cblas_saxpy(count, -1, start, 1, point, 1);
+      openblas.cblas_saxpy(count, gain, point, 1, pushed, 1);
+      // Working on y − z leaves a parameter that is never trained exactly as it is.
+      openblas.cblas_scopy(count, pushed, 1, start, 1);
+      openblas.cblas_saxpy(count, -1, average, 1, start, 1);
+      openblas.cblas_saxpy(count, a, start, 1, average, 1);
+      openblas.cblas_scopy(count, average, 1, point, 1);
+      openblas.cblas_saxpy(count, nu * (1 - a), start, 1, point, 1);
+      openblas.cblas_scopy(count, point, 1, start, 1);
     }
   }
 

@@ -20,6 +20,7 @@ import static dev.starling.keys.Keys.PROTOCOL;
 import static dev.starling.keys.Keys.RECOVERY;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STAGES;
+import static dev.starling.keys.Keys.STALENESS_TARGET;
 import static dev.starling.keys.Keys.TAU;
 import static dev.starling.keys.Keys.TOPOLOGY;
 import static dev.starling.keys.Keys.UPDATES;
@@ -67,6 +68,7 @@ final class ControlRules {
                   RECOVERY)
               .alsoFor(EXCHANGE),
           Rule.of(TAU, ControlRules::tau),
+          Rule.of(STALENESS_TARGET, ControlRules::stalenessTarget).reads(ALGORITHM),
           Rule.of(LEAD, ControlRules::lead).reads(ALGORITHM, CONTROL, LEARNERS, STAGES, CLOCK));
 
   /**
@@ -96,6 +98,7 @@ final class ControlRules {
       double steps = settings.get(MAX_STALENESS);
       return ControlSettings.ofExchange(
           settings.unlessAuto(COMPRESSION).isEmpty(),
+          choosesLength(settings) ? longestOfRun(settings, ControlSettings.MAX_EXCHANGE_LENGTH) : 1,
           steps == 0 ? Double.POSITIVE_INFINITY : steps / settings.unlessAuto(TAU).orElse(1));
     }
     boolean isNatural = settings.get(CLOCK).equals("natural");
@@ -113,12 +116,21 @@ final class ControlRules {
         isIid);
   }
 
+  /** Returns whether resolved settings leave the steps per update to the cost of gossip. */
+  static boolean choosesLength(Settings settings) {
+    return settings.unlessAuto(STALENESS_TARGET).isEmpty() && settings.unlessAuto(TAU).isEmpty();
+  }
+
+  /** Returns the longest update that the run's length allows, from 1 to {@code limit}. */
+  private static int longestOfRun(Settings settings, int limit) {
+    long updates = settings.unlessAuto(UPDATES).orElse(RunRules.DEFAULT_UPDATES);
+    return updates == 0 ? limit : (int) Math.max(1, Math.min(limit, updates / MIN_LONG_UPDATES));
+  }
+
   private static int maxUpdateLength(Settings settings, boolean mayBeLong) {
     int byData = ControlSettings.MAX_NON_IID_LENGTH;
     if (mayBeLong) {
-      long updates = settings.unlessAuto(UPDATES).orElse(RunRules.DEFAULT_UPDATES);
-      long byRun = updates == 0 ? Long.MAX_VALUE : updates / MIN_LONG_UPDATES;
-      byData = (int) Math.max(byData, Math.min(ControlSettings.MAX_IID_LENGTH, byRun));
+      byData = Math.max(byData, longestOfRun(settings, ControlSettings.MAX_IID_LENGTH));
     }
     int lead = settings.unlessAuto(LEAD).orElse(0);
     return lead == 0 ? byData : Math.max(1, Math.min(byData, lead / MIN_LEAD_PER_LENGTH));
@@ -151,7 +163,7 @@ final class ControlRules {
         || in.algorithm().has(Capability.PAIRWISE_EXCHANGE)
         || !in.is(PROTOCOL, "push")
         || !(compression.equals(Compressors.NONE) || replacesCompression)) {
-      return "the algorithm gossip or anchored-gossip, with algorithm.compression = auto or none";
+      return "the algorithm gossip, anchored-gossip or primal-gossip, with algorithm.compression = auto or none";
     }
     if (!in.is(CAPACITY, "law") || !in.get(FEEDBACK)) {
       return "gossip.capacity = law and gossip.feedback = true";
@@ -186,13 +198,16 @@ final class ControlRules {
     if (!missing.isEmpty()) {
       return Choice.of(PUSH, "an exchange requires " + missing);
     }
-    if (!in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)) {
-      return Choice.of(PUSH, "only anchored-gossip exchanges by default");
+    boolean isPrimal = PrimalRules.isChosen(in);
+    if (!isPrimal && !in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)) {
+      return Choice.of(PUSH, "only anchored-gossip and primal-gossip exchange by default");
     }
     if (in.get(DP_EPSILON) > 0) {
       return Choice.of(PUSH, "the drift correction would learn from the noise of DP-SGD");
     }
-    if (in.stated(TAU).isPresent() || in.get(ATOMIC) || in.stated(LEAD).orElse(0) > 0) {
+    if ((in.stated(TAU).isPresent() && !isPrimal)
+        || in.get(ATOMIC)
+        || in.stated(LEAD).orElse(0) > 0) {
       return Choice.of(PUSH, "steps.tau, steps.atomic or clock.lead limits the staleness");
     }
     // Stays auto, so that a stored configuration can be reused with options that need pushes.
@@ -223,7 +238,16 @@ final class ControlRules {
     return Choice.of(1, "a controller may count several steps as one update").keptAuto();
   }
 
+  private static Choice<Double> stalenessTarget(Inputs in) {
+    return PrimalRules.isChosen(in)
+        ? Choice.of(1.0, "a controller lengthens the update until gossip is cheap").keptAuto()
+        : Choice.of(1.0, "the default of all algorithms but primal-gossip");
+  }
+
   private static Choice<Integer> lead(Inputs in) {
+    if (PrimalRules.isChosen(in)) {
+      return Choice.of(0, "under primal-gossip no learner waits for a slower one").keptAuto();
+    }
     boolean areFew =
         in.get(LEARNERS) <= FEW_LEARNERS
             && in.is(STAGES, 1)

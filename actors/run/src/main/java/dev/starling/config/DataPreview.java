@@ -61,6 +61,11 @@ final class DataPreview {
     return data().map(split -> split.sites().names().size()).filter(sites -> sites > 0);
   }
 
+  /** Returns the size of the training set; empty if the data are unreadable. */
+  Optional<Integer> trainingRows() {
+    return data().map(split -> split.train().size());
+  }
+
   /** Returns empty unless the data are a dense table. */
   Optional<Table> table() {
     return isTable()

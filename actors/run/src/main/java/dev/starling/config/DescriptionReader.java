@@ -245,7 +245,7 @@ final class DescriptionReader {
         settings.get(Keys.CAPACITY),
         settings.get(Keys.GOSSIP_RATE),
         new CapacitySettings.Law(
-            settings.get(Keys.STALENESS_TARGET),
+            resolver.get(Keys.STALENESS_TARGET),
             settings.get(Keys.FEEDBACK),
             settings.get(Keys.FEEDBACK_GAIN)),
         mixing(),
@@ -289,7 +289,7 @@ final class DescriptionReader {
             Compressors.NONE,
             "chooses the weight of a push itself, in place of gossip.mixing and gossip.weight");
       }
-      if (!algorithm.values().isAnchored()) {
+      if (!algorithm.values().keepsAverage()) {
         return AlgorithmSettings.GOSSIP.compressedBy(algorithm.values().compression());
       }
       requirePlainPushes();
@@ -297,13 +297,14 @@ final class DescriptionReader {
     return algorithm.values();
   }
 
-  /** Refuses the options of plain gossip that anchored gossip does not have. */
+  /** Refuses the options of plain gossip that anchored and primal gossip do not have. */
   private void requirePlainPushes() {
     for (Key<?> key : RunRules.PLAIN_GOSSIP_KEYS) {
       if (!settings.isDefault(key)) {
         throw settings.refused(
             key.name(),
-            "anchored-gossip always pushes and mixes with the weight 0.5; remove this option, or"
+            algorithm.spec().name()
+                + " always pushes and mixes with the weight 0.5; remove this option, or"
                 + " use --algorithm gossip");
       }
     }

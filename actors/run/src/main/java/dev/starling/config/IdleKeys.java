@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +26,20 @@ final class IdleKeys {
           new Rule("clock.compute-delay", "clock.kind", "paced"),
           new Rule("clock.lead", "clock.kind", "natural"),
           new Rule("clock.spare-slow-nodes", "clock.kind", "natural"),
-          new Rule("gossip.rate", "algorithm.name", "anchored-gossip", "gossip", "exchange"),
           new Rule(
-              "gossip.staleness-target", "algorithm.name", "anchored-gossip", "gossip", "exchange"),
+              "gossip.rate",
+              "algorithm.name",
+              "anchored-gossip",
+              "primal-gossip",
+              "gossip",
+              "exchange"),
+          new Rule(
+              "gossip.staleness-target",
+              "algorithm.name",
+              "anchored-gossip",
+              "primal-gossip",
+              "gossip",
+              "exchange"),
           new Rule("gossip.mixing", "algorithm.name", "gossip"),
           new Rule("gossip.protocol", "algorithm.name", "gossip", "exchange"),
           new Rule("data.validation", "data.placement", "shared"),
@@ -65,7 +77,10 @@ final class IdleKeys {
           .filter(key -> key.section().equals("machines") && isSet(key.name(), settings))
           .forEach(key -> lines.add(settings.idle(key.name(), "machines.count is 0")));
     }
-    if (settings.get(Keys.MACHINES) < 2 && isSet(MAX_STALENESS, settings) && !pushes(settings)) {
+    if (settings.get(Keys.MACHINES) < 2
+        && isSet(MAX_STALENESS, settings)
+        && !pushes(settings)
+        && !ControlRules.choosesLength(settings)) {
       lines.add(
           settings.idle(
               MAX_STALENESS, "it applies between machines, and machines.count is below 2"));
@@ -127,7 +142,8 @@ final class IdleKeys {
   }
 
   private static boolean isSet(String key, Settings settings) {
-    return !settings.shown(key).equals(Settings.exampleOf(key));
+    String value = settings.shown(key);
+    return !value.equals(Settings.exampleOf(key)) && !value.equals(Key.AUTO);
   }
 
   /** States that {@code key} has an effect only if {@code ruler} has one of the wanted values. */

@@ -135,6 +135,14 @@ final class Resolver {
       return checked(Keys.ALGORITHM, () -> AlgorithmKeys.lookUp(name));
     }
 
+    /** Returns whether the user has given a number to one of an algorithm's own settings. */
+    boolean statesSettingOf(String algorithm) {
+      AlgorithmSpec spec = AlgorithmKeys.lookUp(algorithm);
+      return given.config().getObject(AlgorithmKeys.BLOCK).entrySet().stream()
+          .filter(entry -> !Key.AUTO.equals(entry.getValue().unwrapped()))
+          .anyMatch(entry -> spec.setting(entry.getKey()).isPresent());
+    }
+
     DataPreview data() {
       declared(Keys.SOURCE);
       return data;

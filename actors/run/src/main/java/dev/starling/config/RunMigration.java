@@ -162,7 +162,7 @@ public final class RunMigration {
     boolean isAdam = run.steps().optimizer().rule() == OptimizerSettings.Rule.ADAM;
     return (updates == 0 || updates >= 100)
         && given.get(Keys.CAPACITY).equals("law")
-        && given.get(Keys.STALENESS_TARGET) <= 1
+        && run.gossip().stalenessTarget() <= 1
         && !(isAdam && RunRules.isIid(run.data().split(), given.get(Keys.PLACEMENT)));
   }
 

@@ -56,7 +56,8 @@ final class RunRules {
           Rule.of(UPDATE_RATE, RunRules::updateRate).reads(CLOCK, DP_EPSILON),
           Rule.of(ALGORITHM, RunRules::algorithm)
               .reads(SOURCE, READING, MODEL, FROM)
-              .reads(LEARNERS, STAGES, CAPACITY, PROTOCOL, MIXING, WEIGHT));
+              .reads(LEARNERS)
+              .reads(PrimalRules.KEYS));
 
   static final long DEFAULT_UPDATES = 2000;
 
@@ -137,8 +138,9 @@ final class RunRules {
     if (in.get(DP_EPSILON) > 0 || in.sites().isPresent() || in.get(STAGES) > 1) {
       return "a run without DP-SGD, sites or pipeline stages";
     }
-    if (!in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)) {
-      return "the algorithm anchored-gossip";
+    if (!in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)
+        && !PrimalRules.isChosen(in)) {
+      return "the algorithm anchored-gossip or primal-gossip";
     }
     if (!in.is(CLOCK, "natural")) {
       return "clock.kind = natural";
@@ -187,6 +189,11 @@ final class RunRules {
     if (in.is(LEARNERS, 1)) {
       return Choice.of(plain, "selected by run.learners: a single learner has no use for an anchor")
           .announced();
+    }
+    if (PrimalRules.applies(in)) {
+      return Choice.of(
+          AlgorithmSettings.PRIMAL_GOSSIP,
+          "the default for IID partitions of 10,000 training rows or more");
     }
     return StepRules.sparse(in).isPresent()
         ? Choice.of(

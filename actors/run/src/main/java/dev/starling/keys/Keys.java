@@ -515,11 +515,14 @@ public final class Keys {
                   + " saturates the links.");
 
   public static final Key<Double> STALENESS_TARGET =
-      number("gossip.staleness-target", "1.0", "(0, inf)")
+      number("gossip.staleness-target", "auto", "(0, inf)")
           .help(
               "Target for the mean staleness, in updates; the gossip rate follows from it.",
-              "Halving the target (S*) doubles the gossip. Above about 10 the learners hardly"
-                  + " mix.");
+              "Halving the target (S*) doubles the gossip. Above about 10, learners with non-IID data hardly"
+                  + " mix.")
+          .auto(
+              "1",
+              "1; under primal-gossip, an update then has as many steps as keep gossip at a twentieth of the CPU time");
 
   public static final Key<String> CONTROL =
       choice("gossip.control", "auto", "auto", "on", "off")

@@ -19,6 +19,8 @@ final class LearnerPlan {
   static LearnerSettings of(RunDescription run, double meanSamples, int learner) {
     double scaleCap =
         run.gossip().algorithm().isAnchored() ? Anchor.MAX_SCALE : Objective.DEFAULT_SCALE_CAP;
+    // IID partitions share one optimum, and a slow learner's longer step would be unstable.
+    boolean scalesSteps = run.steps().pooled() && !run.gossip().algorithm().isPrimal();
     return LearnerSettings.defaults()
         .withUpdates(
             run.steps()
@@ -30,7 +32,7 @@ final class LearnerPlan {
                 .withPace(pace(run, learner))
                 .withLead(lead(run)))
         .withOptimizer(run.steps().optimizer())
-        .withObjective(new Objective(run.steps().pooled(), meanSamples, scaleCap))
+        .withObjective(new Objective(scalesSteps, meanSamples, scaleCap))
         .withGossip(gossip(run.gossip(), run.faults().attacks().of(learner)))
         .withEvaluation(run.measuring().evaluatedModel())
         .withMixing(run.gossip().mixing())
@@ -51,7 +53,7 @@ final class LearnerPlan {
         if (gossip.isCompressedPush()) {
           yield GossipSettings.compressedPush(algorithm);
         }
-        if (algorithm.isAnchored()) {
+        if (algorithm.keepsAverage()) {
           yield GossipSettings.anchoredPush(algorithm);
         }
         yield gossip.isExchange()

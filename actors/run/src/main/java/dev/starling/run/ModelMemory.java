@@ -1,6 +1,7 @@
 package dev.starling.run;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.ShareableText;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -51,6 +52,9 @@ final class ModelMemory {
 
   /** Returns the number of vectors of a learner: θ, the optimizer's state, and any anchor. */
   private static int vectors(RunDescription run) {
+    if (run.gossip().algorithm().isPrimal()) {
+      return vectors(run.steps().optimizer()) + PrimalAveraging.VECTORS;
+    }
     // An anchor owns its model and the pending steps.
     return vectors(run.steps().optimizer()) + (run.gossip().algorithm().isAnchored() ? 2 : 0);
   }

@@ -83,7 +83,7 @@ public final class NodeControl {
 
   /** Counts {@code updates} as made under {@code choice}, for the run's summary. */
   public static void count(NodeChoice choice, long updates, ObjLongConsumer<LaneCounter> counters) {
-    if (!choice.plan().isActive()) {
+    if (!choice.plan().hasEffect()) {
       return;
     }
     counters.accept(LaneCounter.CONTROLLED_UPDATES, updates);

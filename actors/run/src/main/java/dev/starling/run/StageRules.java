@@ -38,7 +38,7 @@ final class StageRules {
         stages,
         "a run without churn: no churn.events and churn.trace");
     require(
-        gossip.algorithm().timing() != Timing.ASYNCHRONOUS && !gossip.algorithm().isAnchored(),
+        gossip.algorithm().timing() != Timing.ASYNCHRONOUS && !gossip.algorithm().keepsAverage(),
         stages,
         "--algorithm gossip, or a synchronous one such as local-sgd");
   }

@@ -95,7 +95,7 @@ final class LaneControl {
       nodeByLearner = directory.nodeByLearner();
       place(plane);
     }
-    if (link.choice().plan().isActive()) {
+    if (link.choice().plan().hasEffect()) {
       if (slots.isSendingRemotely()) {
         link.measured().addBlocked(nowNs - polledNs);
       }

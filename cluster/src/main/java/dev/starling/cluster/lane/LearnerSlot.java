@@ -191,7 +191,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     if (isRestored) {
       run.onRestored(this);
     }
-    if (run.link().choice().plan().isActive()) {
+    if (run.link().choice().plan().hasEffect()) {
       onPlan(run.link().choice().plan(), nowNs);
     }
     settlePush();

@@ -27,6 +27,7 @@ import dev.starling.algorithm.GradientTracking;
 import dev.starling.algorithm.GraphRequirement;
 import dev.starling.algorithm.ImplicitGossip;
 import dev.starling.algorithm.LocalSgd;
+import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.algorithm.QuasiGlobalMomentum;
 import dev.starling.algorithm.ScaledLocalSgd;
 import dev.starling.algorithm.SparseAveraging;
@@ -70,6 +71,13 @@ final class BuiltInAlgorithms {
             .with(COMPRESSION)
             .withSettings(
                 Anchor.ANCHOR_RATE, Anchor.MAX_LAG, Anchor.LOCAL_WEIGHT, DriftLimit.MAX_DRIFT),
+        gossip(
+                AlgorithmSettings.PRIMAL_GOSSIP,
+                "gossip for IID data, in which the steps of all learners add up")
+            .ownRule("gossip, with primal averaging")
+            .sends("log n", ON_AVERAGE)
+            .with(COMPRESSION)
+            .withSettings(PrimalAveraging.HORIZON),
         gossip("exchange", "two random learners average their models")
             .from("randomized pairwise gossip, Boyd et al. 2006")
             .sends("3 log n", YES)

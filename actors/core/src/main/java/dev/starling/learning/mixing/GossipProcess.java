@@ -127,7 +127,9 @@ public final class GossipProcess {
    */
   void onMixed(double staleness, double weight, double sourceIntegral) {
     capacity.onMixed(
-        clamp.isHolding() || plan.isActive() ? Double.NaN : staleness, weight, sourceIntegral);
+        clamp.isHolding() || plan.isActive() ? Double.NaN : staleness / plan.updateLength(),
+        weight,
+        sourceIntegral);
   }
 
   /** Records that a push was sent completely, {@code tookNs} after it was requested. */
@@ -179,7 +181,8 @@ public final class GossipProcess {
       return Double.NaN;
     }
     return relaysVersions()
-        ? StalenessLaw.mean(updateRate, peers.count(), rate, clamp.delaySeconds())
+        ? StalenessLaw.mean(
+            updateRate / plan.updateLength(), peers.count(), rate, clamp.delaySeconds())
         : StalenessLaw.meanFirstHand(updateRate, peers.count(), rate);
   }
 
@@ -249,7 +252,7 @@ public final class GossipProcess {
     gossipRate =
         plan.isActive() && peers.count() > 1
             ? updateRate * plan.pushes()
-            : capacity.rate(updateRate, peers.count());
+            : capacity.rate(updateRate / plan.updateLength(), peers.count());
     return clamp.limit(gossipRate) * (capacity.isWindowed() ? peers.count() : 1);
   }
 

@@ -28,6 +28,7 @@ public final class UpdateRateEstimator {
   private double progress;
   private long own;
   private int heard = 1;
+  private double windowUpdates = WINDOW_UPDATES;
   private long advances;
 
   private long olderNs;
@@ -55,11 +56,19 @@ public final class UpdateRateEstimator {
     }
   }
 
+  /**
+   * Lengthens the window by a factor, which should be the staleness in updates. P advances in jumps
+   * of about that size, so a shorter window measures mostly noise.
+   */
+  public void scaleWindow(double factor) {
+    windowUpdates = WINDOW_UPDATES * factor;
+  }
+
   /** Records a local update. */
   public void onOwnUpdate(long nowNs) {
     own++;
     progress += 1.0 / heard;
-    if (own - newerOwn >= WINDOW_UPDATES) {
+    if (own - newerOwn >= windowUpdates) {
       shift(nowNs);
     }
   }

@@ -40,7 +40,7 @@ public record GossipSettings(
     LearnerSettings.requireAtLeast("exchange timeout in ns", exchangeTimeoutNs, 0);
     boolean isPlain = protocol == Protocol.PUSH || protocol == Protocol.EXCHANGE;
     boolean isAnchoredPush =
-        protocol == Protocol.PUSH && algorithm.filter(AlgorithmSettings::isAnchored).isPresent();
+        protocol == Protocol.PUSH && algorithm.filter(AlgorithmSettings::keepsAverage).isPresent();
     if (algorithm.isPresent() == isPlain && !isAnchoredPush) {
       throw new IllegalArgumentException(protocol + " with the algorithm " + algorithm);
     }
@@ -79,7 +79,7 @@ public record GossipSettings(
     return protocol == Protocol.EXCHANGE ? 2 : 1;
   }
 
-  /** Returns uncompressed push gossip with an anchor, configured by {@code algorithm}. */
+  /** Returns uncompressed push gossip with a moving average, configured by {@code algorithm}. */
   public static GossipSettings anchoredPush(AlgorithmSettings algorithm) {
     return following(Protocol.PUSH, algorithm);
   }

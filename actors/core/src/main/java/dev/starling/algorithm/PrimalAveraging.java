@@ -1,0 +1,191 @@
+package dev.starling.algorithm;
+
+import dev.starling.params.AnchorKernels;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+
+/**
+ * The state that primal gossip adds to push gossip, for IID partitions; Starling's own method. The
+ * mean of n models moves only as far as one model does, with less noise. This rule spends that
+ * reduction on speed: each step enters the gossiped model y multiplied by a gain G ≤ n, so the mean
+ * of all y moves by the sum of all steps. The optimizer works on a point x close to z, the moving
+ * average of y, where its own steps keep their usual length. The learning rate of one learner
+ * therefore suits any n. z is evaluated and saved.
+ *
+ * <p>After a block of steps that has moved x by Δ, while the time t has advanced by δ:
+ *
+ * <pre>
+ *  y ← y + G·Δ
+ *  G ← min(n, 1 + t/(3·H))
+ *  z ← z + min(1, δ/L)·(y − z),   L = min(G·H, 1 + t/4)
+ *  x ← z + (y − z)/G
+ * </pre>
+ *
+ * <p>H is the {@link #HORIZON}, and n the number of live learners. t counts the mean steps per
+ * learner since the model was initialised or replaced, so that a slow learner's z keeps up with the
+ * others. The terms in t are a warm-up: early gradients are large and agree, so their sum would
+ * overshoot.
+ *
+ * <p>This is primal averaging, a form of momentum. It replaces the outer momentum of {@link
+ * DiLoCo}, and needs no common model to start a round from.
+ *
+ * <p>A block ends after {@value #BLOCK_STEPS} steps, and whenever a model has been mixed into y.
+ * Otherwise the block's steps would correct an error of x that mixing has removed from y meanwhile,
+ * and the learners would oscillate around their mean.
+ *
+ * <p>Owns z and x. Used by one thread.
+ */
+public final class PrimalAveraging implements AutoCloseable {
+  public static final Setting HORIZON =
+      Setting.ofDouble(
+          "horizon",
+          32,
+          "[8, inf)",
+          "Steps that the moving average spans per unit of gain; the gain grows by 1 in three horizons.");
+
+  /** Vectors as long as the model that an instance owns. */
+  public static final int VECTORS = 3;
+
+  /** Most steps in a block; the end of a block takes a pass over four vectors. */
+  static final int BLOCK_STEPS = 8;
+
+  private static final double HORIZONS_PER_GAIN = 3;
+  private static final double LAG_PER_STEP = 0.25;
+
+  private final double horizonSteps;
+  private final int[] statistics;
+  private final float[] statisticValues;
+
+  /** z. */
+  private final ParameterVector average;
+
+  /** x. */
+  private final ParameterVector point;
+
+  /** x at the start of the block. */
+  private final ParameterVector start;
+
+  private int pendingSteps;
+  private double gain = 1;
+
+  /** t. */
+  private double ageSteps;
+
+  /** The mean steps per learner at the start of the block; NaN in the first block. */
+  private double startMeanSteps = Double.NaN;
+
+  /**
+   * @param statistics indices of running statistics, which get neither gain nor lag; not copied
+   */
+  public PrimalAveraging(AlgorithmSettings settings, int parameters, int[] statistics) {
+    horizonSteps = settings.getDouble(HORIZON);
+    this.statistics = statistics;
+    statisticValues = new float[statistics.length];
+    average = ParameterVector.allocate(parameters);
+    point = ParameterVector.allocate(parameters);
+    start = ParameterVector.allocate(parameters);
+  }
+
+  /** Returns z; this object keeps ownership. */
+  public ParameterVector model() {
+    return average;
+  }
+
+  /** Returns x, at which the caller takes the gradient and the optimizer's step. */
+  public ParameterVector point() {
+    return point;
+  }
+
+  /** Sets x = z = y and t = 0, at the start and after y has been replaced. */
+  public void resetTo(ParameterVector y) {
+    average.copyFrom(y);
+    point.copyFrom(y);
+    start.copyFrom(y);
+    pendingSteps = 0;
+    gain = 1;
+    ageSteps = 0;
+    startMeanSteps = Double.NaN;
+  }
+
+  /** Counts a step on x, and returns whether the block must end. */
+  public boolean countStep() {
+    // The first blocks are shorter, so that a run of a few steps evaluates a trained model.
+    return ++pendingSteps >= Math.min(BLOCK_STEPS, lagSteps());
+  }
+
+  /**
+   * Applies the block's steps to y, and updates z and x.
+   *
+   * @param meanSteps the mean steps per learner, as far as this learner knows
+   * @param learners n
+   */
+  public void endBlock(ParameterVector y, double meanSteps, int learners) {
+    double elapsedSteps =
+        Double.isNaN(startMeanSteps) ? pendingSteps : Math.max(0, meanSteps - startMeanSteps);
+    float blockGain = (float) gain;
+    startMeanSteps = meanSteps;
+    pendingSteps = 0;
+    ageSteps += elapsedSteps;
+    gain = Math.min(learners, 1 + ageSteps / (HORIZONS_PER_GAIN * horizonSteps));
+    for (int i = 0; i < statistics.length; i++) {
+      statisticValues[i] = mergedStatistic(y, statistics[i]);
+    }
+    float rate = (float) Math.min(1, elapsedSteps / lagSteps());
+    AnchorKernels.endBlock(y, average, point, start, blockGain, rate, (float) (1 / gain));
+    for (int i = 0; i < statistics.length; i++) {
+      y.set(statistics[i], statisticValues[i]);
+      average.set(statistics[i], statisticValues[i]);
+      point.set(statistics[i], statisticValues[i]);
+      start.set(statistics[i], statisticValues[i]);
+    }
+  }
+
+  /** Returns L, the steps by which z trails y. */
+  public double lagSteps() {
+    return Math.min(gain * horizonSteps, 1 + LAG_PER_STEP * ageSteps);
+  }
+
+  /** Returns the steps that are in x but not yet in y. */
+  public int pendingSteps() {
+    return pendingSteps;
+  }
+
+  public void save(StateWriter out) {
+    out.putInt(pendingSteps);
+    out.putDouble(gain);
+    out.putDouble(ageSteps);
+    out.putDouble(startMeanSteps);
+    out.putParameters(average);
+    out.putParameters(point);
+    out.putParameters(start);
+  }
+
+  public void restore(StateReader in) {
+    pendingSteps = in.getInt();
+    gain = in.getDouble();
+    ageSteps = in.getDouble();
+    startMeanSteps = in.getDouble();
+    in.getParameters(average);
+    in.getParameters(point);
+    in.getParameters(start);
+  }
+
+  @Override
+  public void close() {
+    average.close();
+    point.close();
+    start.close();
+  }
+
+  /**
+   * Returns a running statistic that the block's batches have changed in x, and mixing in y. Adding
+   * both changes could make a variance negative, so the result stays between the two values.
+   */
+  private float mergedStatistic(ParameterVector y, int index) {
+    float own = point.get(index);
+    float mixed = y.get(index);
+    float sum = own + (mixed - start.get(index));
+    return Math.max(Math.min(own, mixed), Math.min(Math.max(own, mixed), sum));
+  }
+}
