@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -35,6 +37,21 @@ class StartScriptTest {
     Files.writeString(folder.resolve("java/release"), "JAVA_VERSION=\"17.0.1\"\n");
     Path java = Files.writeString(folder.resolve("java/bin/java"), "#!/bin/sh\necho \"$@\"\n");
     assertThat(java.toFile().setExecutable(true)).isTrue();
+  }
+
+  @Test
+  void shouldRaiseTheCompilersThresholdsAsOnWindowsAndLetTheUserOverrideThem() throws Exception {
+    List<String> thresholds =
+        Pattern.compile("-XX:Tier4\\w+=\\d+")
+            .matcher(Files.readString(Path.of("bin", "starling.cmd")))
+            .results()
+            .map(MatchResult::group)
+            .toList();
+    String own = "-XX:Tier4BackEdgeThreshold=7";
+
+    assertThat(thresholds).hasSize(4);
+    assertThat(start(Map.of("STARLING_JAVA_OPTS", own), "node"))
+        .containsSubsequence(String.join(" ", thresholds), own);
   }
 
   @Test
