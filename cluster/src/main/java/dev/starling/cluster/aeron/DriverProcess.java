@@ -165,7 +165,8 @@ public final class DriverProcess {
         context,
         savesCpu
             ? DriverWait.savingCpu()
-            : DriverWait.of(termBytes, () -> hasPackets(context.systemCounters())),
+            : new DriverWait(
+                termBytes, () -> hasPackets(context.systemCounters()), SystemNanoClock.INSTANCE),
         SystemNanoClock.INSTANCE);
     return context
         .aeronDirectoryName(directory.toString())

@@ -1,21 +1,29 @@
 package dev.starling.cluster.aeron;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
 
 /**
- * The idle strategy of a media driver in its own process. IPC frames do not pass through the
- * driver: it only has to advance the publication limit before a sender fills half a term, and each
- * wake-up takes a core from a lane. Packets between machines do pass through the driver, so after
- * the first packet it polls eagerly. Used by one thread.
+ * The idle strategy of a media driver in its own process. Each wake-up takes a core from a lane, so
+ * the driver never spins, and parks for a quarter of the time since its last work. Frequent gossip
+ * thus keeps its low latency, and rare gossip costs few wake-ups.
+ *
+ * <p>IPC frames do not pass through the driver: it only has to advance the publication limit before
+ * a sender fills half a term. That time is the shortest park until a packet has gone to or come
+ * from another machine. Used by one thread.
  */
 final class DriverWait implements IdleStrategy {
-  private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
+  private static final int SILENCE_PER_PARK = 4;
 
-  /** Kept short, because client heartbeats arrive a few times a second and count as work. */
-  private static final long AWAKE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+  /** Linux adds its timer slack of 50 µs. */
+  private static final long MIN_PARK_NS = TimeUnit.MICROSECONDS.toNanos(1);
+
+  /** Half of the time for which a TCP socket's queue keeps its link busy. */
+  private static final long MAX_PARK_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
   /**
    * An upper bound on a lane's write rate. Streams whose terms were shortened for lack of space may
@@ -28,27 +36,21 @@ final class DriverWait implements IdleStrategy {
 
   private static final long HELPER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(8);
 
-  private final IdleStrategy local;
-  private final IdleStrategy networked;
+  private final long fillNs;
   private final BooleanSupplier hasPackets;
-
-  DriverWait(IdleStrategy local, IdleStrategy networked, BooleanSupplier hasPackets) {
-    this.local = local;
-    this.networked = networked;
-    this.hasPackets = hasPackets;
-  }
+  private final NanoClock clock;
+  private long workedNs;
 
   /**
    * Creates the strategy for a driver with this term length.
    *
    * @param hasPackets whether the driver has ever sent or received a packet
    */
-  static IdleStrategy of(int termBytes, BooleanSupplier hasPackets) {
-    long fillNs = termBytes / 2 / BYTES_PER_NS;
-    return new DriverWait(
-        IdleWait.between(fillNs, Math.max(fillNs, MAX_PARK_NS), AWAKE_NS),
-        IdleWait.upTo(MAX_PARK_NS, AWAKE_NS),
-        hasPackets);
+  DriverWait(int termBytes, BooleanSupplier hasPackets, NanoClock clock) {
+    fillNs = termBytes / 2 / BYTES_PER_NS;
+    this.hasPackets = hasPackets;
+    this.clock = clock;
+    workedNs = clock.nanoTime();
   }
 
   /**
@@ -75,12 +77,17 @@ final class DriverWait implements IdleStrategy {
 
   @Override
   public void idle() {
-    (hasPackets.getAsBoolean() ? networked : local).idle();
+    LockSupport.parkNanos(parkNs());
+  }
+
+  /** Returns how long to park now. */
+  long parkNs() {
+    long bySilenceNs = Math.min(MAX_PARK_NS, (clock.nanoTime() - workedNs) / SILENCE_PER_PARK);
+    return Math.max(hasPackets.getAsBoolean() ? MIN_PARK_NS : fillNs, bySilenceNs);
   }
 
   @Override
   public void reset() {
-    local.reset();
-    networked.reset();
+    workedNs = clock.nanoTime();
   }
 }

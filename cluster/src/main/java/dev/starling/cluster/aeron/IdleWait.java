@@ -6,9 +6,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
- * The idle strategy of lanes and media drivers: spin a few times, then park with exponential
- * backoff. After a while without work, the thread sleeps {@value #NAP_MILLIS} ms at a time;
- * otherwise an idle node would permanently use a good part of a core.
+ * The idle strategy of lanes: spin a few times, then park with exponential backoff. After a while
+ * without work, the thread sleeps {@value #NAP_MILLIS} ms at a time; otherwise an idle node would
+ * permanently use a good part of a core.
  *
  * <p>The strategy never yields. When all cores are busy, Linux queues a yielding thread behind all
  * runnable ones, whereas a thread that wakes from sleep is scheduled soon, since it has used less
@@ -39,13 +39,8 @@ public final class IdleWait implements IdleStrategy {
    * @param awakeNs the minimum time without work before the longer sleeps begin
    */
   public static IdleStrategy upTo(long maxParkNs, long awakeNs) {
-    return between(MIN_PARK_NS, maxParkNs, awakeNs);
-  }
-
-  /** Creates a strategy like {@link #upTo} whose first park lasts {@code minParkNs}. */
-  static IdleStrategy between(long minParkNs, long maxParkNs, long awakeNs) {
     return new IdleWait(
-        new BackoffIdleStrategy(LOOKS, NO_YIELDS, minParkNs, maxParkNs),
+        new BackoffIdleStrategy(LOOKS, NO_YIELDS, MIN_PARK_NS, maxParkNs),
         new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(NAP_MILLIS)),
         LOOKS + awakeNs / maxParkNs);
   }

@@ -2,7 +2,6 @@ package dev.starling.cluster.aeron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Test;
 
@@ -15,20 +14,6 @@ class IdleWaitTest {
       wait.idle(workCount);
     }
     assertThat(waits).hasToString("aaann|aaan");
-  }
-
-  @Test
-  void shouldLetADriverLookSoonerOnceItCarriesPackets() {
-    StringBuilder waits = new StringBuilder();
-    AtomicBoolean hasPackets = new AtomicBoolean();
-    IdleStrategy wait = new DriverWait(noted(waits, 'l'), noted(waits, 'n'), hasPackets::get);
-
-    wait.idle(0);
-    wait.idle(1);
-    hasPackets.set(true);
-    wait.idle(0);
-
-    assertThat(waits).hasToString("l||n");
   }
 
   private static IdleStrategy noted(StringBuilder waits, char name) {

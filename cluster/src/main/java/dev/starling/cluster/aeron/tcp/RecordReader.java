@@ -37,12 +37,12 @@ final class RecordReader implements AutoCloseable {
   /**
    * Reads once, and hands over the packets that are complete.
    *
-   * @return the number of bytes read
+   * @return the bytes of those packets with their prefixes. A part of a packet does not count, or a
+   *     slow link would keep the driver polling for every segment.
    * @throws IOException at the end of the stream, or if a record's length is invalid
    */
   int read(ReadableByteChannel channel, PacketHandler handler) throws IOException {
-    int bytes = channel.read(buffer);
-    if (bytes < 0) {
+    if (channel.read(buffer) < 0) {
       throw new EOFException("the peer closed the connection");
     }
     int start = 0;
@@ -58,7 +58,7 @@ final class RecordReader implements AutoCloseable {
     // The next read ends with the prefix after an incomplete packet. In a stream of large packets,
     // only prefixes are thus moved to the front.
     buffer.limit(length > 0 ? 2 * PREFIX_BYTES + length : buffer.capacity());
-    return bytes;
+    return start;
   }
 
   /** Returns the length of the packet whose record begins at {@code start}; 0 if not yet known. */

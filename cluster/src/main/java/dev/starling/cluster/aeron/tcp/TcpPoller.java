@@ -18,7 +18,7 @@ import org.agrona.concurrent.NanoClock;
 final class TcpPoller implements AutoCloseable {
   /** The owner of a socket. */
   interface Handler {
-    /** Accepts, connects or reads, and returns the number of bytes read. */
+    /** Accepts, connects or reads, and returns the bytes of the completed packets. */
     int onReady();
   }
 
@@ -52,7 +52,7 @@ final class TcpPoller implements AutoCloseable {
     tasks.remove(task);
   }
 
-  /** Returns the number of bytes read. */
+  /** Returns the bytes of the completed packets. */
   int poll() throws IOException {
     bytesRead = 0;
     // Before the timeouts, so that a pause of this process does not look like a silent peer.

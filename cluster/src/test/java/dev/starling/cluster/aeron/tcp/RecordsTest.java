@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +79,23 @@ class RecordsTest {
     Wire wire = new Wire(new Random(1));
     wire.bytes.putLong(length);
     assertThatThrownBy(() -> readAll(wire)).hasMessage("a record has the invalid length " + length);
+  }
+
+  @Test
+  void shouldCountNoBytesUntilAPacketIsComplete() throws IOException {
+    Wire wire = new Wire(new Random(1));
+    wire.bytes.putLong(64).put(new byte[63]);
+    try (RecordReader reader = new RecordReader(MAX_BYTES)) {
+      while (wire.hasBytes()) {
+        assertThat(reader.read(wire, collector)).isZero();
+      }
+      wire.bytes.put((byte) 0);
+      int bytes = 0;
+      while (wire.hasBytes()) {
+        bytes += reader.read(wire, collector);
+      }
+      assertThat(bytes).isEqualTo(RecordReader.PREFIX_BYTES + 64);
+    }
   }
 
   private void readAll(Wire wire) throws IOException {
