@@ -57,7 +57,7 @@ final class SmallRuns {
         .versions(new VersionSettings(1024, 64))
         .divergence(
             DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH))
-        .measuring(new RunDescription.Measuring(5, 0.1, 5, 0, false))
+        .measuring(new RunDescription.Measuring(5, false, 0.1, 5, 0, false))
         .faults(RunDescription.Faults.NONE)
         .churn(ChurnPlan.NONE)
         .checkpoints(Checkpoints.NONE)

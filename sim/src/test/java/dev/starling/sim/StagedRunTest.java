@@ -129,7 +129,7 @@ class StagedRunTest {
                 algorithm),
             new VersionSettings(1024, 64),
             DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
-            new RunDescription.Measuring(5, 0.1, 5, 0, false),
+            new RunDescription.Measuring(5, false, 0.1, 5, 0, false),
             RunDescription.Faults.NONE,
             ChurnPlan.NONE,
             Checkpoints.NONE,

@@ -87,7 +87,8 @@ final class DescriptionReader {
         new VersionSettings(settings.get(Keys.FULL_UP_TO), settings.get(Keys.TRACKED)),
         divergence(),
         new RunDescription.Measuring(
-            settings.get(Keys.EVALUATION),
+            resolver.get(Keys.EVALUATION),
+            settings.unlessAuto(Keys.EVALUATION).isEmpty(),
             settings.get(Keys.GRID),
             settings.get(Keys.WINDOW),
             settings.get(Keys.EMA_DECAY),

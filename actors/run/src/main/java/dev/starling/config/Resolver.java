@@ -72,14 +72,18 @@ final class Resolver {
 
   private static DerivedValue derived(Key<?> key, Choice<?> choice) {
     String text =
-        choice.value() instanceof Double number
-            ? Setting.format(number)
-            : choice.value().toString();
+        choice.value() instanceof Double number ? format(key, number) : choice.value().toString();
     if (!choice.staysAuto()) {
       return new DerivedValue(key.name(), text, choice.reason(), choice.isAnnounced());
     }
     return new DerivedValue(
         key.name(), Key.AUTO, text + "; " + choice.reason(), choice.isAnnounced());
+  }
+
+  private static String format(Key<?> key, double number) {
+    return key.type() == Key.Type.DURATION
+        ? Setting.format(1e3 * number) + "ms"
+        : Setting.format(number);
   }
 
   private Optional<Choice<?>> choice(Key<?> key) {

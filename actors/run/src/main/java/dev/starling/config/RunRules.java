@@ -6,6 +6,7 @@ import static dev.starling.keys.Keys.CAPACITY;
 import static dev.starling.keys.Keys.CLOCK;
 import static dev.starling.keys.Keys.DP_DELTA;
 import static dev.starling.keys.Keys.DP_EPSILON;
+import static dev.starling.keys.Keys.EVALUATION;
 import static dev.starling.keys.Keys.FROM;
 import static dev.starling.keys.Keys.LEARNERS;
 import static dev.starling.keys.Keys.MIXING;
@@ -53,6 +54,7 @@ final class RunRules {
               .alsoFor("0"),
           Rule.of(BATCH, RunRules::batch).reads(DP_EPSILON),
           Rule.of(CLOCK, RunRules::clock),
+          Rule.of(EVALUATION, RunRules::evaluation),
           Rule.of(UPDATE_RATE, RunRules::updateRate).reads(CLOCK, DP_EPSILON),
           Rule.of(ALGORITHM, RunRules::algorithm)
               .reads(SOURCE, READING, MODEL, FROM)
@@ -65,6 +67,7 @@ final class RunRules {
   private static final int SITE_EPOCHS = 10;
   private static final int MIN_SITE_BATCH = 32;
   private static final int MAX_SITE_BATCH = 1024;
+  private static final double EVALUATION_SECONDS = 0.25;
 
   private RunRules() {}
 
@@ -158,6 +161,14 @@ final class RunRules {
     return Choice.of(
         (int) Math.max(MIN_SITE_BATCH, Math.min(MAX_SITE_BATCH, batch)),
         "ten epochs in 1,000 updates at a site of average size, from 32 to 1,024");
+  }
+
+  private static Choice<Double> evaluation(Inputs in) {
+    // Sites of release 0.4 receive the resolved value, and cannot read auto.
+    return in.sites().isPresent()
+        ? Choice.of(EVALUATION_SECONDS, "all sites evaluate at the same interval")
+        : Choice.of(EVALUATION_SECONDS, "longer where it would take over a twentieth of a lane")
+            .keptAuto();
   }
 
   private static Choice<String> clock(Inputs in) {

@@ -73,6 +73,10 @@ public final class SiteConfig {
         Keys.find(key)
             .filter(known -> known.defaultText().equals(String.valueOf(value.unwrapped())))
             .isPresent();
+    if (isDefault && Key.AUTO.equals(value.unwrapped())) {
+      // The same as unset, and an older site may not know auto for this key.
+      return false;
+    }
     return layers.stream()
         .filter(layer -> !(isDefault && SettingLayers.listsEveryKey(layer)))
         .anyMatch(layer -> SettingLayers.textIn(layer, key).isPresent());

@@ -607,10 +607,15 @@ public final class Keys {
   // measuring
 
   public static final Key<Double> EVALUATION =
-      duration("measuring.evaluation", "250ms", "[0.01, 3600]")
+      duration("measuring.evaluation", Key.AUTO, "[0.01, 3600]")
           .help(
               "Interval between evaluations of every learner on the validation set.",
-              "A short interval takes time from training; a long one gives coarse curves.");
+              "A short interval takes time from training; a long one gives coarse curves.")
+          .auto(
+              "250ms",
+              "250ms, or as much longer as keeps evaluation within a twentieth of a lane's time",
+              "Reports then still come every 250ms, with the latest scores. Simulations and sites"
+                  + " evaluate every 250ms");
 
   public static final Key<Double> GRID =
       duration("measuring.grid", "20ms", "[0.001, 3600]")

@@ -52,6 +52,9 @@ public final class ReportAggregator {
   private final Map<String, ScoredModels> scores = new HashMap<>();
   private final ModelRanking ranking = new ModelRanking();
 
+  /** Nodes whose latest scores early stopping has already counted. */
+  private final Set<String> countedScores = new HashSet<>();
+
   /** Departed nodes; their later reports are ignored. */
   private final Set<String> gone = new HashSet<>();
 
@@ -96,6 +99,7 @@ public final class ReportAggregator {
   public void add(String node, ScoredModels scored, int setSize) {
     if (!gone.contains(node)) {
       forgetOthers(scores.put(node, scored), scored.scores());
+      countedScores.remove(node);
       samples = Math.max(samples, setSize);
       for (LearnerScore each : scored.scores()) {
         ranking.add(
@@ -119,6 +123,7 @@ public final class ReportAggregator {
   public void forget(String node) {
     gone.add(node);
     forgetOthers(scores.remove(node), List.of());
+    countedScores.remove(node);
     whileRunning.remove(node);
     NodeReport last = reports.remove(node);
     if (last != null) {
@@ -295,7 +300,13 @@ public final class ReportAggregator {
     if (isSharedLimitReached(progress)) {
       return Optional.of(RunEnd.UPDATES);
     }
-    return earlyEnd.after(progress.accuracyMin(), progress.lossMax()).map(RunEnd::of);
+    // Reports can be more frequent than evaluations, and an old loss must not use up the patience.
+    double newLoss = Double.NaN;
+    if (countedScores.isEmpty()) {
+      newLoss = progress.lossMax();
+      countedScores.addAll(scores.keySet());
+    }
+    return earlyEnd.after(progress.accuracyMin(), newLoss).map(RunEnd::of);
   }
 
   /** Returns whether every node with learners has ended its burn-in; false for one learner. */

@@ -435,7 +435,9 @@ public record RunDescription(
   /**
    * Measurement intervals.
    *
-   * @param evaluationSeconds time between two evaluations on the validation set
+   * @param evaluationSeconds time between two reports, each with an evaluation on the validation
+   *     set
+   * @param limitsEvaluation whether a node skips evaluations that would take too much of its lanes
    * @param gridSeconds time between two samples of the exact staleness
    * @param windowSeconds window over which staleness is averaged to decide whether it has settled
    * @param emaDecay see {@link EvaluationSettings}
@@ -443,6 +445,7 @@ public record RunDescription(
    */
   public record Measuring(
       double evaluationSeconds,
+      boolean limitsEvaluation,
       double gridSeconds,
       double windowSeconds,
       double emaDecay,

@@ -308,6 +308,28 @@ class ResolverTest {
         .doesNotContainKeys("run.updates", "run.model", "privacy.epsilon");
   }
 
+  @ParameterizedTest
+  @CsvSource({"auto, true", "250ms, false"})
+  void shouldLimitEvaluationOnlyWithoutAStatedInterval(String interval, boolean isLimited)
+      throws IOException {
+    RunConfig given = load("measuring.evaluation=" + interval);
+    Path stored = Files.writeString(folder.resolve("evaluation.conf"), given.render());
+
+    for (RunConfig config : List.of(given, RunConfig.load(Optional.of(stored), List.of()))) {
+      assertThat(config.describe().measuring().evaluationSeconds()).isEqualTo(0.25);
+      assertThat(config.describe().measuring().limitsEvaluation()).isEqualTo(isLimited);
+    }
+  }
+
+  @Test
+  void shouldSendSitesAnEvaluationIntervalThatEveryReleaseReads() {
+    Map<String, String> sent =
+        new SiteConfig(Optional.empty(), List.of("measuring.evaluation=auto")).forSites();
+
+    assertThat(sent).isEmpty();
+    assertThat(SiteConfig.load(sent, 3, 30_000).text("measuring.evaluation")).isEqualTo("250ms");
+  }
+
   private static void addWithInputs(Key<?> key, Set<Key<?>> found) {
     if (found.add(key) && Resolver.RULES.containsKey(key)) {
       Resolver.RULES.get(key).inputs().forEach(input -> addWithInputs(input, found));

@@ -33,7 +33,8 @@ class RunConfigTest {
     assertThat(run.limits()).isEqualTo(new RunDescription.Limits(2000, 0, 0, 0, true));
     assertThat(run.clock().isPaced()).isFalse();
     assertThat(run.clock().speeds()).containsExactly(1.0);
-    assertThat(run.measuring()).isEqualTo(new RunDescription.Measuring(0.25, 0.02, 5, 0, false));
+    assertThat(run.measuring())
+        .isEqualTo(new RunDescription.Measuring(0.25, true, 0.02, 5, 0, false));
     assertThat(run.faults()).isEqualTo(RunDescription.Faults.NONE);
     assertThat(run.commonInit()).isTrue();
     assertThat(config.clusterName()).isEqualTo("starling");

@@ -148,7 +148,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
         .onMessage(CoordinatorMessage.Scored.class, m -> during(m.runId(), c -> c.onScored(m)))
         .onMessage(
             CoordinatorMessage.Reported.class,
-            m -> during(m.report().runId(), c -> c.onReported(m.report())))
+            m -> during(m.report().runId(), c -> c.onReported(m)))
         .onMessage(
             CoordinatorMessage.NodeFinished.class, m -> during(m.runId(), c -> c.onNodeFinished(m)))
         .onMessage(

@@ -368,7 +368,11 @@ final class RunLifecycle {
     run.learnerSlots().noteScores(scored.scores(), clock.nowSeconds());
   }
 
-  void onReported(NodeReport report) {
+  void onReported(CoordinatorMessage.Reported reported) {
+    reported
+        .updates()
+        .forEach(each -> run.learnerSlots().noteUpdates(each.learner(), each.updates()));
+    NodeReport report = reported.report();
     run.node(report.node())
         .ifPresent(
             node -> {

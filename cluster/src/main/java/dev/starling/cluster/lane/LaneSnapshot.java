@@ -1,6 +1,7 @@
 package dev.starling.cluster.lane;
 
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.cluster.measure.LearnerUpdates;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.measure.CounterTotals;
@@ -19,13 +20,15 @@ import org.HdrHistogram.Histogram;
  * @param updateLateness lateness of paced updates, in nanoseconds
  * @param tickLateness lateness of gossip ticks, in nanoseconds
  * @param activities one entry per learner
+ * @param updates one entry per learner
  */
 public record LaneSnapshot(
     LearnerGauges gauges,
     CounterTotals totals,
     Histogram updateLateness,
     Histogram tickLateness,
-    List<LearnerActivity> activities) {
+    List<LearnerActivity> activities,
+    List<LearnerUpdates> updates) {
 
   /** Returns the fraction of time that the lane was busy; NaN before its clocks start. */
   public double busyShare() {
@@ -41,6 +44,7 @@ public record LaneSnapshot(
         log.copyTotals(),
         log.copyLateness(),
         log.copyTickLateness(),
+        List.of(),
         List.of());
   }
 
@@ -48,6 +52,7 @@ public record LaneSnapshot(
     CounterTotals totals = log.copyTotals().add(LaneCounter.LANE_NS, run.elapsedNs());
     double busyShare = run.busyShare();
     List<LearnerActivity> activities = new ArrayList<>(run.learnerSlots().size());
+    List<LearnerUpdates> updates = new ArrayList<>(run.learnerSlots().size());
     LearnerGauges gauges = LearnerGauges.NONE;
     for (LearnerSlot slot : run.learnerSlots().taken()) {
       Learner learner = slot.learner();
@@ -55,7 +60,9 @@ public record LaneSnapshot(
       gauges = gauges.plus(LearnerGauges.of(learner, learner.updatesMade(), slot.isQuarantined()));
       totals.addAll(counters).addAll(learner.draws()).add(LaneCounter.LEARNER_NS, slot.presentNs());
       activities.add(slot.activity(busyShare));
+      updates.add(new LearnerUpdates(learner.id(), learner.updatesMade()));
     }
-    return new LaneSnapshot(gauges, totals, log.copyLateness(), log.copyTickLateness(), activities);
+    return new LaneSnapshot(
+        gauges, totals, log.copyLateness(), log.copyTickLateness(), activities, updates);
   }
 }

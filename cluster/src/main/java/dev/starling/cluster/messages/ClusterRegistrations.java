@@ -13,6 +13,7 @@ import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.UnlistedLosses;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.cluster.measure.LearnerUpdates;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.cluster.seal.RunSecret;
@@ -168,6 +169,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(144, CoordinatorMessage.NodeConnected.class)
         .record(145, CoordinatorMessage.NodeFinished.class)
         .record(146, CoordinatorMessage.Reported.class)
+        .record(620, LearnerUpdates.class)
         .record(147, CoordinatorMessage.Scored.class)
         .record(148, CoordinatorMessage.NodeEnded.class)
         .record(190, CoordinatorMessage.GetStatus.class)

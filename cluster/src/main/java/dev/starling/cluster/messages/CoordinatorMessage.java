@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.cluster.measure.LearnerUpdates;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.measure.ConsensusMoments;
@@ -108,8 +109,16 @@ public interface CoordinatorMessage extends ControlMessage {
     }
   }
 
-  /** Carries a node's periodic report. */
-  record Reported(NodeReport report) implements CoordinatorMessage {}
+  /**
+   * Carries a node's periodic report.
+   *
+   * @param updates the counts from which the node's learners continue if the node is lost
+   */
+  record Reported(NodeReport report, List<LearnerUpdates> updates) implements CoordinatorMessage {
+    public Reported {
+      updates = List.copyOf(updates);
+    }
+  }
 
   /**
    * Carries the validation scores of a node's learners.

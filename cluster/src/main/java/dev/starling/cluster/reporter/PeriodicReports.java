@@ -4,14 +4,16 @@ import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.ScoredModels;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Sends a node's scores and report to the coordinator once per interval while a run is in progress.
- * Used by the node's reporter.
+ * Sends a node's report to the coordinator once per interval while a run is in progress, after new
+ * scores if the {@link EvaluationBudget} allows them or the interval is stated. Used by the node's
+ * reporter.
  */
 final class PeriodicReports {
   private final NodeContext node;
@@ -19,6 +21,7 @@ final class PeriodicReports {
   private final PreparedRun run;
   private final NodeAccumulator accumulator;
   private final Consumer<CoordinatorMessage> coordinator;
+  private final EvaluationBudget budget;
   private boolean scoring;
   private boolean isOver;
 
@@ -33,13 +36,14 @@ final class PeriodicReports {
     this.run = run;
     this.accumulator = accumulator;
     this.coordinator = coordinator;
+    budget = new EvaluationBudget(node.clock().nanoTime());
   }
 
   /** Evaluates and reports; call once per interval. */
   void next() {
-    if (scoring) {
-      // Keep reporting while an evaluation takes longer than the interval.
-      report();
+    boolean isLimited = run.description().measuring().limitsEvaluation();
+    if (scoring || (isLimited && !budget.allows(node.clock().nanoTime()))) {
+      tasks.whenDone(node.onEachLane(Lane::snapshot), this::report);
       return;
     }
     scoring = true;
@@ -52,7 +56,6 @@ final class PeriodicReports {
   }
 
   private void onScores(ScoredModels scores) {
-    scoring = false;
     if (!isOver) {
       coordinator.accept(
           new CoordinatorMessage.Scored(
@@ -61,19 +64,26 @@ final class PeriodicReports {
               scores.scores(),
               run.assembly().curvePart().size(),
               scores.consensus()));
-      report();
+      tasks.whenDone(node.onEachLane(Lane::snapshot), this::endEvaluation);
     }
   }
 
-  private void report() {
-    tasks.whenDone(node.onEachLane(Lane::snapshot), this::onSnapshots);
+  private void endEvaluation(List<LaneSnapshot> lanes) {
+    scoring = false;
+    budget.onEvaluated(
+        lanes.stream()
+            .mapToLong(lane -> lane.totals().get(LaneCounter.EVALUATION_NS))
+            .max()
+            .orElse(0));
+    report(lanes);
   }
 
-  private void onSnapshots(List<LaneSnapshot> lanes) {
+  private void report(List<LaneSnapshot> lanes) {
     if (!isOver) {
       coordinator.accept(
           new CoordinatorMessage.Reported(
-              accumulator.report(lanes, node.clock().nanoTime(), true, NodeMemory.NONE)));
+              accumulator.report(lanes, node.clock().nanoTime(), true, NodeMemory.NONE),
+              lanes.stream().flatMap(lane -> lane.updates().stream()).toList()));
     }
   }
 }

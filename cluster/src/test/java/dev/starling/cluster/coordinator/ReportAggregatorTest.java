@@ -45,6 +45,27 @@ class ReportAggregatorTest {
   private final ReportAggregator statistics = new ReportAggregator(run);
 
   @Test
+  void shouldCountAgainstThePatienceOnlyWhenEveryNodeHasEvaluatedAgain() {
+    ReportAggregator patient =
+        new ReportAggregator(run.withLimits(new RunDescription.Limits(0, 60, 0, 2)));
+    ScoredModels same =
+        new ScoredModels(List.of(new LearnerScore(0, 10, 0.5, 0.8, false)), ConsensusMoments.NONE);
+    patient.add(report("a", 1, 2, 2));
+    patient.add(report("b", 1, 2, 2));
+    for (int evaluationOfB = 0; evaluationOfB < 2; evaluationOfB++) {
+      patient.add("b", same, 100);
+      for (int report = 0; report < 5; report++) {
+        patient.add("a", same, 100);
+        assertThat(patient.endReached(patient.progress())).isEmpty();
+      }
+    }
+
+    patient.forget("b");
+
+    assertThat(patient.endReached(patient.progress())).contains(RunEnd.PATIENCE);
+  }
+
+  @Test
   void shouldAddUpWhatTheNodesReport() {
     statistics.add(report("a", 1, 2, 2));
     statistics.add(report("b", 1, 2, 2));

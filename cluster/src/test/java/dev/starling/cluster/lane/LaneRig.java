@@ -294,7 +294,7 @@ public final class LaneRig implements AutoCloseable {
         .versions(new VersionSettings(1024, 64))
         .divergence(
             DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH))
-        .measuring(new RunDescription.Measuring(1, 0.02, 5, 0, false))
+        .measuring(new RunDescription.Measuring(1, false, 0.02, 5, 0, false))
         .faults(faults)
         .churn(ChurnPlan.NONE)
         .checkpoints(Checkpoints.NONE)

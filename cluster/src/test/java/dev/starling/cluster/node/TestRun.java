@@ -118,7 +118,7 @@ public final class TestRun {
         .versions(new VersionSettings(1024, 64))
         .divergence(
             DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH))
-        .measuring(new RunDescription.Measuring(0.1, 0.02, 5, 0, false))
+        .measuring(new RunDescription.Measuring(0.1, false, 0.02, 5, 0, false))
         .faults(RunDescription.Faults.NONE)
         .churn(ChurnPlan.NONE)
         .checkpoints(Checkpoints.NONE)
