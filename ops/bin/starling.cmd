@@ -34,6 +34,8 @@ set "_flags=%_flags% -Dsun.misc.unsafe.memory.access=allow"
 rem With the default thresholds, the C2 compiler competes with the lanes, for code that hardly matters.
 set "_flags=%_flags% -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000"
 set "_flags=%_flags% -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000"
+rem Otherwise the loading of classes causes full collections, which stop the lanes.
+set "_flags=%_flags% -XX:MetaspaceSize=128m"
 
 rem Java fails to start if two garbage collectors are selected. Delayed expansion copes with quotes in the options,
 rem but would remove exclamation marks from the arguments.
