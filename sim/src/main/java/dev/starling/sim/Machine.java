@@ -22,6 +22,10 @@ final class Machine {
 
   private final MachineOptions options;
   private final long[] threadFreeNs;
+
+  /** By thread: the work for gossip that has been queued behind its last mini-batch. */
+  private final long[] queuedGossipNs;
+
   private final double slowdown;
   private long linkFreeNs;
   private long blockedUntilNs;
@@ -35,6 +39,7 @@ final class Machine {
     this.learners = learners;
     this.control = control;
     threadFreeNs = new long[threads(options, learners.length)];
+    queuedGossipNs = new long[threadFreeNs.length];
     slowdown = Math.max(1, threadFreeNs.length / options.cores());
   }
 
@@ -45,6 +50,7 @@ final class Machine {
 
   /** Queues a mini-batch that takes {@code workNs} on a whole core, and returns when it ends. */
   long compute(int learner, long workNs, long nowNs) {
+    queuedGossipNs[threadOf(learner)] = 0;
     stepNs += (long) (workNs * slowdown);
     return occupy(learner, workNs, nowNs);
   }
@@ -53,7 +59,19 @@ final class Machine {
   void gossip(int learner, double workSeconds, long nowNs) {
     long workNs = (long) (workSeconds * NS_PER_SECOND);
     gossipNs += (long) (workNs * slowdown);
+    queuedGossipNs[threadOf(learner)] += (long) (workNs * slowdown);
     occupy(learner, workNs, nowNs);
+  }
+
+  /**
+   * Returns the first time from now on at which the learner's thread can send. Frames leave before
+   * their CPU time has passed, so without a limit the exchanges could queue work faster than the
+   * thread does it, and no mini-batch would get a turn.
+   */
+  long readyNs(int learner, long nowNs) {
+    int thread = threadOf(learner);
+    long backlogNs = Math.min(queuedGossipNs[thread], threadFreeNs[thread] - nowNs);
+    return backlogNs > NodeControl.REPORT_NS ? threadFreeNs[thread] : nowNs;
   }
 
   /** Queues {@code bytes} for the link, and returns when they have left. */
@@ -94,9 +112,13 @@ final class Machine {
   }
 
   private long occupy(int learner, long workNs, long nowNs) {
-    int thread = learner % threadFreeNs.length;
+    int thread = threadOf(learner);
     threadFreeNs[thread] = Math.max(threadFreeNs[thread], nowNs) + (long) (workNs * slowdown);
     return threadFreeNs[thread];
+  }
+
+  private int threadOf(int learner) {
+    return learner % threadFreeNs.length;
   }
 
   private long linkNs(double bytes, long nowNs) {

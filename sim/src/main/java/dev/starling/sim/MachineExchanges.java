@@ -105,6 +105,11 @@ final class MachineExchanges implements AutoCloseable {
       return;
     }
     int learner = polls.poll();
+    long readyNs = machines.of(learner).readyNs(learner, nowNs);
+    if (readyNs > nowNs) {
+      pollAt(learner, readyNs);
+      return;
+    }
     MachineExchange exchange = endpoints[learner].exchange;
     exchange.poll(nowNs);
     // A learner that cannot exchange has a deadline in the past, and is polled again by follow().

@@ -93,6 +93,7 @@ final class Machines implements AutoCloseable {
   /** Counts a learner's updates, and lets its machine's controller act. */
   void onUpdates(int learner, long made, long nowNs) {
     Machine machine = of(learner);
+    machine.measured.addModels(slots[learner].learner().takeGossipedModels());
     machine.onUpdates(made, nowNs, counters);
     follow(machine, nowNs);
   }

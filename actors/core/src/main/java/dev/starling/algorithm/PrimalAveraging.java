@@ -10,22 +10,24 @@ import dev.starling.params.StateWriter;
  * mean of n models moves only as far as one model does, with less noise. This rule spends that
  * reduction on speed: each step enters the gossiped model y multiplied by a gain G ≤ n, so the mean
  * of all y moves by the sum of all steps. The optimizer works on a point x close to z, the moving
- * average of y, where its own steps keep their usual length. The learning rate of one learner
- * therefore suits any n. z is evaluated and saved.
+ * average of y, where its steps do not grow with G. The learning rate η of one learner therefore
+ * suits any n. z is evaluated and saved.
  *
- * <p>After a block of steps that has moved x by Δ, while the time t has advanced by δ:
+ * <p>After a block of steps at the rate ν·η has moved x by Δ, while the time t has advanced by δ:
  *
  * <pre>
- *  y ← y + G·Δ
- *  G ← min(n, 1 + t/(3·H))
- *  z ← z + min(1, δ/L)·(y − z),   L = min(G·H, 1 + t/4)
- *  x ← z + (y − z)/G
+ *  y ← y + (G/ν)·Δ
+ *  G ← min(n, √(1 + 4·t/H))
+ *  z ← z + min(1, δ/L)·(y − z),   L = min(G·H, 1 + t/2)
+ *  x ← z + (ν/G)·(y − z)
  * </pre>
  *
- * <p>H is the {@link #HORIZON}, and n the number of live learners. t counts the mean steps per
- * learner since the model was initialised or replaced, so that a slow learner's z keeps up with the
- * others. The terms in t are a warm-up: early gradients are large and agree, so their sum would
- * overshoot.
+ * <p>n is the number of live learners. H is the largest of the {@link #HORIZON}, the staleness in
+ * steps and 3/(1 − β), because z oscillates if steps reach it later than H. t counts the mean steps
+ * per learner since the model was initialised or replaced, so that a slow learner's z keeps up with
+ * the others. The terms in t are a warm-up: early gradients are large and agree, so their sum would
+ * overshoot. ν = (1 + β)/2 keeps plain SGD away from its limit of stability. With the momentum β,
+ * an optimizer already lags, and would oscillate at a low ν.
  *
  * <p>This is primal averaging, a form of momentum. It replaces the outer momentum of {@link
  * DiLoCo}, and needs no common model to start a round from.
@@ -42,7 +44,7 @@ public final class PrimalAveraging implements AutoCloseable {
           "horizon",
           32,
           "[8, inf)",
-          "Steps that the moving average spans per unit of gain; the gain grows by 1 in three horizons.");
+          "Steps that the moving average spans per unit of gain; raised to the staleness, and to 3/(1 - momentum).");
 
   /** Vectors as long as the model that an instance owns. */
   public static final int VECTORS = 3;
@@ -50,10 +52,12 @@ public final class PrimalAveraging implements AutoCloseable {
   /** Most steps in a block; the end of a block takes a pass over four vectors. */
   static final int BLOCK_STEPS = 8;
 
-  private static final double HORIZONS_PER_GAIN = 3;
-  private static final double LAG_PER_STEP = 0.25;
+  private static final double SQUARED_GAIN_PER_HORIZON = 4;
+  private static final double MOMENTUM_LAGS = 3;
+  private static final double LAG_PER_STEP = 0.5;
 
-  private final double horizonSteps;
+  private final double minHorizonSteps;
+  private final double rateFactor;
   private final int[] statistics;
   private final float[] statisticValues;
 
@@ -66,6 +70,9 @@ public final class PrimalAveraging implements AutoCloseable {
   /** x at the start of the block. */
   private final ParameterVector start;
 
+  /** H. */
+  private double horizonSteps;
+
   private int pendingSteps;
   private double gain = 1;
 
@@ -76,10 +83,14 @@ public final class PrimalAveraging implements AutoCloseable {
   private double startMeanSteps = Double.NaN;
 
   /**
+   * @param momentum the optimizer's β, or β₁
    * @param statistics indices of running statistics, which get neither gain nor lag; not copied
    */
-  public PrimalAveraging(AlgorithmSettings settings, int parameters, int[] statistics) {
-    horizonSteps = settings.getDouble(HORIZON);
+  public PrimalAveraging(
+      AlgorithmSettings settings, int parameters, double momentum, int[] statistics) {
+    minHorizonSteps = Math.max(settings.getDouble(HORIZON), MOMENTUM_LAGS / (1 - momentum));
+    horizonSteps = minHorizonSteps;
+    rateFactor = (1 + momentum) / 2;
     this.statistics = statistics;
     statisticValues = new float[statistics.length];
     average = ParameterVector.allocate(parameters);
@@ -95,6 +106,21 @@ public final class PrimalAveraging implements AutoCloseable {
   /** Returns x, at which the caller takes the gradient and the optimizer's step. */
   public ParameterVector point() {
     return point;
+  }
+
+  /** Returns ν, by which the caller multiplies the learning rate. */
+  public double rateFactor() {
+    return rateFactor;
+  }
+
+  /** Sets the staleness that the gossip rate or the link gives. */
+  public void expectStaleness(double steps) {
+    horizonSteps = Math.max(minHorizonSteps, steps);
+  }
+
+  /** Returns ν/G, by which x moves when y moves by 1. */
+  public double localWeight() {
+    return rateFactor / gain;
   }
 
   /** Sets x = z = y and t = 0, at the start and after y has been replaced. */
@@ -123,16 +149,16 @@ public final class PrimalAveraging implements AutoCloseable {
   public void endBlock(ParameterVector y, double meanSteps, int learners) {
     double elapsedSteps =
         Double.isNaN(startMeanSteps) ? pendingSteps : Math.max(0, meanSteps - startMeanSteps);
-    float blockGain = (float) gain;
+    float blockGain = (float) (gain / rateFactor);
     startMeanSteps = meanSteps;
     pendingSteps = 0;
     ageSteps += elapsedSteps;
-    gain = Math.min(learners, 1 + ageSteps / (HORIZONS_PER_GAIN * horizonSteps));
+    gain = Math.min(learners, Math.sqrt(1 + SQUARED_GAIN_PER_HORIZON * ageSteps / horizonSteps));
     for (int i = 0; i < statistics.length; i++) {
       statisticValues[i] = mergedStatistic(y, statistics[i]);
     }
     float rate = (float) Math.min(1, elapsedSteps / lagSteps());
-    AnchorKernels.endBlock(y, average, point, start, blockGain, rate, (float) (1 / gain));
+    AnchorKernels.endBlock(y, average, point, start, blockGain, rate, (float) localWeight());
     for (int i = 0; i < statistics.length; i++) {
       y.set(statistics[i], statisticValues[i]);
       average.set(statistics[i], statisticValues[i]);

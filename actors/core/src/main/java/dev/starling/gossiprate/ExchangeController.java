@@ -46,8 +46,14 @@ public final class ExchangeController implements NodeController {
   /** That ratio where the run {@link ControlSettings#savesCpu saves CPU time}. */
   private static final double CHEAP_GOSSIP_PER_STEP_TIME = 0.05;
 
-  /** The shortest update of such a run: its pushed models change only once in so many steps. */
+  /** The shortest update of such a run; IID data gain nothing from fresher models. */
   private static final int MIN_CHEAP_LENGTH = 8;
+
+  /**
+   * A cheap update spans at most this share of the run so far, because the models must agree
+   * whenever a time limit or early stopping ends the run.
+   */
+  private static final double MAX_LENGTH_SHARE = 0.04;
 
   /** The smallest factor on the lead, which applies within the machine. */
   private static final int MIN_LEAD_FACTOR = 2;
@@ -90,6 +96,7 @@ public final class ExchangeController implements NodeController {
   private int bits;
   private int cpuLength;
   private double effort = 1;
+  private double updatesPerLearner;
 
   /** Time since the last period with a completed exchange began. */
   private double unmeasuredSeconds = FIRST_PERIOD_NS / NS_PER_SECOND;
@@ -97,6 +104,8 @@ public final class ExchangeController implements NodeController {
   // Moving averages; rates are per second, and staleness is in configured updates.
   private double updateRate = Double.NaN;
   private double gossipTimeRatio = Double.NaN;
+  private double gossipSteps = Double.NaN;
+  private double gossipedModels = Double.NaN;
   private double staleness = Double.NaN;
   private double stalenessSeconds = Double.NaN;
   private double exchangeSeconds = Double.NaN;
@@ -159,12 +168,17 @@ public final class ExchangeController implements NodeController {
 
   private void observe(NodeMeasurements measured, double seconds) {
     updateRate = smooth(updateRate, (double) measured.updates() / hosted / seconds);
+    updatesPerLearner += (double) measured.updates() / hosted;
     linkBytesPerSecond = smooth(linkBytesPerSecond, measured.linkBytes() / seconds);
     exchangeRate = smooth(exchangeRate, measured.exchanges() / seconds);
     quantization.onEncoded(measured.encodedValues(), measured.encodingNs());
     if (measured.stepNs() > 0) {
       gossipTimeRatio =
           smooth(gossipTimeRatio, (double) cpuLength * measured.gossipNs() / measured.stepNs());
+      gossipSteps =
+          smooth(
+              gossipSteps, (double) measured.updates() * measured.gossipNs() / measured.stepNs());
+      gossipedModels = smooth(gossipedModels, (double) measured.models());
     }
     if (measured.exchanges() > 0) {
       exchangeSeconds =
@@ -190,8 +204,7 @@ public final class ExchangeController implements NodeController {
 
   private void adapt(NodeMeasurements measured) {
     double cpuNeed =
-        gossipTimeRatio
-            / (settings.savesCpu() ? CHEAP_GOSSIP_PER_STEP_TIME : MAX_GOSSIP_PER_STEP_TIME);
+        settings.savesCpu() ? cheapLength() : gossipTimeRatio / MAX_GOSSIP_PER_STEP_TIME;
     if (cpuNeed > cpuLength * (1 + HYSTERESIS) || cpuNeed < (cpuLength - 1) * (1 - HYSTERESIS)) {
       cpuLength = cpuLengthFor(cpuNeed);
     }
@@ -208,6 +221,25 @@ public final class ExchangeController implements NodeController {
         bits = MIN_BITS;
       }
     }
+  }
+
+  /**
+   * Returns the update length at which gossip would be cheap if all nodes used it; NaN until a
+   * model has been sent or mixed. The measured share of gossip would not do, because it includes
+   * the models that other nodes send: one node would fall silent, and leave its share to the
+   * others.
+   */
+  private double cheapLength() {
+    int here = neighbours.length;
+    double localShare = machines < 2 ? 1 : here < 2 ? 0 : LOCAL_SHARE;
+    double pushes = here < 2 ? 0 : StalenessLaw.harmonic(here - 1) / localShare;
+    double moves =
+        machines < 2 ? 0 : StalenessLaw.harmonic(machines - 1) * remotePairs / (1 - localShare);
+    // A push is sent and mixed. Every learner mixes a move, but only the delegate sends for it.
+    double modelsPerUpdate = (2 * pushes + moves * (1 + 1.0 / here)) / target;
+    double cost = gossipedModels > 0 ? gossipSteps / gossipedModels : Double.NaN;
+    return Math.min(
+        modelsPerUpdate * cost / CHEAP_GOSSIP_PER_STEP_TIME, MAX_LENGTH_SHARE * updatesPerLearner);
   }
 
   /** Returns the update length nearest to {@code need} that the run allows. */
@@ -229,7 +261,7 @@ public final class ExchangeController implements NodeController {
           bottleneck(cpuLength),
           false,
           Double.POSITIVE_INFINITY,
-          target);
+          Double.NaN);
     }
     int length = Math.max(cpuLength, linkLength());
     double seconds = Double.isNaN(stalenessSeconds) ? unmeasuredSeconds : stalenessSeconds;

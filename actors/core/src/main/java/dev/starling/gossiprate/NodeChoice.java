@@ -11,7 +11,8 @@ package dev.starling.gossiprate;
  * @param bottleneck why the node deviates from whole models, short updates and full speed
  * @param isSlowed whether the pace is clearly below what the learners could do
  * @param linkBudget bytes per second that the node allows itself; infinite if no limit is known
- * @param predicted the staleness in updates that {@code TwoLevelLaw} gives for the plan
+ * @param predicted the staleness in updates that {@code TwoLevelLaw} gives for the plan; NaN on a
+ *     single machine
  */
 public record NodeChoice(
     GossipPlan plan,

@@ -14,6 +14,7 @@ public final class NodeMeasurements {
   private long updates;
   private long stepNs;
   private long gossipNs;
+  private long models;
   private long blockedNs;
   private long threadNs;
   private long linkBytes;
@@ -41,6 +42,11 @@ public final class NodeMeasurements {
     this.stepNs += stepNs;
     this.gossipNs += gossipNs;
     threadNs += elapsedNs;
+  }
+
+  /** Records models that learners have sent or mixed. */
+  public void addModels(long count) {
+    models += count;
   }
 
   /** Records bytes handed to the link. */
@@ -96,6 +102,7 @@ public final class NodeMeasurements {
   /** Adds everything to {@code total}, and clears this instance. */
   public void drainTo(NodeMeasurements total) {
     total.addWork(updates, stepNs, gossipNs, threadNs);
+    total.models += models;
     total.blockedNs += blockedNs;
     total.linkBytes += linkBytes;
     total.addEncoded(encodedValues, encodingNs);
@@ -129,6 +136,10 @@ public final class NodeMeasurements {
 
   public long gossipNs() {
     return gossipNs;
+  }
+
+  public long models() {
+    return models;
   }
 
   public long blockedNs() {
@@ -183,6 +194,7 @@ public final class NodeMeasurements {
     updates = 0;
     stepNs = 0;
     gossipNs = 0;
+    models = 0;
     blockedNs = 0;
     threadNs = 0;
     linkBytes = 0;

@@ -70,6 +70,9 @@ public final class Learner implements LearnerView, AutoCloseable {
   /** Whether a completed update is waiting for its round to be mixed. */
   private boolean isInRound;
 
+  /** The models that {@link #takeGossipedModels} has reported so far. */
+  private long reportedModels;
+
   /**
    * Creates a learner with its initial model and its clocks stopped.
    *
@@ -143,6 +146,7 @@ public final class Learner implements LearnerView, AutoCloseable {
   public void onRestored(StateReader saved, long nowNs, LearnerEffects effects) {
     requireCreated();
     parts.restore(saved, nowNs);
+    reportedModels = gossipedModels();
     updates.onRestored(theta);
     resetAverage();
 
@@ -465,6 +469,17 @@ public final class Learner implements LearnerView, AutoCloseable {
    */
   public int modelDonor() {
     return parts.firstModels().donor();
+  }
+
+  /** Returns the number of models sent or mixed since the last call, for the node's controller. */
+  public long takeGossipedModels() {
+    long before = reportedModels;
+    reportedModels = gossipedModels();
+    return reportedModels - before;
+  }
+
+  private long gossipedModels() {
+    return counters.get(LearnerCounter.PUSHES_SENT) + counters.get(LearnerCounter.PUSHES_MIXED);
   }
 
   public LearnerCounters counters() {

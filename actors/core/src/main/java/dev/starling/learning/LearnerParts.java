@@ -134,7 +134,12 @@ record LearnerParts(
             .algorithm()
             .filter(AlgorithmSettings::isPrimal)
             .map(
-                values -> new PrimalAveraging(values, task.parameters(), task.runningStatistics()));
+                values ->
+                    new PrimalAveraging(
+                        values,
+                        task.parameters(),
+                        settings.optimizer().momentum(),
+                        task.runningStatistics()));
     primal.ifPresent(each -> each.resetTo(theta));
     UpdateProcess updates =
         new UpdateProcess(

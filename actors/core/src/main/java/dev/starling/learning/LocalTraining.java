@@ -93,6 +93,9 @@ final class LocalTraining implements AutoCloseable {
     }
     scheduledRate = schedule.rateAt(updates, elapsedNs);
     stepSize = scheduledRate * factor * taper;
+    if (primal != null) {
+      stepSize *= primal.rateFactor();
+    }
   }
 
   /** Returns null unless the algorithm is primal gossip. */
@@ -144,11 +147,13 @@ final class LocalTraining implements AutoCloseable {
     return anchor == null ? theta : anchor.beginStep(theta);
   }
 
-  /** See {@link DriftCorrection#onMove}. The IID partitions of primal gossip have no drift. */
+  /**
+   * See {@link DriftCorrection#onMove}. Even IID partitions drift once they have been read many
+   * times.
+   */
   void onMove(int offset, ParameterView move, double moveRate) {
-    if (primal == null) {
-      correction.onMove(offset, move, moveRate, scheduledRate);
-    }
+    correction.onMove(
+        offset, move, primal == null ? 1 : primal.localWeight(), moveRate, scheduledRate);
   }
 
   void resetCorrection() {

@@ -180,7 +180,9 @@ final class UpdateProcess implements AutoCloseable {
     gapNs = (long) (NS_PER_SECOND / plan.maxRate());
     allowedLead = (long) settings.lead() * plan.leadFactor();
     if (primal != null) {
-      rates.scaleWindow(expectedStaleness * plan.updateLength());
+      double staleness = expectedStaleness * plan.updateLength();
+      rates.scaleWindow(staleness);
+      primal.expectStaleness(staleness * settings.stepsPerUpdate());
     }
   }
 

@@ -50,6 +50,11 @@ final class Resolver {
     return choice(key).map(choice -> (T) choice.value()).orElseGet(() -> given.get(key));
   }
 
+  /** Returns whether a rule, and not the user, has given a key this value. */
+  <T> boolean derives(Key<T> key, T value) {
+    return choice(key).filter(choice -> choice.value().equals(value)).isPresent();
+  }
+
   boolean isAtSites() {
     return sites.isPresent();
   }

@@ -33,9 +33,10 @@ import java.util.stream.Stream;
 public final class RunMigration {
   /**
    * The behaviour version of new runs. Versions 4 and 5 changed only defaults; 5 introduced the
-   * exchange between machines.
+   * exchange between machines. Version 6 introduced primal gossip, and corrected two cases in which
+   * exchanges kept learners from training.
    */
-  public static final int CURRENT_VERSION = 5;
+  public static final int CURRENT_VERSION = 6;
 
   /** Precedes the behaviour version in its line. */
   public static final String VERSION_PREFIX = "behaviour-version ";
@@ -112,10 +113,27 @@ public final class RunMigration {
    */
   public static RunConfig withDefaultsOf(int version, List<String> overrides) {
     List<String> all = new ArrayList<>(overrides);
+    keepFormerAlgorithm(all);
     if (version <= 4) {
       all.add(0, "gossip.between-machines=push");
     }
     return version <= 3 ? withDefaultsOfVersion3(all) : RunConfig.load(Optional.empty(), all);
+  }
+
+  /**
+   * In an experiment, {@code auto} never means primal gossip, so that all splits share one method.
+   */
+  private static void keepFormerAlgorithm(List<String> overrides) {
+    if (resolverOf(overrides).derives(Keys.ALGORITHM, AlgorithmSettings.PRIMAL_GOSSIP)) {
+      // Of all conditions for an algorithm, only those of primal gossip include the split.
+      List<String> skewed =
+          Stream.concat(overrides.stream(), Stream.of("data.split=sorted")).toList();
+      overrides.add(AlgorithmKeys.NAME + "=" + resolverOf(skewed).get(Keys.ALGORITHM));
+    }
+  }
+
+  private static Resolver resolverOf(List<String> overrides) {
+    return new Resolver(SettingLayers.read(Optional.empty(), overrides), Optional.empty());
   }
 
   private static RunConfig withDefaultsOfVersion3(List<String> overrides) {

@@ -79,6 +79,11 @@ public record CounterTotals(long[] counts) {
     return updates == 0 ? 1 : (double) get(LaneCounter.CONTROLLED_LENGTHS) / updates;
   }
 
+  /** Returns whether controllers set the gossip between machines, which is then not uniform. */
+  public boolean isControlledBetweenMachines() {
+    return get(LaneCounter.CONTROLLED_PREDICTION_MILLIS) > 0;
+  }
+
   /** Returns the mean staleness that the nodes' controllers predicted; NaN if none was active. */
   public double controlledPrediction() {
     return get(LaneCounter.CONTROLLED_PREDICTION_MILLIS)

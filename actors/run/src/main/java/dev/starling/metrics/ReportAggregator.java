@@ -3,7 +3,6 @@ package dev.starling.metrics;
 import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
-import dev.starling.measure.LaneCounter;
 import dev.starling.measure.Lateness;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
@@ -208,7 +207,8 @@ public final class ReportAggregator {
     long updatesMin = Math.min(leastUnheard, gauges.updatesMin());
     // Under the nodes' controllers gossip is not uniform, so their own prediction applies.
     double controlled = now.totals().since(before.totals()).controlledPrediction();
-    boolean isControlled = now.totals().get(LaneCounter.CONTROLLED_UPDATES) > 0;
+    boolean isControlled = now.totals().isControlledBetweenMachines();
+    double longUpdateRate = updateRate / now.totals().since(before.totals()).updateLength();
     RunLaw amongLive = law.among(gauges.learners());
     StalenessPart staleness = sum(NodeReport::staleness, goneStaleness, StalenessPart::plus);
     double stalenessRecent = staleness.sum().meanSince(previousSum);
@@ -229,10 +229,11 @@ public final class ReportAggregator {
             .updateRate(updateRate)
             .gossipRate(gossipRate)
             .gossipRateRequired(
-                isControlled ? Double.NaN : amongLive.requiredGossipRate(updateRate))
+                isControlled ? Double.NaN : amongLive.requiredGossipRate(longUpdateRate))
             .burnInOver(isBurnInOver(staleness))
             .staleness(staleness.summary())
-            .stalenessLaw(isControlled ? controlled : amongLive.staleness(updateRate, gossipRate))
+            .stalenessLaw(
+                isControlled ? controlled : amongLive.staleness(longUpdateRate, gossipRate))
             .stalenessLocal(now.localStalenessSince(before))
             .stalenessRecent(stalenessRecent)
             .stalenessSteps(stalenessSteps)

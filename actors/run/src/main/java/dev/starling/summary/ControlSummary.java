@@ -7,8 +7,8 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 
 /**
- * The settings that the nodes' controllers chose for the gossip between machines. Means are
- * weighted by SGD steps.
+ * The settings that the nodes' controllers chose for the gossip between machines, or under primal
+ * gossip also within one. Means are weighted by SGD steps.
  *
  * @param bits mean bits per parameter of a push to another machine
  * @param stepsPerUpdate mean SGD steps per update
@@ -20,7 +20,8 @@ import dev.starling.run.RunDescription;
  *     null if no link was full
  * @param bottleneck what was scarcest for most steps: {@code bandwidth}, {@code latency}, {@code
  *     cpu} or {@code none}
- * @param exchanged true if machines exchanged in pairs; null if learners pushed between them
+ * @param exchanged true if machines exchanged in pairs; null if learners pushed between them, and
+ *     on a single machine
  * @param maxStaleness the bound of {@code gossip.max-staleness}, in SGD steps; null without one
  */
 public record ControlSummary(
@@ -75,7 +76,7 @@ public record ControlSummary(
         counted.linkBytes,
         counted.linkBudget,
         counted.bottleneck,
-        true,
+        totals.isControlledBetweenMachines() ? Boolean.TRUE : null,
         Finite.orNull(settings.maxStaleness() * run.steps().perUpdate()));
   }
 

@@ -69,7 +69,9 @@ public record GossipSummary(
     return new GossipSummary(
         measured.gossipRate(),
         hasConfiguredRate ? run.gossip().rate() : null,
-        control == null ? law.requiredGossipRate(measured.updateRate()) : Double.NaN,
+        totals.isControlledBetweenMachines()
+            ? Double.NaN
+            : law.requiredGossipRate(measured.updateRate() / totals.updateLength()),
         totals.get(LearnerCounter.PUSHES_SENT),
         totals.get(LearnerCounter.PUSHES_MIXED),
         totals.get(LearnerCounter.PUSHES_PARTIAL),

@@ -76,7 +76,7 @@ public record MeasuredStaleness(
     MeasuredWindow window = measured.window();
     StalenessSummary exact = measured.staleness();
     double controlled = measured.totals().controlledPrediction();
-    boolean isControlled = !Double.isNaN(controlled);
+    boolean isControlled = measured.totals().isControlledBetweenMachines();
     boolean ratesDiffer =
         run.clock().speeds().stream().distinct().count() > 1
             || measured.last().updatesMax() > EVEN_RATES * measured.last().updatesMin();
@@ -87,7 +87,10 @@ public record MeasuredStaleness(
         exact.p99(),
         exact.rows() == 0 ? null : (Double) (double) exact.max(),
         exact.worstHolder(),
-        isControlled ? controlled : law.staleness(measured.updateRate(), measured.gossipRate()),
+        isControlled
+            ? controlled
+            : law.staleness(
+                measured.updateRate() / measured.totals().updateLength(), measured.gossipRate()),
         ratesDiffer && !isControlled,
         run.gossip().hasTarget() ? run.gossip().stalenessTarget() : null,
         exact.coverage(),

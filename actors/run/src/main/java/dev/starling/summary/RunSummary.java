@@ -1,6 +1,7 @@
 package dev.starling.summary;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.measure.NodeOutages;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -110,14 +111,16 @@ public record RunSummary(
 
   /**
    * Returns whether the staleness is best told in SGD steps, because a link or a bound in steps
-   * limited the exchange between machines, whose updates then grow with the staleness.
+   * limited the exchange between machines, whose updates then grow with the staleness, or because
+   * primal gossip chose the length of an update.
    */
   @JsonIgnore
   public boolean isStalenessInSteps() {
     ControlSummary control = gossip == null ? null : gossip.control();
     return control != null
-        && control.usedExchange()
-        && (control.leftStalenessToLink() || control.maxStaleness() != null)
+        && (control.leftStalenessToLink()
+            || control.maxStaleness() != null
+            || (run != null && AlgorithmSettings.PRIMAL_GOSSIP.equals(run.algorithm())))
         && staleness != null
         && staleness.steps() != null;
   }

@@ -42,6 +42,7 @@ final class LaneControl {
   private long reportedNs;
   private long polledNs;
   private long updates;
+  private long models;
   private long stepNs;
   private long gossipNs;
 
@@ -74,8 +75,11 @@ final class LaneControl {
     areExchangesPlaced = false;
   }
 
-  /** Counts updates that a learner of this lane has made. */
-  void onUpdates(long made) {
+  /**
+   * Counts updates that a learner of this lane has made, and the models that it has sent or mixed.
+   */
+  void onUpdates(long made, long gossiped) {
+    models += gossiped;
     updates += made;
   }
 
@@ -105,6 +109,7 @@ final class LaneControl {
     } else {
       reportedNs = nowNs;
       updates = 0;
+      models = 0;
       readTimes();
     }
     polledNs = nowNs;
@@ -128,6 +133,8 @@ final class LaneControl {
     readTimes();
     link.measured()
         .addWork(updates, stepNs - stepBefore, gossipNs - gossipBefore, nowNs - reportedNs);
+    link.measured().addModels(models);
+    models = 0;
     NodeControl.count(link.choice(), updates, log::add);
     updates = 0;
     reportedNs = nowNs;

@@ -267,7 +267,9 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     pace.beginStep(updates);
     inputs.onStep(nowNs);
     pace.endStep();
-    run.control().onUpdates(learner.counters().get(LearnerCounter.UPDATES) - updates);
+    run.control()
+        .onUpdates(
+            learner.counters().get(LearnerCounter.UPDATES) - updates, learner.takeGossipedModels());
     settlePush();
     if (presence.isRunning()) {
       log.spendWithin(LaneCounter.STEP_NS, clock.nanoTime() - startNs);

@@ -295,7 +295,7 @@ public final class HtmlReport {
             + " its mean is r·H(n−1)/λ, so λ must grow as log n to hold it.");
     if (summary.isStalenessInSteps()) {
       paragraph(
-          "On a slow link between machines, an update grows with the staleness. The plots count"
+          "An update grows where gossip would cost too much CPU time or bandwidth. The plots count"
               + " such updates, of %s SGD steps on average."
                   .formatted(NumberFormats.fixed(summary.gossip().control().stepsPerUpdate(), 1)));
     }

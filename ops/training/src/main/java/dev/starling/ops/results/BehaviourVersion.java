@@ -29,10 +29,17 @@ public final class BehaviourVersion {
 
   /** Returns a sentence for each later correction that may make a replay of the run differ. */
   public static List<String> corrections(RunDirectory directory) {
-    if (RunMigration.version(directory.versions()) > 1) {
+    int version = RunMigration.version(directory.versions());
+    if (version > 1 && version != 5) {
       return List.of();
     }
     RunDescription.Gossip gossip = RunConfig.open(directory).describe().gossip();
+    if (version == 5) {
+      return gossip.control().exchanges() && gossip.stalenessTarget() > 1
+          ? List.of(
+              "the run has behaviour version 5; corrected since: a staleness target above 1 no longer makes learners wait for other machines")
+          : List.of();
+    }
     List<String> corrections = new ArrayList<>();
     if (gossip.algorithmName().equals("gradient-tracking")) {
       corrections.add("gradient-tracking now weights learners by the sizes of their partitions");

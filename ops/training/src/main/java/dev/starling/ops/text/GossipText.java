@@ -46,7 +46,7 @@ final class GossipText {
         NumberFormats.bytes(gossip.bytes()));
     if (gossip.control() != null && gossip.control().usedExchange()) {
       exchange(gossip.control());
-    } else if (gossip.control() != null) {
+    } else if (gossip.control() != null && gossip.control().linkBytes() > 0) {
       lines.add("network", "%s", control(gossip.control()));
     } else if (gossip.isHeldBack()) {
       lines.add(

@@ -69,11 +69,11 @@ final class StalenessText {
   }
 
   private static String inUpdates(MeasuredStaleness staleness) {
-    return "%s%s updates%s%s"
+    return "%s%s%s updates%s"
         .formatted(
+            steps(staleness),
             NumberFormats.fixed(staleness.mean(), 3),
             staleness.se() == null ? "" : " ± " + NumberFormats.fixed(staleness.se(), 3),
-            steps(staleness),
             law(staleness));
   }
 
@@ -102,7 +102,7 @@ final class StalenessText {
   private static String steps(MeasuredStaleness staleness) {
     boolean differs =
         staleness.steps() != null && Math.abs(staleness.steps() - staleness.mean()) > 1e-3;
-    return differs ? " or " + NumberFormats.fixed(staleness.steps(), 2) + " SGD steps" : "";
+    return differs ? NumberFormats.fixed(staleness.steps(), 2) + " SGD steps or " : "";
   }
 
   private static String law(MeasuredStaleness staleness) {
