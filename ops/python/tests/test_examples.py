@@ -34,9 +34,11 @@ def test_the_resnet_learns(example, group):
 
 def test_the_comparison_runs_every_method_and_large_batch_equals_ddp(example):
     methods = ["ddp", "large-batch", "powersgd", "post-local,period=2", "diloco,period=2", "starling"]
-    output = example("compare.py", "--steps", "6", "--width", "16", *methods)
+    output = example("compare.py", "--steps", "30", "--width", "16", *methods)
     losses = {line["run"]: line["loss"] for line in map(json.loads, re.findall(r"(?m)^\{.*", output))}
     assert list(losses) == methods
-    assert all(loss < 4.8 for loss in losses.values())
+    # The untrained model has 4.9, and DDP reaches 3.0. DiLoCo reaches 3.9 with so short a period.
+    assert losses.pop("diloco,period=2") < 4.3
+    assert max(losses.values()) < 3.5, losses
     # Both are rounded to four decimals, and sum the gradients in another order.
     assert losses["large-batch"] == pytest.approx(losses["ddp"], abs=0.001)

@@ -44,7 +44,8 @@ class RunOverNodesTest {
         ClusterNode third = TestRun.startStanding(cluster, "third", first);
         ClusterClient client = clientOf(third)) {
       TestRun.awaitNodes(client, 3);
-      client.submit(paced("over-three", 200), run.events::add);
+      // At a low rate, scheduling delays add little to the staleness.
+      client.submit(paced("over-three", 40, 5), run.events::add);
       RunResult result = TestRun.resultOf(run.awaitEnd());
 
       assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
@@ -55,9 +56,10 @@ class RunOverNodesTest {
       assertThat(result.test())
           .hasSize(LEARNERS)
           .extracting(LearnerScore::updates)
-          .containsOnly(200L);
-      assertThat(result.progress().totals().get(LearnerCounter.UPDATES)).isEqualTo(200L * LEARNERS);
-      assertThat(result.progress().staleness().mean()).isBetween(0.1, 5.0);
+          .containsOnly(40L);
+      assertThat(result.progress().totals().get(LearnerCounter.UPDATES)).isEqualTo(40L * LEARNERS);
+      // The target is 1, and the standard error about 0.1.
+      assertThat(result.progress().staleness().mean()).isBetween(0.6, 2.0);
       Map<Integer, float[]> models = new TreeMap<>();
       client.readModels(result, models::put);
       assertThat(models).hasSize(LEARNERS);
@@ -166,7 +168,11 @@ class RunOverNodesTest {
   }
 
   private static RunDescription paced(String id, long updates) {
+    return paced(id, updates, 40);
+  }
+
+  private static RunDescription paced(String id, long updates, double rate) {
     return TestRun.describe(
-        id, LEARNERS, "digits", new RunDescription.Limits(updates, 0, 0, 0), TestRun.paced(40));
+        id, LEARNERS, "digits", new RunDescription.Limits(updates, 0, 0, 0), TestRun.paced(rate));
   }
 }
