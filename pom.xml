@@ -25,13 +25,17 @@
 
   <properties>
     <!-- The tier of tests to run, as a JUnit tag expression, and when; see the profiles. -->
-    <test.tags>!system</test.tags>
+    <test.tags>!system &amp; !compute &amp; !long</test.tags>
     <test.phase>test</test.phase>
+    <!-- A class can have tests in several tiers, so each tier has its own directory of reports. -->
+    <test.reports>surefire-reports</test.reports>
     <!-- Tests of clusters wait more than they work: two classes at a time, in two processes. -->
     <test.processes>2</test.processes>
     <!-- Half of the CPU time where nodes start often and compute little; processes that such tests start take them
          over. Long computations need the slower compiler. -->
-    <short.lived.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</short.lived.jvm.flags>
+    <short.lived.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${driver.jvm.flags}</short.lived.jvm.flags>
+    <!-- The launcher's JIT thresholds. A media driver inherits these from its node, but not TieredStopAtLevel. -->
+    <driver.jvm.flags>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</driver.jvm.flags>
     <!-- Two JVMs share the cores, which leaves none for a concurrent collector. -->
     <test.jvm.flags>-XX:+UseSerialGC -Xms512m</test.jvm.flags>
     <!-- Bytecode verification slows every start. The tests of the archive and the wheel keep it. -->
@@ -466,6 +470,7 @@
               <include>**/*IT.java</include>
             </includes>
             <groups>${test.tags}</groups>
+            <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
             <!-- Packages are few and their names fixed: the longest classes happen to come first so. -->
             <runOrder>reversealphabetical</runOrder>
             <environmentVariables>
@@ -724,7 +729,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Dtest=NAME: runs the named tests, whatever their module and tier. -->
+      <!-- mvn verify -Dtest=NAME: runs the named tests, whatever their module. Long ones need -P long. -->
       <id>named-tests</id>
       <activation>
         <property>
@@ -732,7 +737,7 @@
         </property>
       </activation>
       <properties>
-        <test.tags>any() | none()</test.tags>
+        <test.tags>!long</test.tags>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
@@ -779,11 +784,21 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -P system: runs the tests with @Tag("system"), and no others. -->
+      <!-- mvn verify -P system: runs the tests with @Tag("system") or @Tag("compute"), and no others. -->
       <id>system</id>
       <properties>
-        <test.tags>system</test.tags>
+        <test.tags>(system | compute) &amp; !long</test.tags>
+        <test.reports>system-reports</test.reports>
         <!-- After packaging, because some of them unpack the archive. -->
+        <test.phase>integration-test</test.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -P long: runs the tests with @Tag("long"), and no others. -->
+      <id>long</id>
+      <properties>
+        <test.tags>long</test.tags>
+        <test.reports>long-reports</test.reports>
         <test.phase>integration-test</test.phase>
       </properties>
     </profile>

@@ -66,7 +66,19 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>allocation</excludedGroups>
+              <excludedGroups>allocation | rsa</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Generates many RSA keys, which takes seconds each without the C2 compiler's intrinsics. -->
+            <id>rsa</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>rsa &amp; (${test.tags})</groups>
+              <forkCount>2</forkCount>
+              <argLine>${starling.jvm.flags} ${unverified.jvm.flags} -XX:+UseSerialGC</argLine>
             </configuration>
           </execution>
           <execution>

@@ -105,6 +105,9 @@
                   <directory>${dist.directory}/lib</directory>
                 </fileset>
                 <fileset>
+                  <directory>${project.build.directory}/class-archive-run</directory>
+                </fileset>
+                <fileset>
                   <directory>${project.build.directory}</directory>
                   <includes>
                     <include>*-${platform.name}.${archive.format}</include>
@@ -217,30 +220,68 @@
     <profile>
       <id>system</id>
       <properties>
-        <!-- Nodes in network namespaces need both cores to meet their timeouts. -->
+        <!-- Tests that measure rates or staleness in real time need both cores. -->
         <test.processes>1</test.processes>
+        <test.jar>${dist.directory}/starling-ops.jar</test.jar>
+        <test.class.archive>${project.build.directory}/test-jvms.jsa</test.class.archive>
       </properties>
       <build>
         <plugins>
           <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- One class data archive for the JVMs that tests start; see StarlingJvm. -->
+                <id>class-archive</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <commandlineArgs>${starling.jvm.flags} ${short.lived.jvm.flags} -Djava.awt.headless=true -Xlog:disable "-XX:ArchiveClassesAtExit=${test.class.archive}" -cp "${test.jar}${path.separator}${dist.directory}/lib/*" dev.starling.ops.Starling train --quiet --learners 2 --data digits --model softmax --updates 1 --no-bounds --out target/class-archive-run</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <starling.test.jar>${test.jar}</starling.test.jar>
+                <starling.test.class.archive>${test.class.archive}</starling.test.class.archive>
+              </systemPropertyVariables>
+            </configuration>
             <executions>
               <execution>
                 <id>default-test</id>
                 <configuration>
-                  <excludedGroups>concurrent</excludedGroups>
+                  <excludedGroups>concurrent | paired</excludedGroups>
                 </configuration>
               </execution>
               <execution>
-                <!-- Classes with @Tag("concurrent") assert nothing that depends on speed, so two run at a time. -->
+                <!-- Classes with @Tag("concurrent") assert nothing that depends on speed, so three run at a time. -->
                 <id>concurrent</id>
                 <phase>integration-test</phase>
                 <goals>
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <groups>concurrent &amp; system</groups>
+                  <groups>concurrent &amp; (${test.tags})</groups>
+                  <forkCount>3</forkCount>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Classes with @Tag("paired") have timeouts to meet but mostly wait, so two run at a time. -->
+                <id>paired</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>paired &amp; (${test.tags})</groups>
                   <forkCount>2</forkCount>
                 </configuration>
               </execution>

@@ -88,7 +88,7 @@ class MessageFuzzTest {
   }
 
   @Test
-  @Tag("system")
+  @Tag("long")
   void shouldReadAMessageOrRefuseItInALongRun() {
     assertReadOrRefused(MESSAGES);
   }

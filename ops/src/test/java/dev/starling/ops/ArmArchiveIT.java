@@ -14,9 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the archive for linux-arm64 under qemu, as {@code .ci/run} prepares it. */
-@Tag("system")
-@Tag("concurrent")
+/** Runs the archive for linux-arm64 under qemu, as {@code .ci/run --long} prepares it. */
+@Tag("long")
 class ArmArchiveIT {
   private static final String JAVA_VARIABLE = "ARM64_JAVA_HOME";
 

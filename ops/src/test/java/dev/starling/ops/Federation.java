@@ -164,13 +164,7 @@ final class Federation implements AutoCloseable {
 
   /** Starts a site in a process of its own, which the caller must end. */
   Process spawn(String site, String... options) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JvmFlags.inherited());
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    command.addAll(
-        List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", classPath, Starling.class.getName()));
+    List<String> command = StarlingJvm.command("-Xmx256m");
     command.addAll(nodeCommand(site, options));
     return new ProcessBuilder(command)
         .redirectErrorStream(true)

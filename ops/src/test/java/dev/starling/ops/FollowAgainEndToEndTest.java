@@ -16,7 +16,6 @@ import dev.starling.summary.RunSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A run on a standing cluster whose submitter, a process of its own, is killed. */
 @Tag("system")
+@Tag("concurrent")
 class FollowAgainEndToEndTest {
   private static final int LEARNERS = 4;
 
@@ -123,12 +123,8 @@ class FollowAgainEndToEndTest {
   }
 
   private Process submit(ClusterNode node, Path out) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JvmFlags.inherited());
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    command.addAll(List.of("-Xmx256m", "-cp", classPath, "dev.starling.ops.Starling", "train"));
+    List<String> command = StarlingJvm.command("-Xmx256m");
+    command.add("train");
     command.addAll(List.of("--cluster", node.address(), "--cluster-name", cluster));
     command.addAll(
         List.of("--learners", "4", "--data", "digits", "--model", "softmax", "--split", "iid"));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sites join, leave and return while a run is in progress. */
 @Tag("system")
+@Tag("concurrent")
 class LivingFederationTest {
   @TempDir private Path folder;
 

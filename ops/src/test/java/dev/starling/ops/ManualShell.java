@@ -11,8 +11,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Runs the commands of the manual in bash, with this build as {@code starling}. Each method returns
@@ -69,21 +67,11 @@ record ManualShell(Path folder) {
 
   /** Returns the directory of the launcher. */
   private Path writeLauncher() throws IOException {
-    List<String> words = new ArrayList<>();
-    words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    words.addAll(JvmFlags.inherited());
     // The file of these counters is named after the process id, which is not unique in a namespace.
-    words.add("-XX:-UsePerfData");
-    words.addAll(List.of("-cp", absoluteClassPath(), Starling.class.getName()));
+    List<String> words = StarlingJvm.command("-XX:-UsePerfData");
     Path launcher = Files.createDirectories(folder.resolve("bin")).resolve("starling");
     Files.writeString(launcher, "#!/bin/sh\nexec '" + String.join("' '", words) + "' \"$@\"\n");
     Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
     return launcher.getParent();
-  }
-
-  private static String absoluteClassPath() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .map(entry -> new File(entry).getAbsolutePath())
-        .collect(Collectors.joining(File.pathSeparator));
   }
 }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node in a process of its own, started and stopped in a row at the same ports. */
 @Tag("system")
+@Tag("concurrent")
 class NodeStartsAndStopsTest {
   private static final int TIMES = 4;
   private static final long TIMEOUT_SECONDS = 120;
@@ -68,12 +69,8 @@ class NodeStartsAndStopsTest {
   }
 
   private static Process start(int port, Path driver, Path log) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JvmFlags.inherited());
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    command.addAll(List.of("-Xmx256m", "-cp", classPath, "dev.starling.ops.Starling", "node"));
+    List<String> command = StarlingJvm.command("-Xmx256m");
+    command.add("node");
     command.addAll(List.of("--bind", "127.0.0.1", "--port", Integer.toString(port)));
     command.addAll(List.of("--lanes", "1", "--aeron-directory", driver.toString()));
     return new ProcessBuilder(command)

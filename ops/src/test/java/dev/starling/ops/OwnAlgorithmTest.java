@@ -13,10 +13,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs users' algorithms as docs/own-algorithm.md describes them. */
+@Tag("system")
+@Tag("concurrent")
 class OwnAlgorithmTest {
   @TempDir Path folder;
 

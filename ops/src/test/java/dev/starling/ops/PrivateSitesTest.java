@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs among sites whose policies have a privacy budget. */
+@Tag("system")
+@Tag("concurrent")
 class PrivateSitesTest {
   private static final double DELTA = 1e-4;
   private static final String BUDGET = "privacy { epsilon = 4, delta = 1e-4 }\n";
@@ -115,7 +117,6 @@ class PrivateSitesTest {
   }
 
   @Test
-  @Tag("system")
   void shouldHaveCountedEveryStepWhenASiteIsKilledAndReturns() throws Exception {
     Files.writeString(folder.resolve("schema.json"), SCHEMA);
     Process process = null;

@@ -62,15 +62,7 @@ class RecordedKernelsTest {
   }
 
   private String starling(int exitCode, String kernels, String arguments) throws Exception {
-    ProcessBuilder java =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-            "-XX:TieredStopAtLevel=1",
-            "-Djava.awt.headless=true",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Starling.class.getName());
+    ProcessBuilder java = new ProcessBuilder(StarlingJvm.command("-Djava.awt.headless=true"));
     java.command().addAll(List.of(arguments.split(" ", -1)));
     java.environment().put(OpenBlas.VARIABLE, kernels);
     Process process = java.directory(folder.toFile()).redirectErrorStream(true).start();

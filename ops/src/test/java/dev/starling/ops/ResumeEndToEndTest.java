@@ -11,17 +11,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run in a process of its own that is killed, and goes on here. */
+@Tag("system")
+@Tag("concurrent")
 class ResumeEndToEndTest {
   private static final int LEARNERS = 4;
 
@@ -119,10 +121,8 @@ class ResumeEndToEndTest {
       animals.append(i % 7 + "," + i % 5 + List.of(",cat\n", ",dog\n", ",horse\n").get(i % 3));
     }
     Path data = Files.writeString(out.resolveSibling("animals.csv"), animals);
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JvmFlags.inherited());
-    command.addAll(List.of("-Xmx512m", "-cp", classPath(), "dev.starling.ops.Starling", "train"));
+    List<String> command = StarlingJvm.command("-Xmx512m");
+    command.add("train");
     command.addAll(List.of("--learners", "4", "--data", data.toString(), "--model", "softmax"));
     command.addAll(List.of("--updates", Long.toString(updates), "--update-rate", "30"));
     command.addAll(List.of("--no-bounds", "--quiet", "--out", out.toString()));
@@ -131,10 +131,6 @@ class ResumeEndToEndTest {
         .redirectErrorStream(true)
         .redirectOutput(out.resolveSibling("log").toFile())
         .start();
-  }
-
-  private static String classPath() {
-    return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 
   /**

@@ -124,12 +124,8 @@ class RoundsOnNodesTest {
   }
 
   private Process startElsewhere(String address) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JvmFlags.inherited());
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    command.addAll(List.of("-Xmx512m", "-cp", classPath, "dev.starling.ops.Starling", "node"));
+    List<String> command = StarlingJvm.command("-Xmx512m");
+    command.add("node");
     command.addAll(List.of("--bind", "127.0.0.1", "--port", "0", "--data-port", "0"));
     command.addAll(List.of("--lanes", "1", "--aeron-directory", folder.toString()));
     command.addAll(List.of("--cluster-name", cluster, "--join", address));

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * alice, but not bob.
  */
 @Tag("system")
+@Tag("concurrent")
 class SiteAdmissionTest {
   private static final String POLICY = "submitters = [alice], min-sites = 2";
   private static final List<String> LONG_RUN =

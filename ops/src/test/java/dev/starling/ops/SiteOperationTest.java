@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The events in the life of a site that its owner causes or sees. */
 @Tag("system")
+@Tag("concurrent")
 class SiteOperationTest {
   private static final String PAIRS = "min-sites = 2\n";
   private static final String[] LONG_RUN = {"--target", "ill", "--seconds", "600"};

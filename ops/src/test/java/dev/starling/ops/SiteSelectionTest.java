@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * different versions. Site d allows no logistic model, and e trains with a and b only.
  */
 @Tag("system")
+@Tag("concurrent")
 class SiteSelectionTest {
   /** The run lasts longer than the interval at which its sites invite others. */
   private static final String RUN = "--target ill --updates 150 --update-rate 100 ";

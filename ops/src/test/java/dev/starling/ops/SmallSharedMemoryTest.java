@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs commands as on a server with 64 cores, in a mount namespace whose /dev/shm has 1 GiB. */
 @Tag("system")
+@Tag("concurrent")
 class SmallSharedMemoryTest {
   private static final long TIMEOUT_SECONDS = 300;
   private static final List<String> NAMESPACE =
@@ -46,13 +47,7 @@ class SmallSharedMemoryTest {
   }
 
   private static List<String> starling(String arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JvmFlags.inherited());
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    command.addAll(List.of("-XX:ActiveProcessorCount=64", "-Xmx512m", "-cp", classPath));
-    command.add(Starling.class.getName());
+    List<String> command = StarlingJvm.command("-XX:ActiveProcessorCount=64", "-Xmx512m");
     command.addAll(List.of(arguments.split(" ", -1)));
     return command;
   }

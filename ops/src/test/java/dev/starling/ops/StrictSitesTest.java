@@ -29,6 +29,7 @@ import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * evaluation and is where markers are planted, and {@code c} releases no scores and accepts runs
  * from alice only.
  */
+@Tag("system")
+@Tag("concurrent")
 class StrictSitesTest {
   private static final List<String> SITES = List.of("a", "b", "c");
   private static final String MARKER = "Zq7marker";

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Types the one-machine commands of docs/tutorial-table.md into a shell. */
 @Tag("system")
+@Tag("concurrent")
 class TableTutorialTest {
   private static final String LAN_HEADING = "\n## Train on a LAN\n";
 

@@ -87,7 +87,7 @@ class AnchoredGossipTest {
         "run.learners=4 virtual.bursts=[0.5,0.5] data.split=sorted",
         "run.learners=16 virtual.bursts=[0.5,0.5] data.split=sorted clock.lead=8 run.updates=800"
       })
-  @Tag("system")
+  @Tag("compute")
   void shouldLearnOnMoreMachinesThatRunAlternately(String machines) {
     assertLearnsAlternately(machines);
   }

@@ -8,6 +8,7 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.random.RandomStream;
 import dev.starling.summary.ControlSummary;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The default between simulated machines: the paired exchange with drift correction. Spaces
  * separate the keys, so churn events are written with tabs.
  */
+@Tag("compute")
 class MachineExchangesTest {
   private static final double SECONDS = 2;
   private static final double STEPS_PER_SECOND = 1000;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulated machines, and their pacing controllers in the closed loop. */
+@Tag("compute")
 class MachinesTest {
   /** A tiny model, whose pushes cost as much as those of the default one. */
   private static final String TINY =
@@ -38,7 +39,7 @@ class MachinesTest {
 
   @ParameterizedTest
   @MethodSource("furtherSeeds")
-  @Tag("system")
+  @Tag("long")
   void shouldHoldTheTargetAndTheAmountOfWorkInFurtherRandomClusters(int seed) {
     shouldHoldTheTargetAndTheAmountOfWorkInARandomCluster(seed);
   }

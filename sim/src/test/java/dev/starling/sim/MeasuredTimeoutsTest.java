@@ -3,11 +3,13 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.learning.message.LearnerCounter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Timeouts follow the round trip: loss costs little time, and slowness causes few duplicates. */
+@Tag("compute")
 class MeasuredTimeoutsTest {
   private static final String RUN =
       "run.seed=3 run.learners=8 run.updates=150 data.source=digits steps.batch=4"

@@ -10,10 +10,12 @@ import dev.starling.summary.RunSummary;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The opportunistic schemes as a configuration asks for them; closed forms of our own. */
+@Tag("compute")
 class OpportunisticRunTest {
   private static final int LEARNERS = 8;
   private static final double UPDATE_RATE = 10;

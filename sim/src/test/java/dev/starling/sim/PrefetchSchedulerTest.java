@@ -11,6 +11,7 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.run.Latency;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class PrefetchSchedulerTest {
     "latency, 41223216f30a3a16",
     "churn, bd3a199a9fa38b0e"
   })
+  @Tag("compute")
   void shouldChangeNothingOfARun(String with, String traceHash) {
     LearnerSettings settings =
         BowlCluster.paced(1)

@@ -24,7 +24,7 @@ class ScheduleFuzzTest {
   }
 
   @Test
-  @Tag("system")
+  @Tag("long")
   void shouldHoldItsInvariantsInALongRun() {
     checkSchedules(SCHEDULES);
   }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.summary.RunEnd;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs under {@code run.updates = auto}, with the default seed 7. */
+@Tag("compute")
 class SharedLimitTest {
   private static final String RUN =
       "algorithm.name=anchored-gossip data.source=synthetic:linear run.model=linear data.split=iid ";

@@ -3,11 +3,13 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each algorithm must differ from its nearest sibling by more than rounding. */
+@Tag("compute")
 class SiblingAlgorithmsTest {
   private static final String RUN =
       "run.seed=3 run.learners=7 run.updates=110 data.source=digits data.split=sorted"

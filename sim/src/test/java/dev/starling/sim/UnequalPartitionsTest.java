@@ -12,6 +12,7 @@ import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Half of the learners have the optimum 1 and nine times the samples of the others, whose optimum
  * is 0. The pooled loss has its minimum at 0.9; equal weights would give 0.5.
  */
+@Tag("compute")
 class UnequalPartitionsTest {
   private static final long SEED = 5;
   private static final int LEARNERS = 4;

@@ -15,11 +15,13 @@ import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.run.Latency;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The host in virtual time against the law S = r·H(n−1)/λ and what follows from it. */
+@Tag("compute")
 class VirtualLawTest {
   private static final long SEED = 20240419;
 

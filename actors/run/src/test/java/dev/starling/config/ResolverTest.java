@@ -105,13 +105,14 @@ class ResolverTest {
 
   @ParameterizedTest
   @MethodSource("sources")
+  @Tag("compute")
   void shouldChangeNothingWhenAKeyIsStatedAtItsResolvedValue(String data) throws IOException {
     assertStatingChangesNothing(data, 0, QUICK_RUNS_PER_DATA);
   }
 
   @ParameterizedTest
   @MethodSource("sources")
-  @Tag("system")
+  @Tag("long")
   void shouldChangeNothingInFurtherRandomRuns(String data) throws IOException {
     assertStatingChangesNothing(data, QUICK_RUNS_PER_DATA, RUNS_PER_DATA);
   }

@@ -13,6 +13,7 @@ import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.random.RandomStream;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * How fast push gossip pulls models together, and where learners settle between their own optimum
  * and the others': exact values of our own derivation.
  */
+@Tag("compute")
 class MixingDynamicsTest {
   private static final long SEED = 97;
   private static final int DIMENSIONS = 7;

@@ -10,11 +10,13 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.measure.StalenessSummary;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The learner against the law of staleness: S = r·H(n−1)/λ on the complete graph. */
+@Tag("compute")
 class StalenessInVirtualTimeTest {
   private static final long SEED = 20240419;
 

@@ -7,10 +7,12 @@ import dev.starling.version.Origins;
 import java.util.Random;
 import org.assertj.core.data.Offset;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes that each hold some of the learners measure together what one with all would measure. */
+@Tag("compute")
 class StalenessAcrossNodesTest {
   private static final Offset<Double> ROUNDING = within(1e-9);
 

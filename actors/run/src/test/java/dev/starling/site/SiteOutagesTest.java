@@ -17,10 +17,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Outages of known kinds, in virtual time. A run takes about 20 s unless it has to wait. */
+@Tag("compute")
 class SiteOutagesTest {
   private static final int UPDATES = 80;
 

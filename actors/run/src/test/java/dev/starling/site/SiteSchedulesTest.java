@@ -30,14 +30,15 @@ class SiteSchedulesTest {
   }
 
   @Test
+  @Tag("compute")
   void shouldKeepItsPromisesInThirtySchedules() {
     check(0, 30);
 
-    assertThat(ends).containsKeys("model", "reason");
+    assertThat(ends).containsKeys("model", "reason", "refused", "joined later");
   }
 
   @Test
-  @Tag("system")
+  @Tag("long")
   void shouldKeepItsPromisesInAThousandSchedules() {
     check(1000, 1000);
 

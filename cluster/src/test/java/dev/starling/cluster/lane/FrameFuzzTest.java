@@ -59,7 +59,7 @@ class FrameFuzzTest {
 
   @ParameterizedTest
   @MethodSource("ways")
-  @Tag("system")
+  @Tag("long")
   void shouldKeepThetaWholeInALongRun(String way) {
     assertThetaStaysWhole(way, FRAMES);
   }

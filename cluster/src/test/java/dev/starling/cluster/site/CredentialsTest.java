@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("rsa")
 class CredentialsTest {
   private static final SiteRequest REQUEST =
       SiteRequest.of("run", Map.of("run.model", "logistic"), List.of());

@@ -14,11 +14,13 @@ import java.time.Instant;
 import java.util.Base64;
 import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("rsa")
 class CertificateAuthorityTest {
   private static final Subject NORTH = new Subject("north", Role.SITE);
   private static final Duration YEAR = Duration.ofDays(365);

@@ -2,13 +2,12 @@ package dev.starling.ops.lan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.ops.JvmFlags;
+import dev.starling.ops.StarlingJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -32,17 +31,12 @@ final class LanJvm implements AutoCloseable {
   }
 
   /**
-   * Starts a JVM with this one's Java and class path.
+   * Starts Starling on a machine.
    *
    * @param log is written anew
    */
   static LanJvm start(Lan lan, int machine, Path log, List<String> arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JvmFlags.inherited());
-    command.add("-Xmx256m");
-    command.addAll(List.of("-Djava.awt.headless=true", "-cp", classPath()));
-    command.add("dev.starling.ops.Starling");
+    List<String> command = StarlingJvm.command("-Xmx256m", "-Djava.awt.headless=true");
     command.addAll(arguments);
     try {
       Process process =
@@ -56,10 +50,6 @@ final class LanJvm implements AutoCloseable {
     } catch (IOException fault) {
       throw new UncheckedIOException(fault);
     }
-  }
-
-  private static String classPath() {
-    return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 
   boolean isAlive() {

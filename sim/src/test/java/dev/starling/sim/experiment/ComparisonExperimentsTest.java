@@ -12,10 +12,12 @@ import dev.starling.sim.trial.VirtualTrials;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("compute")
 class ComparisonExperimentsTest {
   @Test
   void shouldRunEveryArmOfTheShortlistAndCompressOnWeakLinksWherePossible() {

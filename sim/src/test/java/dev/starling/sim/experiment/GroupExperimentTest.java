@@ -47,7 +47,7 @@ class GroupExperimentTest {
     assertThat(measured.get(GroupFigure.STALENESS)).isCloseTo(target, within(0.2 * target));
   }
 
-  @Tag("system")
+  @Tag("compute")
   @ParameterizedTest(name = "{0} members, target {1}")
   @CsvSource({"16, 8", "16, 32", "64, 4", "64, 8", "64, 32"})
   void shouldKeepTheStalenessOfALargeGroupNearItsTarget(int members, int target)

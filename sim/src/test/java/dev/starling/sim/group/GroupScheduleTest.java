@@ -34,12 +34,13 @@ class GroupScheduleTest {
   }
 
   @Test
+  @Tag("compute")
   void shouldKeepItsPromisesUnderAnySchedule() {
     checkSchedules(SCHEDULES / 10);
   }
 
   @Test
-  @Tag("system")
+  @Tag("long")
   void shouldKeepItsPromisesInALongRun() {
     checkSchedules(SCHEDULES);
   }

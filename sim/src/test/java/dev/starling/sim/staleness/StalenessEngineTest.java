@@ -111,14 +111,14 @@ class StalenessEngineTest {
     "own-model, 1000, 1000, 8, .999",
     "last-updater, 1000, 0, 20, 1.083"
   })
-  @Tag("system")
+  @Tag("compute")
   void shouldMeetTheMeanStalenessOfTheSchemeWithAThousandLearners(
       String scheme, int n, double rate, double duration, double mean) {
     shouldMeetTheMeanStalenessOfTheScheme(scheme, n, rate, duration, mean);
   }
 
   @Test
-  @Tag("system")
+  @Tag("compute")
   void shouldAgeWithEachHopByItsDelayAmongTenThousandLearners() {
     shouldAgeWithEachHopByItsDelay(10_000, 1.827, 2);
   }

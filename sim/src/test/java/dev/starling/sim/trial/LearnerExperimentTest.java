@@ -11,11 +11,13 @@ import dev.starling.sim.experiment.TrialPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The figures of learners in virtual time, beside the closed forms that stand beside them. */
+@Tag("compute")
 class LearnerExperimentTest {
   private static final long SEED = 3;
   private static final int REPEATS = 60;

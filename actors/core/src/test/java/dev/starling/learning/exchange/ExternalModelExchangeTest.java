@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.learning.exchange.FakeMachines.Member;
 import dev.starling.learning.message.LearnerCounter;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The parts of a {@link MachineExchange} that the members of a group use, and runs do not. */
+@Tag("compute")
 class ExternalModelExchangeTest {
   private static final double ROUNDING = 1e-5;
 

@@ -3,7 +3,7 @@ package dev.starling.learning.round;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the tests of {@link RoundsChaosTest} over all seeds. */
-@Tag("system")
+@Tag("long")
 class LongRoundsChaosTest extends RoundsChaosTest {
   @Override
   int schedules() {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * 1/3, f_i(x) = (x − i)²/2, so that the common optimum is 2, from x = 0. The expected values were
  * computed from the formulas, apart from this code.
  */
+@Tag("compute")
 class RoundsTest {
   @TempDir private Path directory;
 

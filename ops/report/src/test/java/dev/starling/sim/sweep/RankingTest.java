@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the comparison of algorithms at a size that tests the ranking, not the algorithms. */
+@Tag("compute")
 class RankingTest {
   private static final List<String> SMALL =
       List.of(

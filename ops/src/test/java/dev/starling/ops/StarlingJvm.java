@@ -1,0 +1,45 @@
+package dev.starling.ops;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Builds the command that starts Starling in a child JVM. The system tier runs the packaged jars
+ * with the class data archive that its Maven profile writes; other tiers use the tests' class path.
+ */
+public final class StarlingJvm {
+  private static final String ARCHIVE = System.getProperty("starling.test.class.archive");
+  private static final String PACKAGED_JAR = System.getProperty("starling.test.jar");
+
+  private StarlingJvm() {}
+
+  /** Returns a mutable command, to which the caller appends the arguments of {@code starling}. */
+  public static List<String> command(String... jvmFlags) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(JvmFlags.inherited());
+    command.addAll(List.of(jvmFlags));
+    if (ARCHIVE == null) {
+      command.addAll(List.of("-cp", testClassPath()));
+    } else {
+      command.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds*=off"));
+      command.addAll(List.of("-cp", packagedClassPath()));
+    }
+    command.add(Starling.class.getName());
+    return command;
+  }
+
+  private static String packagedClassPath() {
+    return PACKAGED_JAR + File.pathSeparator + Path.of(PACKAGED_JAR).resolveSibling("lib") + "/*";
+  }
+
+  private static String testClassPath() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .map(entry -> new File(entry).getAbsolutePath())
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+}
