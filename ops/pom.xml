@@ -220,7 +220,7 @@
     <profile>
       <id>system</id>
       <properties>
-        <!-- Tests that measure rates or staleness in real time need both cores. -->
+        <!-- Clusters of several processes need both cores to meet their timeouts. -->
         <test.processes>1</test.processes>
         <test.jar>${dist.directory}/starling-ops.jar</test.jar>
         <test.class.archive>${project.build.directory}/test-jvms.jsa</test.class.archive>
@@ -258,11 +258,11 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
-                  <excludedGroups>concurrent | paired</excludedGroups>
+                  <excludedGroups>concurrent</excludedGroups>
                 </configuration>
               </execution>
               <execution>
-                <!-- Classes with @Tag("concurrent") assert nothing that depends on speed, so three run at a time. -->
+                <!-- Classes with @Tag("concurrent") assert nothing that depends on speed, so two run at a time. -->
                 <id>concurrent</id>
                 <phase>integration-test</phase>
                 <goals>
@@ -270,18 +270,6 @@
                 </goals>
                 <configuration>
                   <groups>concurrent &amp; (${test.tags})</groups>
-                  <forkCount>3</forkCount>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- Classes with @Tag("paired") have timeouts to meet but mostly wait, so two run at a time. -->
-                <id>paired</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <groups>paired &amp; (${test.tags})</groups>
                   <forkCount>2</forkCount>
                 </configuration>
               </execution>

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs commands as on a server with 64 cores, in a mount namespace whose /dev/shm has 1 GiB. */
 @Tag("system")
-@Tag("concurrent")
 class SmallSharedMemoryTest {
   private static final long TIMEOUT_SECONDS = 300;
   private static final List<String> NAMESPACE =

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  * same.
  */
 @Tag("system")
-@Tag("paired")
 class LanFailureTest {
   private static final int MAX_STATUS_ASKED = 20;
   private static final int LEARNERS = 12;
