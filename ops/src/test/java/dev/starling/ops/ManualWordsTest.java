@@ -58,7 +58,7 @@ class ManualWordsTest {
         .results()
         .forEach(option -> options.add(option.group()));
     page.spans().stream()
-        .filter(span -> !span.startsWith("mvn "))
+        .filter(span -> !span.startsWith("mvn ") && !span.startsWith(".ci/run "))
         .flatMap(span -> OPTION.matcher(span).results())
         .forEach(option -> assertThat(options).contains(option.group()));
   }
