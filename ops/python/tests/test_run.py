@@ -32,6 +32,8 @@ def launch(tmp_path):
         jobs.append(subprocess.Popen(
             [sys.executable, "-m", "starling._run", *options, "script.py", *arguments], cwd=tmp_path, text=True,
             env={**os.environ, "PYTHONPATH": str(Path(__file__).parents[1])},
+            # A shell's background job inherits an ignored SIGINT, which the launcher would leave ignored.
+            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
             stdout=subprocess.PIPE, stderr=subprocess.PIPE))
         return jobs[-1]
     yield start
