@@ -147,7 +147,7 @@ public final class Keys {
               "The data set: a CSV, JSON lines, ARFF or LIBSVM FILE, a folder or quoted glob with a table"
                   + " per client, LEAF's JSON, or a DIR of IDX files, detected by content (csv:FILE, libsvm:FILE"
                   + " or idx:DIR force the format); or fashion-mini, digits, fashion-mnist, synthetic:linear,"
-                  + " synthetic:sine or synthetic:two-means.",
+                  + " synthetic:sine, synthetic:teacher or synthetic:two-means.",
               "fashion-mini and digits are bundled; fashion-mnist needs Debian's package"
                   + " dataset-fashion-mnist. Settings may follow a file name, as in"
                   + " plants.csv?decimal=comma&keep=Nr. decimal=point or comma sets the decimal mark."

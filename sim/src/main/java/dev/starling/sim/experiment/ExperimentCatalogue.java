@@ -40,12 +40,14 @@ public final class ExperimentCatalogue {
           "noloco",
           "stages",
           "groups",
+          "scaling",
           "shortlist",
           "algorithms",
           "algorithms-64");
 
-  /** Experiments that take half an hour of CPU time or more. */
-  private static final List<String> LONG = List.of("shortlist", "algorithms", "algorithms-64");
+  /** Experiments that tune learning rates in many long runs. */
+  private static final List<String> LONG =
+      List.of("scaling", "shortlist", "algorithms", "algorithms-64");
 
   /**
    * Experiments whose columns have changed since a release, which defined them as in {@code

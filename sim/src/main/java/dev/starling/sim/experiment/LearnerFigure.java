@@ -40,7 +40,9 @@ public enum LearnerFigure implements SweptFigure {
   /** The staleness over the two-level prediction for the measured local and remote push rates. */
   TWO_LEVEL_RATIO("staleness over the two-level prediction (ratio)"),
   /** The bytes that left a machine, as a mean over the machines. */
-  LINK_MEGABYTES("traffic on a machine's link (MB)");
+  LINK_MEGABYTES("traffic on a machine's link (MB)"),
+  /** The time that one learner needs for the worst learner's test loss, over the run's time. */
+  SPEED_UP("speed-up over one learner at equal test loss");
 
   private final String title;
 
@@ -100,7 +102,7 @@ public enum LearnerFigure implements SweptFigure {
 
   @Override
   public boolean isBetterLarge() {
-    return this == WORST_ACCURACY;
+    return this == WORST_ACCURACY || this == SPEED_UP;
   }
 
   /**

@@ -38,6 +38,22 @@ public record TrialPlan(
 
   private static final String UPDATES = "run.updates";
 
+  /** The beginnings of the keys that define the task and the speed of one learner. */
+  private static final List<String> TASK_KEYS =
+      List.of(
+          "data.",
+          "steps.",
+          "privacy.",
+          "run.model",
+          "run.normalizer",
+          "run.from",
+          "run.seconds",
+          UPDATES,
+          "clock.kind",
+          "clock.update-rate",
+          "virtual.step-",
+          "measuring.evaluation");
+
   /** Validates the burn-in, the number of repeats and the factor. */
   public TrialPlan {
     overrides = List.copyOf(overrides);
@@ -113,6 +129,20 @@ public record TrialPlan(
         stepSizeFactor,
         condition,
         behaviourVersion);
+  }
+
+  /**
+   * Returns the same task for one learner that has all the data, at the learning rate {@code
+   * steps.size}. Plans that differ only in algorithm, tuning, network or faults give equal results.
+   */
+  public TrialPlan ofOneLearner() {
+    List<String> all = new ArrayList<>(overrides);
+    if (condition != null) {
+      all.addAll(condition);
+    }
+    all.removeIf(set -> TASK_KEYS.stream().noneMatch(set::startsWith));
+    all.addAll(List.of("run.learners=1", "data.split=iid", "algorithm.name=auto"));
+    return new TrialPlan(all, method, 0, 1, Set.of(), List.of(), 0, null, behaviourVersion);
   }
 
   /** Returns the seed of repeat {@code k}, counted from 0; repeat 0 uses {@code seed} itself. */

@@ -125,7 +125,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
       case WORST_DISTANCE -> quadratic.worst();
       case DECAY -> decay.rate();
       case MEAN_LOSS -> losses(outcome).average().orElse(Double.NaN);
-      case WORST_LOSS -> losses(outcome).max().orElse(Double.NaN);
+      case WORST_LOSS -> worstLoss(outcome);
       case DISAGREEMENT -> outcome.measured().consensusRms();
       case MEGABYTES -> outcome.network().bytes() / 1e6;
       case WORST_ACCURACY ->
@@ -135,7 +135,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
                   .min()
                   .orElse(Double.NaN);
       case SECONDS -> outcome.seconds();
-      case STRAGGLER_SECONDS -> Double.NaN;
+      case STRAGGLER_SECONDS, SPEED_UP -> Double.NaN;
       case TARGET_SECONDS -> target.seconds();
       case TARGET_MEGABYTES -> target.megabytes();
       case STEP_SIZE -> run.steps().stepSize();
@@ -170,6 +170,10 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     double sent = outcome.network().sent() / (outcome.seconds() * run.learners());
     double law = RunLaw.of(run).requiredGossipRate(run.clock().updateRate());
     return sent / law;
+  }
+
+  static double worstLoss(VirtualOutcome outcome) {
+    return losses(outcome).max().orElse(Double.NaN);
   }
 
   /** Returns the test losses, including diverged learners but not those awaiting a model. */

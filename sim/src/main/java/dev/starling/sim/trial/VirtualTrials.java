@@ -14,10 +14,12 @@ import dev.starling.sim.experiment.TrialHost;
 import dev.starling.sim.experiment.TrialPlan;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Executes the training runs of experiments in virtual time. Thread-safe; the only state is the
- * cache of tuned learning rates.
+ * cache of tuned learning rates and of the baselines of speed-ups.
  */
 public final class VirtualTrials implements TrialHost {
   private static final String TWO_MEANS = "synthetic:two-means";
@@ -27,6 +29,7 @@ public final class VirtualTrials implements TrialHost {
   private final StepSizeChoice choice =
       new StepSizeChoice((plan, seed) -> log.loss(plan, seed, () -> validationLoss(plan, seed)));
 
+  private final Map<Baseline, SpeedUp> speedUps = new ConcurrentHashMap<>();
   private final int behaviourVersion;
 
   public VirtualTrials() {
@@ -93,6 +96,11 @@ public final class VirtualTrials implements TrialHost {
           "clock.kind must be paced, with trial.step-sizes set and seconds among the metrics, to measure "
               + LearnerFigure.STRAGGLER_SECONDS.key());
     }
+    if (plan.figures().contains(LearnerFigure.SPEED_UP) && run.limits().updates() > 0) {
+      throw new IllegalArgumentException(
+          "run.updates must be 0, and run.seconds end the run, to measure "
+              + LearnerFigure.SPEED_UP.key());
+    }
     if (run.limits().seconds() > 0 && plan.burnInSeconds() >= run.limits().seconds()) {
       throw new IllegalArgumentException(
           "trial.burn-in of "
@@ -119,9 +127,27 @@ public final class VirtualTrials implements TrialHost {
   }
 
   private double[] run(TrialPlan plan, long seed, DecayProbe decay) {
-    if (plan.stepSizes().isEmpty()) {
-      return runOnce(plan, seed, decay).figures();
+    Measured measured =
+        plan.stepSizes().isEmpty() ? runOnce(plan, seed, decay) : runAtBestRate(plan, seed, decay);
+    if (plan.figures().contains(LearnerFigure.SPEED_UP)) {
+      SpeedUp speedUp =
+          speedUps.computeIfAbsent(new Baseline(plan.ofOneLearner(), seed), Baseline::speedUp);
+      measured.figures()[LearnerFigure.SPEED_UP.ordinal()] = speedUp.at(measured.testLoss());
     }
+    return measured.figures();
+  }
+
+  /** The runs of one learner with which all arms and sizes of a seed are compared. */
+  private record Baseline(TrialPlan plan, long seed) {
+    SpeedUp speedUp() {
+      return new SpeedUp(
+          plan.config(seed).describe(ID).limits().seconds(),
+          seconds ->
+              runOnce(plan.with("run.seconds=" + seconds), seed, new DecayProbe()).testLoss());
+    }
+  }
+
+  private Measured runAtBestRate(TrialPlan plan, long seed, DecayProbe decay) {
     Chosen best = plan.keepsStepSize() ? tuned(plan, seed, decay) : best(plan, seed, decay);
     if (plan.figures().contains(LearnerFigure.STRAGGLER_SECONDS)) {
       int learners = plan.config(seed).describe(ID).learners();
@@ -130,7 +156,7 @@ public final class VirtualTrials implements TrialHost {
       best.measured().figures()[LearnerFigure.STRAGGLER_SECONDS.ordinal()] =
           runOnce(slowed, seed, decay).figures()[LearnerFigure.SECONDS.ordinal()];
     }
-    return best.measured().figures();
+    return best.measured();
   }
 
   /** Runs {@code plan} with the learning rate that is best on the tuning seeds. */
@@ -159,8 +185,9 @@ public final class VirtualTrials implements TrialHost {
 
   /**
    * @param validationLoss the worst learner's loss; infinite if any learner has diverged
+   * @param testLoss the worst learner's loss on the test set
    */
-  private record Measured(double[] figures, double validationLoss) {}
+  private record Measured(double[] figures, double validationLoss, double testLoss) {}
 
   /** Runs {@code plan} without its metrics, whose probes can take longer than the training. */
   private static double validationLoss(TrialPlan plan, long seed) {
@@ -189,7 +216,7 @@ public final class VirtualTrials implements TrialHost {
               .map(loss -> Double.isNaN(loss) ? Double.POSITIVE_INFINITY : loss)
               .max()
               .orElse(Double.POSITIVE_INFINITY);
-      return new Measured(observer.figures(outcome), worst);
+      return new Measured(observer.figures(outcome), worst, TrialObserver.worstLoss(outcome));
     }
   }
 

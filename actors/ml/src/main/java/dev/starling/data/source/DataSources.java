@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  * libsvm:FILE           ?task=… &amp;classes=K &amp;features=N &amp;encoding=NAME &amp;scale=…
  * synthetic:linear      ?samples=N &amp;features=N &amp;noise=SD &amp;scale=…
  * synthetic:sine        ?samples=N &amp;noise=SD
+ * synthetic:teacher     ?samples=N &amp;noise=SD
  * synthetic:two-means   ?samples=N &amp;noise=SD
  * </pre>
  *
@@ -74,6 +75,7 @@ public final class DataSources {
           "libsvm:FILE",
           "synthetic:linear",
           "synthetic:sine",
+          "synthetic:teacher",
           "synthetic:two-means");
 
   /** Source kinds whose argument is a path. */

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Seeded synthetic regression data, for experiments with a known solution.
+ * Seeded synthetic data, for experiments with a known solution.
  *
  * <ul>
  *   <li>{@code linear}: y = a·x + ε, with x standard normal in {@code features} dimensions (default
@@ -22,19 +22,21 @@ import java.util.TreeSet;
  *   <li>{@code sine}: y = sin(πx) + ε, with x uniform in [−1, 1);
  *   <li>{@code two-means}: y = −1 + ε for the first half and +1 + ε for the second, with one
  *       feature that is always 0. A linear model then learns only its intercept, and the loss
- *       ½(b−y)² is a scalar quadratic whose pooled optimum is 0, or close to 0 with noise.
+ *       ½(b−y)² is a scalar quadratic whose pooled optimum is 0, or close to 0 with noise;
+ *   <li>{@code teacher}: the class whose score from a {@link TeacherNetwork}, plus ε, is highest.
  * </ul>
  *
  * ε is normal with standard deviation {@code noise} (default 0.1, and 0 in {@code two-means}; in
  * {@code linear} it is relative to the standard deviation of a·x, which is 1). {@code samples}
  * (default 2,000) is the size of the training set; the validation and test sets are drawn in
- * addition, each a quarter of that size.
+ * addition, each a quarter of that size, and in {@code teacher} at most 10,000.
  */
 final class SyntheticData {
-  static final List<String> NAMES = List.of("linear", "sine", "two-means");
+  static final List<String> NAMES = List.of("linear", "sine", "two-means", "teacher");
   private static final int DEFAULT_SAMPLES = 2_000;
   private static final int DEFAULT_FEATURES = 10;
   private static final double DEFAULT_NOISE = 0.1;
+  private static final int MAX_TEACHER_HELD_OUT = 10_000;
 
   private final SourceSpec spec;
   private final int samples;
@@ -58,6 +60,7 @@ final class SyntheticData {
     return switch (name) {
       case "linear" -> Scaling.apply(spec, data.linear());
       case "sine" -> data.sine();
+      case "teacher" -> data.teacher();
       default -> data.twoMeans();
     };
   }
@@ -132,9 +135,19 @@ final class SyntheticData {
     return new DataSet(name, 1, 0, new float[size], y);
   }
 
+  private DataSplit teacher() {
+    double noise = spec.number("noise", DEFAULT_NOISE, 0);
+    TeacherNetwork teacher = new TeacherNetwork(random);
+    return split((name, size) -> teacher.draw(name, size, noise), MAX_TEACHER_HELD_OUT);
+  }
+
   private DataSplit split(Generator generator) {
+    return split(generator, Integer.MAX_VALUE);
+  }
+
+  private DataSplit split(Generator generator, int maxHeldOut) {
     // An even size keeps two-means balanced in every set.
-    int held = 2 * (int) ((samples + 7L) / 8);
+    int held = Math.min(maxHeldOut, 2 * (int) ((samples + 7L) / 8));
     String name = spec.argument();
     return new DataSplit(
         generator.make(name + " train", samples),

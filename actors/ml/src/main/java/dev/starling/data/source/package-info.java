@@ -4,6 +4,7 @@
  *
  * <p>Two data sets are embedded, each with its licence: {@code fashion-mini}, which the test class
  * {@code FashionMini} generates from Fashion-MNIST, and {@code digits}. Images, {@code
- * synthetic:sine} and {@code synthetic:two-means} are never standardized.
+ * synthetic:sine}, {@code synthetic:teacher} and {@code synthetic:two-means} are never
+ * standardized.
  */
 package dev.starling.data.source;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class SyntheticDataTest {
@@ -37,6 +38,19 @@ class SyntheticDataTest {
     assertThat(variance(DataSources.open("synthetic:linear?noise=2", SEED).train()))
         .as("scaled, seed %d", SEED)
         .isCloseTo(1, within(1e-5));
+  }
+
+  @Test
+  void shouldLetTheTeacherUseEveryClassAndHoldOutAtMostTenThousandRows() {
+    DataSplit split = DataSources.open("synthetic:teacher?samples=41000", SEED);
+    int[] rowsByClass = new int[split.test().classes()];
+    for (int row = 0; row < split.test().size(); row++) {
+      rowsByClass[(int) split.test().target(row)]++;
+    }
+
+    assertThat(split.train().size()).isEqualTo(41_000);
+    assertThat(split.test().size()).isEqualTo(10_000);
+    assertThat(Arrays.stream(rowsByClass)).hasSize(5).allMatch(rows -> rows > 1000);
   }
 
   private static double variance(DataSet data) {
