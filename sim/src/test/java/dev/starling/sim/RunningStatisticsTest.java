@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nd4j.linalg.activations.Activation;
 
 /** What becomes of the statistics of batch normalisation where learners know different classes. */
@@ -40,11 +40,17 @@ class RunningStatisticsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void shouldStayValidWhenMachinesExchangeOnASlowLink(boolean keepsLogarithms) throws IOException {
+  @CsvSource({
+    "anchored-gossip, dirichlet:0.5, true",
+    "anchored-gossip, dirichlet:0.5, false",
+    "primal-gossip, iid, true",
+    "primal-gossip, iid, false"
+  })
+  void shouldStayValidWhenMachinesExchangeOnASlowLink(
+      String algorithm, String split, boolean keepsLogarithms) throws IOException {
     VirtualOutcome outcome =
         Configured.run(
-            "algorithm.name=anchored-gossip data.source=digits data.split=dirichlet:0.5"
+            "algorithm.name=%s data.source=digits data.split=%s".formatted(algorithm, split)
                 + " run.learners=3 run.updates=300 machines.count=3 machines.bandwidth=[3e5]"
                 + " run.model=dl4j:"
                 + network(keepsLogarithms));

@@ -17,7 +17,7 @@ import dev.starling.params.StateWriter;
  *
  * <pre>
  *  y ← y + (G/ν)·Δ
- *  G ← min(n, √(1 + 4·t/H))
+ *  G ← min(n, √(1 + 4·(η/η₀)·t/H))
  *  z ← z + min(1, δ/L)·(y − z),   L = min(G·H, 1 + t/2)
  *  x ← z + (ν/G)·(y − z)
  * </pre>
@@ -26,8 +26,9 @@ import dev.starling.params.StateWriter;
  * steps and 3/(1 − β), because z oscillates if steps reach it later than H. t counts the mean steps
  * per learner since the model was initialised or replaced, so that a slow learner's z keeps up with
  * the others. The terms in t are a warm-up: early gradients are large and agree, so their sum would
- * overshoot. ν = (1 + β)/2 keeps plain SGD away from its limit of stability. With the momentum β,
- * an optimizer already lags, and would oscillate at a low ν.
+ * overshoot. G falls again with the schedule from η₀, so that at the end z has caught up with y,
+ * and all learners agree. ν = (1 + β)/2 keeps plain SGD away from its limit of stability. With the
+ * momentum β, an optimizer already lags, and would oscillate at a low ν.
  *
  * <p>This is primal averaging, a form of momentum. It replaces the outer momentum of {@link
  * DiLoCo}, and needs no common model to start a round from.
@@ -52,7 +53,7 @@ public final class PrimalAveraging implements AutoCloseable {
   /** Most steps in a block; the end of a block takes a pass over four vectors. */
   static final int BLOCK_STEPS = 8;
 
-  private static final double SQUARED_GAIN_PER_HORIZON = 4;
+  private static final double GAIN_GROWTH = 4;
   private static final double MOMENTUM_LAGS = 3;
   private static final double LAG_PER_STEP = 0.5;
 
@@ -145,15 +146,16 @@ public final class PrimalAveraging implements AutoCloseable {
    *
    * @param meanSteps the mean steps per learner, as far as this learner knows
    * @param learners n
+   * @param rateShare η/η₀, from 0 to 1
    */
-  public void endBlock(ParameterVector y, double meanSteps, int learners) {
+  public void endBlock(ParameterVector y, double meanSteps, int learners, double rateShare) {
     double elapsedSteps =
         Double.isNaN(startMeanSteps) ? pendingSteps : Math.max(0, meanSteps - startMeanSteps);
     float blockGain = (float) (gain / rateFactor);
     startMeanSteps = meanSteps;
     pendingSteps = 0;
     ageSteps += elapsedSteps;
-    gain = Math.min(learners, Math.sqrt(1 + SQUARED_GAIN_PER_HORIZON * ageSteps / horizonSteps));
+    gain = Math.min(learners, Math.sqrt(1 + GAIN_GROWTH * rateShare * ageSteps / horizonSteps));
     for (int i = 0; i < statistics.length; i++) {
       statisticValues[i] = mergedStatistic(y, statistics[i]);
     }

@@ -238,16 +238,17 @@ public final class ExchangeController implements NodeController {
     // A push is sent and mixed. Every learner mixes a move, but only the delegate sends for it.
     double modelsPerUpdate = (2 * pushes + moves * (1 + 1.0 / here)) / target;
     double cost = gossipedModels > 0 ? gossipSteps / gossipedModels : Double.NaN;
-    return Math.min(
-        modelsPerUpdate * cost / CHEAP_GOSSIP_PER_STEP_TIME, MAX_LENGTH_SHARE * updatesPerLearner);
+    double gossipPerStepTime = modelsPerUpdate * cost;
+    double longest = Math.min(settings.maxUpdateLength(), MAX_LENGTH_SHARE * updatesPerLearner);
+    double cheap = Math.min(longest, gossipPerStepTime / CHEAP_GOSSIP_PER_STEP_TIME);
+    // However short the run, gossip must leave half of the time to training.
+    return Math.max(cheap, gossipPerStepTime);
   }
 
   /** Returns the update length nearest to {@code need} that the run allows. */
   private int cpuLengthFor(double need) {
-    double wanted =
-        settings.savesCpu()
-            ? Math.min(settings.maxUpdateLength(), Math.max(MIN_CHEAP_LENGTH, need))
-            : Math.min(ControlSettings.MAX_EXCHANGE_LENGTH, need);
+    int shortest = Math.min(MIN_CHEAP_LENGTH, settings.maxUpdateLength());
+    double wanted = Math.min(ControlSettings.MAX_EXCHANGE_LENGTH, Math.max(shortest, need));
     return lengthFor(Math.min(wanted, settings.maxStaleness() / target));
   }
 

@@ -48,7 +48,7 @@ final class IncomingMoves implements AutoCloseable {
     } else {
       ParameterView move = limitVariances(frame.offset(), frame.parameters());
       model.move(frame.offset(), move);
-      updates.onMove(frame.offset(), move, frame.capacityIntegral(), nowNs, effects);
+      updates.onMove(frame, move, nowNs, effects);
       model.counters().increment(LearnerCounter.FRAMES_MIXED);
     }
     return false;

@@ -298,7 +298,7 @@ public final class Learner implements LearnerView, AutoCloseable {
       if (state == LearnerState.RUNNING) {
         updates.onVersionsAdvanced(nowNs, effects);
       }
-      endBlock();
+      endBlock(nowNs);
     }
   }
 
@@ -549,15 +549,15 @@ public final class Learner implements LearnerView, AutoCloseable {
     updates.onMixed(theta);
     if (isComplete) {
       armGossip(nowNs, effects);
-      endBlock();
+      endBlock(nowNs);
     }
   }
 
   /** Ends the current block of primal gossip, which changes θ. */
-  private void endBlock() {
+  private void endBlock(long nowNs) {
     if (parts.primal().isPresent()) {
       check.forget();
-      updates.endBlock(theta);
+      updates.endBlock(theta, nowNs);
     }
   }
 
@@ -627,7 +627,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     if (state == LearnerState.RUNNING) {
       updates.next(protocol.isSending(), protocol.nextUpdateNs(nowNs), nowNs, effects);
     } else {
-      endBlock();
+      endBlock(nowNs);
       protocol.onFinished(nowNs, effects);
     }
   }

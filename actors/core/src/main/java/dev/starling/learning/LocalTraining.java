@@ -129,7 +129,9 @@ final class LocalTraining implements AutoCloseable {
       optimizer.step(point, task.gradient(), rate);
       task.afterStep(point, rate);
       // A slow machine corrects as much per second as a fast one, which keeps the sum at 0.
-      if (correction.apply(point, scheduledRate * scale.speedRatio()) && task.hasOwnParameters()) {
+      // Primal gossip weighs the moves instead.
+      double speedRatio = primal == null ? scale.speedRatio() : 1;
+      if (correction.apply(point, scheduledRate * speedRatio) && task.hasOwnParameters()) {
         task.putBackOwn(point);
       }
     }
@@ -137,6 +139,17 @@ final class LocalTraining implements AutoCloseable {
       anchor.endStep(theta, endsUpdate);
     }
     return loss;
+  }
+
+  /**
+   * Ends a block of primal gossip.
+   *
+   * @param updates mean number of updates made per learner
+   * @param steps the same in steps, with those of the update in progress
+   */
+  void endBlock(ParameterVector theta, double updates, double steps, long elapsedNs, int learners) {
+    scheduledRate = schedule.rateAt(updates, elapsedNs);
+    primal.endBlock(theta, steps, learners, scheduledRate / schedule.initialRate());
   }
 
   /** Returns the model at which the gradient is taken, and which the optimizer moves. */
@@ -148,12 +161,18 @@ final class LocalTraining implements AutoCloseable {
   }
 
   /**
-   * See {@link DriftCorrection#onMove}. Even IID partitions drift once they have been read many
-   * times.
+   * See {@link DriftCorrection#onMove}. Under primal gossip, a partition drifts once it has been
+   * read many times. A move between machines of unequal speed shows mostly the faster one's lead,
+   * which is no drift, so its weight is the square of the speeds' ratio. The faster machine applies
+   * its correction more often, and takes that ratio once more to keep the sum at 0.
+   *
+   * @param peerSpeed the peer's updates divided by this learner's; above 0
    */
-  void onMove(int offset, ParameterView move, double moveRate) {
-    correction.onMove(
-        offset, move, primal == null ? 1 : primal.localWeight(), moveRate, scheduledRate);
+  void onMove(int offset, ParameterView move, double moveRate, double peerSpeed) {
+    double ratio = Math.min(peerSpeed, 1 / peerSpeed);
+    double weight =
+        primal == null ? 1 : primal.localWeight() * ratio * ratio * Math.min(1, peerSpeed);
+    correction.onMove(offset, move, weight, moveRate, scheduledRate);
   }
 
   void resetCorrection() {

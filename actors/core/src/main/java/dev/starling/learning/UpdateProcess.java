@@ -3,6 +3,7 @@ package dev.starling.learning;
 import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.GossipPlan;
+import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
@@ -246,7 +247,7 @@ final class UpdateProcess implements AutoCloseable {
       counters.increment(LearnerCounter.STEPS);
       stepsDone++;
       if (primal != null && primal.countStep()) {
-        endBlock(theta);
+        endBlock(theta, nowNs);
       }
       effects.record(LearnerEffects.Measure.BATCH_LOSS, loss);
     }
@@ -257,11 +258,10 @@ final class UpdateProcess implements AutoCloseable {
   }
 
   /** Ends the current block of {@link PrimalAveraging}; only under primal gossip. */
-  void endBlock(ParameterVector theta) {
-    primal.endBlock(
-        theta,
-        progress() * settings.stepsPerUpdate() + (double) stepsDone / versions.heard(),
-        peers.count());
+  void endBlock(ParameterVector theta, long nowNs) {
+    double updates = progress();
+    double steps = updates * settings.stepsPerUpdate() + (double) stepsDone / versions.heard();
+    training.endBlock(theta, updates, steps, elapsedNs(nowNs), peers.count());
     onMixed(theta);
   }
 
@@ -315,8 +315,10 @@ final class UpdateProcess implements AutoCloseable {
   }
 
   /** Learns from a move between machines, which also shows that they have not stalled. */
-  void onMove(int offset, ParameterView move, double moveRate, long nowNs, LearnerEffects effects) {
-    training.onMove(offset, move, moveRate);
+  void onMove(FrameView frame, ParameterView move, long nowNs, LearnerEffects effects) {
+    double peerSpeed =
+        (1.0 + Version.count(frame.sourceVersion())) / (1 + Version.count(versions.own()));
+    training.onMove(frame.offset(), move, frame.capacityIntegral(), peerSpeed);
     updatesSinceMove = 0;
     onVersionsAdvanced(nowNs, effects);
   }

@@ -98,6 +98,22 @@ class ExchangeControllerTest {
     assertThat(settle(placed(DEFAULT, PARAMETERS, 1, 4), 0, 1)).isEqualTo(NodeChoice.NONE);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {10, 100, 1000})
+  void shouldChooseTheCheapLengthFromTheCostOfAModelHoweverManyArrive(int models) {
+    ExchangeController controller =
+        placed(ControlSettings.ofExchange(true, 1000, UNBOUNDED), PARAMETERS, 1, 2);
+    for (int period = 0; period < 100; period++) {
+      measured.addWork(UPDATES_PER_SECOND, SECOND, models * SECOND / UPDATES_PER_SECOND, SECOND);
+      measured.addModels(models);
+      controller.decide(measured, SECOND);
+    }
+
+    // Each of two learners sends and mixes one model per update, which costs two steps here.
+    assertThat(controller.choice().plan().updateLength()).isEqualTo(40);
+    assertThat(controller.choice().exchangesPerSecond()).isZero();
+  }
+
   /**
    * Repeats one period until the moving averages have settled.
    *

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.Offer;
@@ -21,6 +22,7 @@ import dev.starling.version.Version;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,7 @@ class LearnerStateTest {
     PACED,
     NATURAL,
     ADAM,
+    PRIMAL,
     EXCHANGE
   }
 
@@ -305,6 +308,10 @@ class LearnerStateTest {
                     0.9,
                     0.01))
             .withCapacity(CapacitySettings.Law.closedLoop(1));
+    if (shape == Shape.PRIMAL) {
+      return settings.withGossip(
+          GossipSettings.anchoredPush(AlgorithmRegistry.get("primal-gossip").configure(Map.of())));
+    }
     return shape == Shape.EXCHANGE ? settings.withGossip(GossipSettings.EXCHANGE) : settings;
   }
 

@@ -55,7 +55,7 @@ public final class Keys {
               "0 for no limit, which requires run.seconds.")
           .auto(
               "2000",
-              "under anchored-gossip with natural clocks and gossip.capacity = law, the run ends when the n learners"
+              "under anchored-gossip or primal-gossip with natural clocks and gossip.capacity = law, the run ends when the n learners"
                   + " together have made n × 2000; else 2000 each, 1000 among sites, or what the budget of DP-SGD bears");
 
   public static final Key<Double> SECONDS =
@@ -286,7 +286,7 @@ public final class Keys {
                   + " data drift further apart.")
           .auto(
               "1",
-              "1; between machines, gossip.control counts several steps as one update if the link is slow, which does not change the number of steps");
+              "1; gossip.control counts several steps as one update if the link is slow, or under primal-gossip to save CPU time, which does not change the number of steps");
 
   public static final Key<Integer> BATCH =
       integer("steps.batch", "32", "[1, inf)")
@@ -367,7 +367,7 @@ public final class Keys {
           .help(
               "pooled scales the steps so that every sample has the same weight. per-learner"
                   + " gives every update the same weight.",
-              "per-learner biases the model towards fast learners and small partitions.");
+              "per-learner biases the model towards fast learners and small partitions. primal-gossip never scales its steps.");
 
   // privacy
 
@@ -444,7 +444,7 @@ public final class Keys {
                   + " fastest learners' data.")
           .auto(
               "2",
-              "2, or 32/n for gossip among n learners up to 4; between machines, gossip.control widens that with the steps per update");
+              "0 for primal-gossip; else 2, or 32/n for gossip among n learners up to 4; between machines, gossip.control widens that with the steps per update");
 
   public static final Key<Boolean> SPARE_SLOW_NODES =
       flag("clock.spare-slow-nodes", true)
@@ -459,14 +459,15 @@ public final class Keys {
   public static final Key<String> ALGORITHM =
       text("algorithm.name", "auto")
           .help(
-              "The algorithm: anchored-gossip, gossip, exchange, another that 'starling algorithms' lists,"
+              "The algorithm: anchored-gossip, primal-gossip, gossip, exchange, another that 'starling algorithms' lists,"
                   + " such as dsgd or swift, or class:NAME for your own.",
-              "gossip pushes models at random times; anchored-gossip adds a moving average of the received models; exchange is short for gossip.protocol ="
+              "gossip pushes models at random times; anchored-gossip adds a moving average of the received models; primal-gossip adds up the steps of learners with IID data; exchange is short for gossip.protocol ="
                   + " exchange. An algorithm's own settings, such as sync-period, also go into this"
                   + " block; 'starling config' lists them at its end.")
           .auto(
               "anchored-gossip",
-              "anchored-gossip; gossip with run.stages, with one learner, for a linear model on sparse data, or with a value that only gossip supports (of gossip.protocol, gossip.mixing, gossip.weight or gossip.capacity)");
+              "primal-gossip for several learners on the split iid of 10,000 training rows or more; else anchored-gossip, or gossip with run.stages, with one learner, for a linear model on sparse data, or with a value that only gossip supports (of gossip.protocol, gossip.mixing, gossip.weight or gossip.capacity)",
+              "The default primal-gossip also needs shared data, natural clocks, the complete graph, gossip.capacity = law, no DP-SGD, and no setting of anchored-gossip");
 
   public static final Key<String> AGGREGATION =
       text("algorithm.mixing", "mean")
@@ -480,7 +481,7 @@ public final class Keys {
       text("algorithm.compression", "auto")
           .help(
               "Compression of models: none, half, top-k:FRACTION, random-k:FRACTION,"
-                  + " qsgd:BITS, rotated:BITS, sign (with choco) or adaptive (with gossip or anchored-gossip).",
+                  + " qsgd:BITS, rotated:BITS, sign (with choco) or adaptive (with gossip, anchored-gossip or primal-gossip).",
               "Stronger compression leaves the received models staler or coarser.")
           .auto(
               "auto",
@@ -534,14 +535,14 @@ public final class Keys {
       choice("gossip.between-machines", "auto", "auto", "exchange", "push")
           .help(
               "How machines communicate under gossip.control.",
-              "exchange: they average in pairs as fast as the link allows and correct their drift, and no learner waits for the link. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip with a natural clock, except among sites, with DP-SGD or divergence.recovery = stay-out, and if steps.tau, steps.atomic or a clock.lead above 0 is set.");
+              "exchange: they average in pairs as fast as the link allows and correct their drift, and no learner waits for the link. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip and primal-gossip with a natural clock, except among sites, with DP-SGD or divergence.recovery = stay-out, and if steps.atomic, a clock.lead above 0 or, for anchored-gossip, steps.tau is set.");
 
   public static final Key<Double> MAX_STALENESS =
       number("gossip.max-staleness", "0", "[1, inf)")
           .orZero()
           .help(
               "Bound on the mean staleness between machines, in SGD steps, for which learners wait on a slow link; 0 for none.",
-              "Without a bound, a slow link sets the staleness. Applies only where gossip.between-machines is exchange; with push, learners wait for gossip.staleness-target.");
+              "Without a bound, a slow link sets the staleness. Under primal-gossip it also bounds the steps per update on one machine. Applies only where gossip.between-machines is exchange; with push, learners wait for gossip.staleness-target.");
 
   public static final Key<Boolean> FEEDBACK =
       flag("gossip.feedback", true)

@@ -1,0 +1,77 @@
+package dev.starling.algorithm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.starling.params.ParameterVector;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The numbers follow from the class's equations, with n = 4, H = 32, ν = ½ and a large t. */
+class PrimalAveragingTest {
+  /** More than one block of the kernel. */
+  private static final int LENGTH = 5000;
+
+  private static final int LAST = LENGTH - 1;
+  private static final int STATISTIC = 7;
+  private static final float FROZEN = 0.123f;
+
+  private final ParameterVector y = ParameterVector.allocate(LENGTH);
+  private final PrimalAveraging primal =
+      new PrimalAveraging(AlgorithmSettings.GOSSIP, LENGTH, 0, new int[] {STATISTIC});
+
+  @BeforeEach
+  void warmUp() {
+    y.fill(0);
+    y.set(0, FROZEN);
+    y.set(STATISTIC, 1);
+    primal.resetTo(y);
+    primal.endBlock(y, 0, 4, 1);
+    primal.endBlock(y, 1000, 4, 1);
+  }
+
+  @AfterEach
+  void close() {
+    primal.close();
+    y.close();
+  }
+
+  @Test
+  void shouldMoveTheGossipedModelByTheGainTimesAStepOfOneLearner() {
+    primal.point().set(LAST, (float) primal.rateFactor());
+    primal.endBlock(y, 1008, 4, 1);
+
+    assertThat(y.get(LAST)).isEqualTo(4);
+    assertThat(primal.model().get(LAST)).isEqualTo(4f * 8 / 128);
+    assertThat(primal.point().get(LAST)).isCloseTo(0.25f + 3.75f / 8, within(1e-6f));
+    assertThat(primal.model().get(0)).isEqualTo(FROZEN);
+  }
+
+  @Test
+  void shouldLowerTheGainWithTheLiveLearnersAndWithTheSchedule() {
+    primal.endBlock(y, 1008, 2, 1);
+    assertThat(primal.lagSteps()).isEqualTo(2 * 32);
+
+    primal.endBlock(y, 1016, 4, 0);
+    assertThat(primal.lagSteps()).isEqualTo(32);
+  }
+
+  @Test
+  void shouldWarmUpAgainAfterTheModelWasReplaced() {
+    primal.resetTo(y);
+    primal.endBlock(y, 2000, 4, 1);
+
+    assertThat(primal.localWeight()).isEqualTo(0.5);
+    assertThat(primal.countStep()).isTrue();
+  }
+
+  @Test
+  void shouldKeepAVariancePositiveThatBothTrainingAndMixingLowered() {
+    primal.point().set(STATISTIC, 0.2f);
+    y.set(STATISTIC, 0.3f);
+    primal.endBlock(y, 1008, 4, 1);
+
+    assertThat(new float[] {y.get(STATISTIC), primal.model().get(STATISTIC)}).containsOnly(0.2f);
+  }
+}

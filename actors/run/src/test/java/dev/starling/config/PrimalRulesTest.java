@@ -1,0 +1,87 @@
+package dev.starling.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.run.RunDescription;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PrimalRulesTest {
+  private static final String LARGE =
+      "data.source=synthetic:sine?samples=20000 data.split=iid run.learners=4 ";
+
+  @Test
+  void shouldBeTheDefaultForLargeIidDataAndWaitForNobody() {
+    RunDescription run = config("").describe();
+
+    assertThat(run.gossip().algorithmName()).isEqualTo("primal-gossip");
+    assertThat(run.gossip().control().savesCpu()).isTrue();
+    assertThat(run.clock().lead()).isZero();
+    assertThat(run.limits().areUpdatesShared()).isTrue();
+    assertThat(run.steps().optimizer())
+        .isEqualTo(config("run.learners=1").describe().steps().optimizer());
+    assertThat(config("").warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "data.source=digits, anchored-gossip",
+    "data.split=quantity:0.5, anchored-gossip",
+    "data.placement=local, anchored-gossip",
+    "clock.kind=paced, anchored-gossip",
+    "run.topology=ring, anchored-gossip",
+    "gossip.capacity=fixed, anchored-gossip",
+    "algorithm.max-lag=8, anchored-gossip",
+    "gossip.weight=0.25, gossip",
+    "run.stages=2, gossip",
+    "run.learners=1, gossip"
+  })
+  void shouldLeaveOtherRunsTheirAlgorithm(String key, String algorithm) {
+    RunDescription.Gossip gossip = config(key).describe().gossip();
+
+    assertThat(gossip.algorithmName()).isEqualTo(algorithm);
+    assertThat(gossip.control().savesCpu()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"steps.tau=4", "gossip.staleness-target=1"})
+  void shouldNotLengthenAnUpdateThatTheUserHasSet(String key) {
+    RunDescription.Gossip gossip = config(key).describe().gossip();
+
+    assertThat(gossip.algorithmName()).isEqualTo("primal-gossip");
+    assertThat(gossip.control().exchanges()).isTrue();
+    assertThat(gossip.control().savesCpu()).isFalse();
+  }
+
+  @Test
+  void shouldNotBeWhatAutoMeansInAnExperiment() {
+    RunConfig config =
+        RunMigration.withDefaultsOf(RunMigration.CURRENT_VERSION, keys("algorithm.name=auto"));
+
+    assertThat(config.describe().gossip().algorithmName()).isEqualTo("anchored-gossip");
+  }
+
+  @Test
+  void shouldDescribeTheSameRunFromItsStoredConfiguration(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("stored.conf"), config("").render());
+
+    assertThat(RunConfig.load(Optional.of(file), List.of()).describe())
+        .isEqualTo(config("").describe());
+  }
+
+  private static RunConfig config(String more) {
+    return RunConfig.load(Optional.empty(), keys(more));
+  }
+
+  private static List<String> keys(String more) {
+    return List.of((LARGE + more).strip().split(" +"));
+  }
+}
