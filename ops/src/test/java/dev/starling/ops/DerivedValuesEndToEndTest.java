@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the commands show the values that Starling derives. */
@@ -32,6 +33,17 @@ class DerivedValuesEndToEndTest {
         .containsPattern("steps.size = 0.6 +# twice the rate of sgd")
         .doesNotContain("run.learners");
     assertThat(folder).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"train, 3", "local --jvms 2, 6", "simulate, 16"})
+  void shouldGiveLargeIidDataALearnerPerLaneInRealTimeOnly(String command, int learners) {
+    Capture run =
+        succeed(
+            command + " --dry-run --lanes 3 --data synthetic:sine?samples=21000 --split iid",
+            "run");
+
+    assertThat(run.out()).contains("run.learners = " + learners + " ");
   }
 
   @Test

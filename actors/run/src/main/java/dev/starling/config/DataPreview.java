@@ -1,6 +1,7 @@
 package dev.starling.config;
 
 import dev.starling.data.DataException;
+import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.SparseRows;
 import dev.starling.data.Target;
@@ -10,6 +11,8 @@ import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.source.DataSources;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.model.Model;
+import dev.starling.model.Models;
 import dev.starling.saved.SavedModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +98,19 @@ final class DataPreview {
       sum += (double) train.value(entry) * train.value(entry);
     }
     return new Sparse(train.rows(), sum / train.rows());
+  }
+
+  /** Returns the size of a model for these data; empty if they are unreadable or do not fit it. */
+  Optional<Integer> parameters(String model) {
+    return data().map(DataSplit::train).flatMap(train -> parameters(model, train));
+  }
+
+  private static Optional<Integer> parameters(String name, DataSet train) {
+    try (Model model = Models.parse(name).create(train.features(), train.classes(), 1)) {
+      return Optional.of(model.parameters()).filter(parameters -> parameters > 0);
+    } catch (RuntimeException reportedByTheRun) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the kind of a saved model; empty if it is gone, as that of a finished run may be. */

@@ -6,6 +6,7 @@ import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.run.RunDescription;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,16 @@ final class Resolver {
   /** Returns whether a rule, and not the user, has given a key this value. */
   <T> boolean derives(Key<T> key, T value) {
     return choice(key).filter(choice -> choice.value().equals(value)).isPresent();
+  }
+
+  /**
+   * Fits the number of learners to the hardware. Must be called before any value is read.
+   *
+   * @param run the run as it resolves without hardware
+   */
+  void fitLearners(Hardware hardware, RunDescription run) {
+    LearnerRules.on(hardware, run, data)
+        .ifPresent(choice -> choices.put(Keys.LEARNERS, Optional.of(choice)));
   }
 
   boolean isAtSites() {
@@ -103,7 +114,7 @@ final class Resolver {
     return choices.get(key);
   }
 
-  private boolean isStated(Key<?> key) {
+  boolean isStated(Key<?> key) {
     return key.defaultText().equals(Key.AUTO)
         ? !given.text(key.name()).equals(Key.AUTO)
         : layers.stream().anyMatch(layer -> SettingLayers.textIn(layer, key.name()).isPresent());

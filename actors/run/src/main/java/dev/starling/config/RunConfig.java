@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,8 @@ public final class RunConfig {
   private static final List<String> TLS =
       List.of("cluster.tls.key", "cluster.tls.certificate", "cluster.tls.authority");
 
+  private final List<Config> layers;
+  private final boolean followsCores;
   private final Settings settings;
   private final AlgorithmKeys algorithm;
   private final Map<String, DerivedValue> derived = new HashMap<>();
@@ -39,12 +42,11 @@ public final class RunConfig {
 
   /**
    * @param layers the user's file and each override, in ascending priority
-   * @param sites empty unless the run is among sites
+   * @param resolver derives the values that these layers leave open
    * @param recorded the derived values of a stored run
    */
-  private RunConfig(
-      List<Config> layers, Optional<SiteConfig.Survey> sites, List<DerivedValue> recorded) {
-    Resolver resolver = new Resolver(layers, sites);
+  private RunConfig(List<Config> layers, Resolver resolver, List<DerivedValue> recorded) {
+    this.layers = List.copyOf(layers);
     Settings resolved = resolver.settings();
     algorithm = new AlgorithmKeys(resolved, layers);
     settings = resolved.with(AlgorithmKeys.NAME, algorithm.spec().name());
@@ -52,6 +54,7 @@ public final class RunConfig {
         .forEach(value -> derived.put(value.key(), value));
     run = new DescriptionReader(settings, algorithm, resolver).read();
     requireValid();
+    followsCores = !resolver.isStated(Keys.LEARNERS) && LearnerRules.mayFollowCores(run, settings);
   }
 
   /**
@@ -89,11 +92,32 @@ public final class RunConfig {
                                     entry.getValue().unwrapped().toString(),
                                     comment)
                                 .ifPresent(recorded::add)));
-    return new RunConfig(List.of(stored), Optional.empty(), recorded);
+    List<Config> layers = List.of(stored);
+    return new RunConfig(layers, new Resolver(layers, Optional.empty()), recorded);
   }
 
   static RunConfig of(List<Config> layers, Optional<SiteConfig.Survey> sites) {
-    return new RunConfig(layers, sites, List.of());
+    return new RunConfig(layers, new Resolver(layers, sites), List.of());
+  }
+
+  /**
+   * Returns the configuration for a start in real time. If the learners follow the cores, their
+   * number and all values that depend on it are derived anew.
+   *
+   * @param hardware called only in that case
+   */
+  public RunConfig on(Supplier<Hardware> hardware) {
+    if (!followsCores) {
+      return this;
+    }
+    Resolver resolver = new Resolver(layers, Optional.empty());
+    resolver.fitLearners(hardware.get(), run);
+    return new RunConfig(layers, resolver, List.of());
+  }
+
+  /** Returns whether the number of learners depends on the hardware that {@link #on} is given. */
+  public boolean followsCores() {
+    return followsCores;
   }
 
   /** Returns the values that Starling chose, in the order of {@link Keys}. */

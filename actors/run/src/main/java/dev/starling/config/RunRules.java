@@ -26,7 +26,6 @@ import static dev.starling.keys.Keys.WEIGHT;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
-import dev.starling.data.partition.Partitioners;
 import dev.starling.keys.Key;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +41,7 @@ final class RunRules {
 
   static final List<Rule<?>> RULES =
       List.of(
-          Rule.of(LEARNERS, RunRules::learners).reads(SOURCE, SPLIT, PLACEMENT, STAGES),
+          LearnerRules.RULE,
           Rule.of(SPLIT, RunRules::split).reads(SOURCE, PLACEMENT, STAGES),
           // The template of `starling config` states the default model.
           Rule.of(MODEL, RunRules::model)
@@ -74,25 +73,6 @@ final class RunRules {
   /** Returns whether the partitions are IID, though possibly of different sizes. */
   static boolean isIid(String split, String placement) {
     return placement.equals("shared") && (split.equals("iid") || split.startsWith("quantity"));
-  }
-
-  private static Choice<Integer> learners(Inputs in) {
-    // Each node with local data needs a learner, and the number of nodes is not yet known.
-    boolean isShared = in.is(PLACEMENT, "shared");
-    Optional<Integer> sites =
-        isShared && Partitioners.isBySite(in.get(SPLIT))
-            ? in.data().sites()
-            : in.sites().map(SiteConfig.Survey::sites);
-    if (sites.isPresent()) {
-      return Choice.of(
-          sites.get(), in.sites().isPresent() ? "one learner per site" : "one learner per client");
-    }
-    if (in.get(STAGES) > 1) {
-      return Choice.of(2 * in.get(STAGES), "two replicas of the pipeline stages");
-    }
-    return isShared && in.data().isTable()
-        ? Choice.of(4, "a few learners for a table")
-        : Choice.of(16, isShared ? "the data are not a table" : "the nodes have their own data");
   }
 
   private static Choice<String> split(Inputs in) {

@@ -38,7 +38,8 @@ public final class Keys {
                   + " sample.")
           .auto(
               "16",
-              "one per site or client; else 4 for a table that all nodes read, and 16 for other data; with"
+              "with primal-gossip in real time, one per core, as far as each gets 2,500 training rows and the"
+                  + " memory allows; one per site or client; else 4 for a table that all nodes read, and 16 for other data; with"
                   + " run.stages, two replicas of the model");
 
   public static final Key<Long> SEED =
@@ -452,7 +453,7 @@ public final class Keys {
               "Excludes stragglers: a node with less than a quarter of the fastest node's"
                   + " speed gets no learners.",
               "Applies if a run with natural clocks and shared data is more than twice as"
-                  + " fast without that node.");
+                  + " fast without that node, and never to primal-gossip.");
 
   // algorithm
 
@@ -984,7 +985,7 @@ public final class Keys {
                   + " no more lanes than learners.")
           .auto(
               "auto",
-              "one per core but one, or fewer if the transport's buffers would not fit in"
+              "one per core with primal-gossip, else one less; fewer if the transport's buffers would not fit in"
                   + " aeron.directory");
 
   public static final Key<String> TLS_KEY =

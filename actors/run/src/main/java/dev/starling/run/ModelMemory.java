@@ -15,7 +15,15 @@ import java.lang.management.ManagementFactory;
 final class ModelMemory {
   private static final long MEGABYTE = 1 << 20;
 
+  /** An allowance for a lane's gradient, its exchange buffers and a copy for a checkpoint. */
+  private static final int LANE_VECTORS = 4;
+
   private ModelMemory() {}
+
+  /** Estimates the memory of a learner that has a lane to itself. */
+  static long bytesWithLane(RunDescription run, int parameters) {
+    return (long) parameters * Float.BYTES * (vectors(run) + LANE_VECTORS);
+  }
 
   /** Returns the physical memory, or the container's limit. */
   static long machineBytes() {

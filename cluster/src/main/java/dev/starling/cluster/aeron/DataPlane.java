@@ -69,6 +69,7 @@ public final class DataPlane implements AutoCloseable {
   private String lastFailure = "";
   private long openedNs;
   private volatile boolean closed;
+  private volatile boolean usesExtraLanes;
 
   /**
    * Connects to the media driver, subscribes every lane and opens the node's streams to itself. The
@@ -263,7 +264,22 @@ public final class DataPlane implements AutoCloseable {
    * @return null for {@link Directory#UNKNOWN} and for a node without a route
    */
   public SendStream streamTo(int node, int learner, int sendingLane) {
-    return streams.to(node, learner, sendingLane);
+    return streams.to(node, learner, sendingLane, usesExtraLanes);
+  }
+
+  /** Sets whether the next run has learners on the nodes' extra lanes. Call between two runs. */
+  public void useExtraLanes(boolean isUsed) {
+    usesExtraLanes = isUsed;
+  }
+
+  /** Returns the number of this node's lanes that the current run uses. */
+  public int lanesInUse() {
+    return local.lanesInUse(usesExtraLanes);
+  }
+
+  /** Returns the lane that runs {@code learner} in the current run, if {@code node} hosts it. */
+  public int laneOf(int node, int learner) {
+    return routes.get(node).laneOf(learner, usesExtraLanes);
   }
 
   /** Returns the route with the index {@code node}. */

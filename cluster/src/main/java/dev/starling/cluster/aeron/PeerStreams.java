@@ -9,10 +9,10 @@ import java.util.Objects;
  *
  * @param byLanes indexed by the target lane, then by the sending lane
  */
-record PeerStreams(LinkTransport transport, int termBytes, SendStream[][] byLanes) {
+record PeerStreams(Route route, LinkTransport transport, int termBytes, SendStream[][] byLanes) {
   /** Returns the stream from {@code sendingLane} to the lane of {@code learner}. */
-  SendStream to(int learner, int sendingLane) {
-    return byLanes[Math.floorMod(learner, byLanes.length)][sendingLane];
+  SendStream to(int learner, int sendingLane, boolean usesExtraLanes) {
+    return byLanes[route.laneOf(learner, usesExtraLanes)][sendingLane];
   }
 
   /** Returns whether every stream has a subscriber. */

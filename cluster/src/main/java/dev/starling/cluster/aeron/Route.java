@@ -23,6 +23,7 @@ import java.util.Set;
  * @param mtuBytes largest UDP payload that the node accepts
  * @param tcpPort TCP port for frames from other machines, or {@link #NO_PORT}
  * @param transport the transports that the node allows between itself and other machines
+ * @param extraLanes how many of the lanes, the last ones, serve only runs that use every core
  */
 public record Route(
     String node,
@@ -36,7 +37,8 @@ public record Route(
     int advertisedPort,
     int mtuBytes,
     int tcpPort,
-    TransportChoice transport) {
+    TransportChoice transport,
+    int extraLanes) {
   /** Exclusive upper bound of stream bases; leaves room above it for the ids of all lanes. */
   public static final int STREAM_BASES = 1 << 30;
 
@@ -67,6 +69,10 @@ public record Route(
     if (lanes < 1) {
       throw new IllegalArgumentException("a node has at least 1 lane, not " + lanes);
     }
+    if (extraLanes < 0 || extraLanes >= lanes) {
+      throw new IllegalArgumentException(
+          "a node with " + lanes + " lanes cannot have " + extraLanes + " extra lanes");
+    }
   }
 
   /** Creates the route of a node that uses only UDP, until {@link #withTransport} allows more. */
@@ -93,7 +99,8 @@ public record Route(
         advertisedPort,
         mtuBytes,
         NO_PORT,
-        TransportChoice.UDP);
+        TransportChoice.UDP,
+        0);
   }
 
   /** Creates the route of a node without port forwarding that accepts packets of any size. */
@@ -136,7 +143,26 @@ public record Route(
         advertisedPort,
         mtuBytes,
         tcp,
-        choice);
+        choice,
+        extraLanes);
+  }
+
+  /** Returns a copy in which {@code extra} of the lanes are extra lanes. */
+  public Route withExtraLanes(int extra) {
+    return new Route(
+        node,
+        host,
+        driver,
+        port,
+        streamBase,
+        lanes,
+        availableBytes,
+        advertisedHost,
+        advertisedPort,
+        mtuBytes,
+        tcpPort,
+        transport,
+        extra);
   }
 
   /** Returns the TCP port to which other machines connect; {@link #tcpPort} without forwarding. */
@@ -144,9 +170,14 @@ public record Route(
     return advertisedPort == port || tcpPort == NO_PORT ? tcpPort : TcpPort.beside(advertisedPort);
   }
 
+  /** Returns the number of lanes that a run uses. */
+  public int lanesInUse(boolean usesExtraLanes) {
+    return usesExtraLanes ? lanes : lanes - extraLanes;
+  }
+
   /** Returns the lane that runs {@code learner} if this node hosts it. */
-  public int laneOf(int learner) {
-    return Math.floorMod(learner, lanes);
+  public int laneOf(int learner, boolean usesExtraLanes) {
+    return Math.floorMod(learner, lanesInUse(usesExtraLanes));
   }
 
   /** Returns the stream id of a lane. */

@@ -99,9 +99,9 @@ final class Streams implements AutoCloseable {
    * Returns the stream from {@code sendingLane} to the lane of {@code learner} on {@code node}, or
    * null if none is open.
    */
-  SendStream to(int node, int learner, int sendingLane) {
+  SendStream to(int node, int learner, int sendingLane, boolean usesExtraLanes) {
     PeerStreams streams = at(node);
-    return streams == null ? null : streams.to(learner, sendingLane);
+    return streams == null ? null : streams.to(learner, sendingLane, usesExtraLanes);
   }
 
   private PeerStreams at(int node) {
@@ -127,7 +127,7 @@ final class Streams implements AutoCloseable {
     int udpBytesUnderWay =
         transport == LinkTransport.UDP ? driver.udpWindows(termBytes).bytesUnderWay() : 0;
     PeerStreams opened =
-        new PeerStreams(transport, termBytes, new SendStream[route.lanes()][local.lanes()]);
+        new PeerStreams(route, transport, termBytes, new SendStream[route.lanes()][local.lanes()]);
     try {
       for (int target = 0; target < route.lanes(); target++) {
         for (int sender = 0; sender < local.lanes(); sender++) {

@@ -4,12 +4,15 @@ import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
+import dev.starling.run.NodeCapacity;
 import dev.starling.summary.NodeDeparture;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +44,9 @@ final class LearnerStarter {
 
   /** Starts the learners; call when every node is prepared. */
   void begin() {
-    if (!run.isPinned() && !run.description().isStaged()) {
+    if (!run.isPinned()
+        && !run.description().isStaged()
+        && !NodeCapacity.isSpread(run.description())) {
       for (String line : run.spared().choose(run.nodes(), run.size())) {
         coordinator.log().info("run {}: {}", run.id(), line);
         run.tell(new RunEvent.Placed(line, 0));
@@ -49,6 +54,26 @@ final class LearnerStarter {
       coordinator.learners().sparing().spare(run.spared().addresses());
     }
     startMissing();
+  }
+
+  /**
+   * Tells the user if the run has too few learners for its nodes, or for the lanes that it may use.
+   */
+  void tellUnused() {
+    int nodes = run.routes().size() - run.spared().addresses().size();
+    int lanes = run.routes().stream().mapToInt(Route::lanes).sum();
+    List<String> used = new ArrayList<>();
+    if (run.size() < nodes) {
+      used.add(run.size() + " of " + nodes + " nodes");
+    }
+    if (run.size() < lanes && NodeCapacity.isSpread(run.description())) {
+      used.add(run.size() + " of " + lanes + " cores");
+    }
+    if (!used.isEmpty()) {
+      String line = "the run has learners for only " + String.join(" and ", used) + " (--learners)";
+      coordinator.log().info("run {}: {}", run.id(), line);
+      run.tell(new RunEvent.Placed(line, clock.nowSeconds()));
+    }
   }
 
   /** Starts all learners without a slot, if the phase allows it. */
@@ -91,7 +116,7 @@ final class LearnerStarter {
     }
     LearnerMessage.Start start =
         run.learnerSlots().start(run.id(), learner, coordinator.fromLearners());
-    coordinator.learners().tell(learner, address, start);
+    coordinator.learners().tell(run.description(), learner, address, start);
   }
 
   /**

@@ -228,7 +228,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
               submit.run(), secret, submit.submitter(), membershipLog, coordinator.parts());
       lifecycle = RunLifecycle.begin(coordinator, run, membershipLog);
       last = null;
-      coordinator.learners().allocation().rest(0);
+      coordinator.learners().rest(0);
       used.add(partOf(submit.run()));
       coordinator.log().info("run {}: {} learners on {} nodes", id, run.size(), reachable.size());
       reachable.forEach(lifecycle::welcome);
@@ -342,7 +342,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     if (lifecycle != null) {
       action.accept(lifecycle);
       if (lifecycle.isOver() || lifecycle.run().phase() == RunPhase.ENDING) {
-        coordinator.learners().allocation().rest(REST.toNanos());
+        coordinator.learners().rest(REST.toNanos());
       }
       if (lifecycle.isOver()) {
         RunState run = lifecycle.run();

@@ -264,6 +264,7 @@ final class RunLifecycle {
     coordinator.log().info("run {}: clocks start", run.id());
     clock.start(run.description().checkpoints().fromSeconds());
     run.nodes().forEach(this::beginOn);
+    learnerStarter.tellUnused();
     tellBegun();
     records.send();
     timers.awaitEnd();
@@ -356,6 +357,7 @@ final class RunLifecycle {
                     .map(RunEvent.Arrived::new)
                     .ifPresent(run::tell);
                 coordinator.log().info("run {}: node {} begins", run.id(), coordinator.whois(node));
+                learnerStarter.tellUnused();
               }
               goOn();
             });

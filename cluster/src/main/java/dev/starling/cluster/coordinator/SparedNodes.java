@@ -23,7 +23,7 @@ final class SparedNodes {
         node,
         new SlowNodes.Node(
             NodeAddress.text(node.address()),
-            prepared.route().lanes(),
+            prepared.route().lanesInUse(false),
             prepared.strength().operationsPerSecond()));
   }
 

@@ -3,6 +3,7 @@ package dev.starling.cluster.coordinator;
 import akka.actor.typed.ActorRef;
 import akka.cluster.ClusterEvent;
 import akka.cluster.Member;
+import dev.starling.cluster.CapacityRole;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeName;
 import dev.starling.cluster.churn.MembershipLog;
@@ -37,7 +38,8 @@ public final class StatusAnswer {
               !state.getUnreachable().contains(member),
               member.status().toString(),
               0,
-              List.of()));
+              List.of(),
+              CapacityRole.read(member)));
     }
     nodes.sort(BY_NAME);
     return new ClusterStatus(
@@ -78,7 +80,13 @@ public final class StatusAnswer {
       if (membership.knows(address) && (run == null || run.node(reporter).isEmpty())) {
         nodes.add(
             new ClusterStatus.NodeStatus(
-                membership.nameOf(address), address, true, "", 0, List.of()));
+                membership.nameOf(address),
+                address,
+                true,
+                "",
+                0,
+                List.of(),
+                membership.capacityOf(address)));
       }
     }
     if (run == null) {
@@ -110,7 +118,8 @@ public final class StatusAnswer {
                   .latest(node.name())
                   .map(NodeReport::withoutStaleness)
                   .map(List::of)
-                  .orElse(List.of())));
+                  .orElse(List.of()),
+              membership.capacityOf(NodeAddress.text(node.address()))));
     }
     nodes.sort(BY_NAME);
     return new ClusterStatus(

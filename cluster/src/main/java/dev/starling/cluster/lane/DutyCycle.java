@@ -73,6 +73,10 @@ final class DutyCycle {
     tasks.offer(task);
   }
 
+  boolean hasTask() {
+    return !tasks.isEmpty();
+  }
+
   /** Runs {@code slice} once in the next cycle, in addition to a mini-batch. */
   void addSlice(Runnable slice) {
     slices.add(slice);

@@ -24,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -47,9 +48,11 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   /** The duration of two updates of a slow learner. */
   private static final int AWAKE_NS = 100_000_000;
 
+  /** A dormant lane still discards stray frames this often. */
+  private static final int DORMANT_NS = 100_000_000;
+
   private final String node;
   private final int index;
-  private final int lanes;
   private final DataPlane plane;
   private final Directory directory;
   private final NanoClock clock;
@@ -64,13 +67,14 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
 
   private volatile FrameWatch watch = FrameWatch.NONE;
   private volatile boolean closed;
+  private volatile boolean isClosing;
+  private volatile boolean isDormant;
   private PreparedRun placedRun;
   private LaneRun run;
 
   Lane(
       String node,
       int index,
-      int lanes,
       DataPlane plane,
       Directory directory,
       NanoClock clock,
@@ -78,7 +82,6 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
       ErrorHandler faults) {
     this.node = node;
     this.index = index;
-    this.lanes = lanes;
     this.plane = plane;
     this.directory = directory;
     this.clock = clock;
@@ -95,6 +98,32 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
 
   @Override
   public int doWork() {
+    int work = runCycle();
+    // Lane 0 also runs the transport's agents.
+    if (work > 0 || run != null || index == 0) {
+      return work;
+    }
+    awaitTask();
+    // Keeps the idle strategy from sleeping again.
+    return 1;
+  }
+
+  /** Sleeps while the lane has no learner, for which it would have to poll. */
+  private void awaitTask() {
+    isDormant = true;
+    if (!cycle.hasTask() && !isClosing) {
+      LockSupport.parkNanos(DORMANT_NS);
+    }
+    isDormant = false;
+  }
+
+  private void wake() {
+    if (isDormant) {
+      LockSupport.unpark(runner.thread());
+    }
+  }
+
+  private int runCycle() {
     plane.gates().enter(index);
     try {
       int work = cycle.run(run);
@@ -121,6 +150,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   @Override
   public void execute(Runnable task) {
     cycle.add(task);
+    wake();
   }
 
   /** Runs {@code question} on the lane; an exception completes the result exceptionally. */
@@ -195,7 +225,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
       placedRun = prepared;
       laneClock.reset(!placedRun.description().clock().isPaced());
       log.track().begin(placedRun.key());
-      run = new LaneRun(placedRun, lanes, clock, laneClock, log, watch);
+      run = new LaneRun(placedRun, plane.lanesInUse(), clock, laneClock, log, watch);
       receiver.listenTo(run);
       if (placedRun.hasBegun()) {
         // This node's clocks started before the lane had a learner.
@@ -355,6 +385,8 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
 
   @Override
   public void close() {
+    isClosing = true;
+    wake();
     CloseHelper.close(runner);
   }
 

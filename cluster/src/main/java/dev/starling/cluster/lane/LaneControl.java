@@ -2,7 +2,6 @@ package dev.starling.cluster.lane;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
-import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.frames.LaneExchanges;
 import dev.starling.cluster.frames.LaneLink;
 import dev.starling.cluster.measure.LaneLog;
@@ -148,9 +147,8 @@ final class LaneControl {
 
   private void placeExchanges(DataPlane plane, int lane) {
     areExchangesPlaced = true;
-    Route own = plane.route(HERE);
     IntPredicate isOnThisLane =
-        learner -> nodeByLearner[learner] == HERE && own.laneOf(learner) == lane;
+        learner -> nodeByLearner[learner] == HERE && plane.laneOf(HERE, learner) == lane;
     Delegates delegates = new Delegates(placement, nodeByLearner.length, isLive);
     exchanges.place(
         delegates,
@@ -170,14 +168,13 @@ final class LaneControl {
       machineOf[learner] = Placement.NOWHERE;
       if (node != Directory.UNKNOWN) {
         machineOf[learner] = plane.machineOf(node);
-        threadOf[learner] = (long) node << Integer.SIZE | plane.route(node).laneOf(learner);
+        threadOf[learner] = (long) node << Integer.SIZE | plane.laneOf(node, learner);
         hosted += node == HERE ? 1 : 0;
       }
     }
     placement = new Placement(machineOf, threadOf);
     areExchangesPlaced = false;
-    Route own = plane.route(HERE);
     link.place(placement, HERE);
-    control.place(placement, HERE, hosted, Math.min(hosted, own.lanes()));
+    control.place(placement, HERE, hosted, Math.min(hosted, plane.lanesInUse()));
   }
 }

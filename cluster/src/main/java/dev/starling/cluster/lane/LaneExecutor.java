@@ -33,7 +33,9 @@ final class LaneExecutor extends AbstractExecutorService {
       String name = mailbox.actor().self().path().name();
       int digits = leadingDigits(name);
       if (digits > 0) {
-        return lanes.laneOf(Integer.parseInt(name, 0, digits, DECIMAL));
+        return lanes.laneOf(
+            Integer.parseInt(name, 0, digits, DECIMAL),
+            name.startsWith(LaneGroup.SPREAD_MARK, digits));
       }
     }
     // The dispatcher's own tasks, such as completing a future, can run on any lane.

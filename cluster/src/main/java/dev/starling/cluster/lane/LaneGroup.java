@@ -2,6 +2,7 @@ package dev.starling.cluster.lane;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
+import dev.starling.cluster.aeron.Route;
 import dev.starling.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +17,17 @@ import org.agrona.concurrent.NanoClock;
  * closes it after the actor system has terminated, when no learner is left to free.
  */
 public final class LaneGroup implements AutoCloseable {
+  /** Follows the index in the name of a learner's actor, if its run uses the extra lanes. */
+  public static final String SPREAD_MARK = "-of-";
+
   private static final Map<String, LaneGroup> GROUPS = new ConcurrentHashMap<>();
 
   private final String key;
+  private final Route route;
   private final List<Lane> lanes = new ArrayList<>();
 
-  private LaneGroup(String key) {
+  private LaneGroup(String key, Route route) {
+    this.route = route;
     this.key = key;
   }
 
@@ -42,9 +48,9 @@ public final class LaneGroup implements AutoCloseable {
       NanoClock clock,
       Timeline timeline,
       ErrorHandler faults) {
-    LaneGroup group = new LaneGroup(key);
+    LaneGroup group = new LaneGroup(key, plane.route(0));
     for (int index = 0; index < count; index++) {
-      group.lanes.add(new Lane(node, index, count, plane, directory, clock, timeline, faults));
+      group.lanes.add(new Lane(node, index, plane, directory, clock, timeline, faults));
     }
     if (GROUPS.putIfAbsent(key, group) != null) {
       throw new IllegalStateException("lanes with the key " + key + " are already running");
@@ -70,8 +76,8 @@ public final class LaneGroup implements AutoCloseable {
   }
 
   /** Returns the lane that runs {@code learner}. */
-  public Lane laneOf(int learner) {
-    return lanes.get(Math.floorMod(learner, lanes.size()));
+  public Lane laneOf(int learner, boolean usesExtraLanes) {
+    return lanes.get(route.laneOf(learner, usesExtraLanes));
   }
 
   public List<Lane> all() {

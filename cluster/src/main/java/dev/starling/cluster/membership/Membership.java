@@ -8,9 +8,11 @@ import akka.cluster.ClusterEvent;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Subscribe;
+import dev.starling.cluster.CapacityRole;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeName;
+import dev.starling.run.NodeCapacity;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -47,6 +49,7 @@ public final class Membership {
   /** Names by address, for members and for nodes with a recorded absence. */
   private final Map<String, String> names = new ConcurrentHashMap<>();
 
+  private final Map<String, NodeCapacity> capacities = new ConcurrentHashMap<>();
   private final Map<String, Long> lastHeardNsByNode = new ConcurrentHashMap<>();
   private final Deque<HostPort> others = new ConcurrentLinkedDeque<>();
   private final Set<HostPort> heardOf = ConcurrentHashMap.newKeySet();
@@ -99,6 +102,11 @@ public final class Membership {
   /** Returns the name of the node at an address, or the address if the node is unknown. */
   public String nameOf(String address) {
     return names.getOrDefault(address, address);
+  }
+
+  /** Returns the capacity of the node at an address; none if the node is unknown. */
+  public NodeCapacity capacityOf(String address) {
+    return capacities.getOrDefault(address, NodeCapacity.NONE);
   }
 
   /** Returns whether this node has learned the name of the node at an address. */
@@ -210,7 +218,9 @@ public final class Membership {
    * The receptionist lists a member's actors before the member is up, so its name is needed early.
    */
   private void noteName(ClusterEvent.MemberEvent event) {
-    names.put(NodeAddress.text(event.member().address()), NodeName.of(event.member()));
+    String address = NodeAddress.text(event.member().address());
+    capacities.put(address, CapacityRole.read(event.member()));
+    names.put(address, NodeName.of(event.member()));
   }
 
   private void onUp(ClusterEvent.MemberUp event, Address self, Logger log) {
@@ -287,6 +297,7 @@ public final class Membership {
       String oldest = updated.keySet().iterator().next();
       if (updated.remove(oldest).removedNs() != NEVER) {
         names.remove(oldest);
+        capacities.remove(oldest);
       }
     }
     absences.set(Collections.unmodifiableMap(updated));

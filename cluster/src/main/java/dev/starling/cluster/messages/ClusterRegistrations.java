@@ -65,6 +65,7 @@ import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnEvent;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.DataPlacement;
+import dev.starling.run.NodeCapacity;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NodeArrival;
@@ -181,6 +182,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(192, RunBackup.class)
         .record(193, ClusterStatus.class)
         .record(194, ClusterStatus.NodeStatus.class)
+        .record(470, NodeCapacity.class)
         .record(195, NodeDeparture.class)
         .record(196, CoordinatorMessage.Recalled.class)
         .record(197, CoordinatorMessage.NodeHolds.class)

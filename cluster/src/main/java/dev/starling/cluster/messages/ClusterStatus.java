@@ -4,6 +4,7 @@ import dev.starling.actor.ControlMessage;
 import dev.starling.measure.NodeOutages;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
+import dev.starling.run.NodeCapacity;
 import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.TransportSummary;
 import java.util.List;
@@ -66,10 +67,22 @@ public record ClusterStatus(
       boolean isReachable,
       String state,
       double silentSeconds,
-      List<NodeReport> report)
+      List<NodeReport> report,
+      NodeCapacity capacity)
       implements ControlMessage {
     public NodeStatus {
       report = List.copyOf(report);
+    }
+
+    /** Creates the status of a node that offers no lanes to a run. */
+    public NodeStatus(
+        String name,
+        String address,
+        boolean isReachable,
+        String state,
+        double silentSeconds,
+        List<NodeReport> report) {
+      this(name, address, isReachable, state, silentSeconds, report, NodeCapacity.NONE);
     }
 
     /** Returns whether the node's report is current. */

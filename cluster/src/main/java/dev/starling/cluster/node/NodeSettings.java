@@ -26,16 +26,15 @@ import java.util.Optional;
  * @param port TCP port of the control plane; 0 picks a free port
  * @param dataPort UDP port for frames from other machines, from which the TCP data port follows; 0
  *     picks a free port
- * @param lanes number of worker threads that run learners; by default the cores minus one, or fewer
- *     if the transport budget is tight
+ * @param lanes number of worker threads that run learners
+ * @param extraLanes how many of the lanes serve only runs that use every core
  * @param data folder with the node's local data, and with shared data files that are not at the
  *     path given by a run; empty for none
  * @param aeronDirectory directory for the media driver's files, preferably in memory
  * @param mtu size in bytes of the largest packet to another machine, including Aeron's header
  * @param transport the protocols that may carry frames to and from other machines
  * @param standing whether this is a long-running node of a multi-node cluster, which outlives its
- *     runs; such a node shares a media driver with the other nodes of its machine, and has one core
- *     less for its lanes
+ *     runs; such a node shares a media driver with the other nodes of its machine
  * @param joins seed nodes; empty to form a new cluster. If the list includes this node, the node
  *     waits for the others, and one of them forms the cluster
  * @param onSplit the policy for a network partition
@@ -53,6 +52,7 @@ public record NodeSettings(
     int port,
     int dataPort,
     int lanes,
+    int extraLanes,
     Optional<Path> data,
     Path aeronDirectory,
     int mtu,

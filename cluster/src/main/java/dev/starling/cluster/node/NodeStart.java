@@ -14,6 +14,7 @@ import akka.cluster.typed.SingletonActor;
 import akka.cluster.typed.Subscribe;
 import com.typesafe.config.Config;
 import dev.starling.cluster.AdvertisedAddress;
+import dev.starling.cluster.CapacityRole;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.Directory;
@@ -38,6 +39,7 @@ import dev.starling.cluster.probe.ProbeResponder;
 import dev.starling.cluster.reporter.NodeContext;
 import dev.starling.cluster.reporter.NodeReporter;
 import dev.starling.run.InputLogs;
+import dev.starling.run.NodeCapacity;
 import dev.starling.run.NodeData;
 import dev.starling.run.RunAssembly;
 import java.time.Duration;
@@ -92,7 +94,11 @@ final class NodeStart {
   private Config akkaSettings(String lanesKey) {
     Map<String, Object> own = new HashMap<>();
     own.put(LaneDispatcher.LANES_KEY, lanesKey);
-    own.put("akka.cluster.roles", List.of(NodeName.role(settings.name())));
+    own.put(
+        "akka.cluster.roles",
+        List.of(
+            NodeName.role(settings.name()),
+            CapacityRole.of(NodeCapacity.ofThisMachine(settings.lanes()))));
     own.put("akka.cluster.downing-provider-class", settings.onSplit().provider());
     if (mayBeListed) {
       // ClusterEntry decides how long to wait.

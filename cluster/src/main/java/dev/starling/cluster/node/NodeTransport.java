@@ -72,9 +72,11 @@ final class NodeTransport implements AutoCloseable {
               outside.host(),
               outside.port(),
               settings.mtu())
-          .withTransport(settings.transport());
+          .withTransport(settings.transport())
+          .withExtraLanes(settings.extraLanes());
     }
-    return Route.local(settings.name(), settings.host(), streamBase, settings.lanes());
+    return Route.local(settings.name(), settings.host(), streamBase, settings.lanes())
+        .withExtraLanes(settings.extraLanes());
   }
 
   private static int dataPort(NodeSettings settings) {

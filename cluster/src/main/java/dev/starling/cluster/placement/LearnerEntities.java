@@ -33,7 +33,8 @@ final class LearnerEntities {
             type,
             context -> {
               int learner = learnerOf.applyAsInt(context.getEntityId());
-              return LearnerActor.create(learner, lanes.laneOf(learner));
+              boolean isSpread = context.getEntityId().startsWith(learner + LaneGroup.SPREAD_MARK);
+              return LearnerActor.create(learner, lanes.laneOf(learner, isSpread));
             })
         .withMessageExtractor(new Extractor(shardOf))
         .withEntityProps(DispatcherSelector.fromConfig(LANE_DISPATCHER))

@@ -5,11 +5,13 @@ import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneGroup;
+import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.data.DataSet;
 import dev.starling.measure.ScoredModels;
 import dev.starling.run.InputLogs;
+import dev.starling.run.NodeCapacity;
 import dev.starling.run.NodeData;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -75,10 +77,26 @@ public record NodeContext(
     return onEachLane(lane -> lane.score(part, onScored)).thenApply(ScoredModels::merge);
   }
 
-  /** Applies {@code question} to every lane, and collects the answers in lane order. */
+  /** Registers a run with all lanes, since the previous run may have used more of them. */
+  CompletionStage<List<Boolean>> prepare(PreparedRun run) {
+    plane.useExtraLanes(NodeCapacity.isSpread(run.description()));
+    return onEach(lanes.all(), lane -> lane.prepare(run));
+  }
+
+  /** Returns the lane that runs {@code learner} in the current run. */
+  Lane laneOf(int learner) {
+    return lanes.lane(plane.laneOf(LOCAL, learner));
+  }
+
+  /** Applies {@code question} to the run's lanes, and collects the answers in lane order. */
   <T> CompletionStage<List<T>> onEachLane(Function<Lane, CompletionStage<T>> question) {
+    return onEach(lanes.all().subList(0, plane.lanesInUse()), question);
+  }
+
+  private static <T> CompletionStage<List<T>> onEach(
+      List<Lane> asked, Function<Lane, CompletionStage<T>> question) {
     CompletionStage<List<T>> answers = CompletableFuture.completedFuture(new ArrayList<>());
-    for (Lane lane : lanes.all()) {
+    for (Lane lane : asked) {
       answers =
           answers.thenCombine(
               question.apply(lane),

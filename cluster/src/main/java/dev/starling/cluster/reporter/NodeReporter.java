@@ -191,7 +191,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     boolean hasOtherHosts = hasOtherHosts();
     // Measure after the lanes have freed the learners of the previous run.
     tasks.whenDone(
-        node.onEachLane(lane -> lane.prepare(opened))
+        node.prepare(opened)
             .thenApplyAsync(
                 done -> Readiness.measure(opened.assembly(), node, hasOtherHosts), blocking),
         this::onMeasured);
@@ -445,7 +445,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
       return this;
     }
     tasks.whenDone(
-        node.lanes().laneOf(learner).parameters(learner, read.from(), ModelPart.MAX_PARAMETERS),
+        node.laneOf(learner).parameters(learner, read.from(), ModelPart.MAX_PARAMETERS),
         values ->
             read.replyTo()
                 .tell(

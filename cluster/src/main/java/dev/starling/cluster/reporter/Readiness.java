@@ -30,6 +30,7 @@ record Readiness(NodeMemory memory, NodeStrength strength, List<StageLoad> loads
 
   private static boolean maySpare(RunDescription run) {
     return run.clock().sparesSlowNodes()
+        && !run.gossip().algorithm().isPrimal()
         && run.clock().lead() > 0
         && !run.clock().isPaced()
         && !run.data().placement().isLocal();

@@ -30,7 +30,8 @@ class RouteTest {
         advertisedPort,
         1472,
         tcpPort,
-        choice);
+        choice,
+        0);
   }
 
   @Test
@@ -99,7 +100,7 @@ class RouteTest {
 
   @Test
   void shouldGiveEachLaneAStream() {
-    assertThat(node.streamOf(node.laneOf(6))).isEqualTo(7002);
+    assertThat(node.streamOf(node.laneOf(6, false))).isEqualTo(7002);
   }
 
   // Ethernet, jumbo frames, loopback, WireGuard and Tailscale, less 28 or 48 bytes of headers.

@@ -35,7 +35,8 @@ final class TcpRelay implements AutoCloseable {
         target.advertisedPort(),
         target.mtuBytes(),
         server.getLocalPort(),
-        target.transport());
+        target.transport(),
+        target.extraLanes());
   }
 
   /** Resets all connections, which loses the bytes in their buffers. */

@@ -347,7 +347,8 @@ class RunCoordinatorTest {
             new LearnerPlacement(
                 learners.getRef(),
                 learners.getRef(),
-                allocation,
+                learners.getRef(),
+                List.of(allocation),
                 new SparingAllocation(allocation, member.system.address())),
             new Membership(SystemNanoClock.INSTANCE),
             SystemNanoClock.INSTANCE),

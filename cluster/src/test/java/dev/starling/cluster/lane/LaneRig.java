@@ -157,7 +157,7 @@ public final class LaneRig implements AutoCloseable {
     AtomicReference<LearnerState> state = new AtomicReference<>();
     await(
         lanes
-            .laneOf(learner)
+            .laneOf(learner, false)
             .visit(
                 each -> {
                   if (each.id() == learner) {
@@ -319,7 +319,7 @@ public final class LaneRig implements AutoCloseable {
   private ActorRef<LearnerMessage> start(int learner, int incarnation, boolean returns) {
     ActorRef<LearnerMessage> actor =
         akka.spawn(
-            LearnerActor.create(learner, lanes.laneOf(learner)),
+            LearnerActor.create(learner, lanes.laneOf(learner, false)),
             Integer.toString(nameOf(learner, incarnation)),
             DispatcherSelector.fromConfig("starling.lane-dispatcher"));
     actor.tell(new LearnerMessage.Start(RUN, incarnation, returns, 0, events.ref()));

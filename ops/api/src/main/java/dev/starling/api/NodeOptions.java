@@ -19,9 +19,17 @@ import java.util.Objects;
  * @param joins seed nodes of the cluster as {@code HOST} or {@code HOST:PORT}, including this node
  *     and the same on all nodes; empty for a standalone node that no other node joins
  * @param transport the protocol for models to and from other machines
+ * @param extraLanes number of further worker threads, which only {@code primal-gossip} uses, since
+ *     it tolerates the staleness of fully loaded cores
  */
 public record NodeOptions(
-    String cluster, String host, int port, int lanes, List<String> joins, Transport transport) {
+    String cluster,
+    String host,
+    int port,
+    int lanes,
+    List<String> joins,
+    Transport transport,
+    int extraLanes) {
   /** Default control port of {@code starling node}. */
   public static final int DEFAULT_PORT = 25_520;
 
@@ -33,6 +41,12 @@ public record NodeOptions(
     joins = List.copyOf(joins);
   }
 
+  /** Creates options without extra lanes. */
+  public NodeOptions(
+      String cluster, String host, int port, int lanes, List<String> joins, Transport transport) {
+    this(cluster, host, port, lanes, joins, transport, 0);
+  }
+
   /** Creates options with {@link Transport#AUTO}. */
   public NodeOptions(String cluster, String host, int port, int lanes, List<String> joins) {
     this(cluster, host, port, lanes, joins, Transport.AUTO);
@@ -40,16 +54,16 @@ public record NodeOptions(
 
   /** Returns a copy with another protocol for models. */
   public NodeOptions withTransport(Transport protocol) {
-    return new NodeOptions(cluster, host, port, lanes, joins, protocol);
+    return new NodeOptions(cluster, host, port, lanes, joins, protocol, extraLanes);
   }
 
   /**
-   * Returns options for a standalone node on free loopback ports, with one worker thread per core
-   * except one, or as many as fit in {@code /dev/shm}.
+   * Returns options for a standalone node on free loopback ports, with one worker thread per core,
+   * or as many as fit in {@code /dev/shm}. The thread of the last core is an extra lane.
    */
   public static NodeOptions alone() {
-    int lanes = LaneCount.ofSingleNode(EmbeddedDriver.defaultParent(), LaneCount.spared()).lanes();
-    return new NodeOptions(NodeSettings.DEFAULT_CLUSTER, "127.0.0.1", 0, lanes, List.of());
+    LaneCount count = LaneCount.ofSingleNode(EmbeddedDriver.defaultParent(), LaneCount.cores());
+    return of(NodeSettings.DEFAULT_CLUSTER, "127.0.0.1", 0, count, List.of());
   }
 
   /**
@@ -61,7 +75,18 @@ public record NodeOptions(
    * @param nodes all nodes of the cluster, in the format of {@link #joins}
    */
   public static NodeOptions among(String cluster, String host, List<String> nodes) {
-    int lanes = LaneCount.ofClusterNode(EmbeddedDriver.defaultParent(), cluster, host).lanes();
-    return new NodeOptions(cluster, host, DEFAULT_PORT, lanes, nodes);
+    LaneCount count = LaneCount.ofClusterNode(EmbeddedDriver.defaultParent(), cluster, host);
+    return of(cluster, host, DEFAULT_PORT, count, nodes);
+  }
+
+  private static NodeOptions of(
+      String cluster, String host, int port, LaneCount count, List<String> joins) {
+    int extra = count.extraLanes();
+    return new NodeOptions(
+        cluster, host, port, count.lanes() - extra, joins, Transport.AUTO, extra);
+  }
+
+  int allLanes() {
+    return lanes + extraLanes;
   }
 }

@@ -9,9 +9,11 @@ import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.config.Hardware;
 import dev.starling.ops.nodes.JoinList;
 import dev.starling.ops.nodes.LongRunningNode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.timeline.Timeline;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -100,7 +102,7 @@ public final class StarlingNode implements AutoCloseable {
       if (isClosed) {
         throw new IllegalStateException("this node is closed: start another one to train");
       }
-      Training training = Training.begin(plan, this::connect, turn);
+      Training training = Training.begin(plan, this::connect, this::hardware, turn);
       // Wait for all earlier trainings too: this one may be stopped while they still run.
       turn = CompletableFuture.allOf(turn, training.over());
       trainings.removeIf(earlier -> earlier.over().isDone());
@@ -115,6 +117,15 @@ public final class StarlingNode implements AutoCloseable {
         HostPort.parse(address(), NodePorts.DEFAULT_CONTROL),
         Optional.empty(),
         ConfigFactory.empty());
+  }
+
+  private Hardware hardware() {
+    if (options.joins().isEmpty()) {
+      return Hardware.ofThisMachine(options.allLanes());
+    }
+    try (ClusterClient cluster = connect()) {
+      return RemoteTrainer.hardware(cluster);
+    }
   }
 
   private void up(ClusterNode node) {
@@ -139,7 +150,8 @@ public final class StarlingNode implements AutoCloseable {
             options.host())
         .port(port)
         .dataPort(port == 0 ? 0 : NodePorts.data(port))
-        .lanes(options.lanes())
+        .lanes(options.allLanes())
+        .extraLanes(options.extraLanes())
         .mtu(UdpMtu.ofInterface(options.host()))
         .transport(options.transport().choice())
         .standing(!joins.isEmpty())

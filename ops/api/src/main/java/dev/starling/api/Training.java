@@ -2,6 +2,7 @@ package dev.starling.api;
 
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.config.Hardware;
 import dev.starling.config.RunConfig;
 import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
@@ -55,7 +56,7 @@ public final class Training {
   private final CompletableFuture<Void> over = new CompletableFuture<>();
 
   private Training(
-      TrainRequest request,
+      Supplier<TrainRequest> request,
       Supplier<ClusterClient> cluster,
       TemporaryFolder folder,
       Future<Void> before) {
@@ -67,13 +68,18 @@ public final class Training {
    * Validates the plan and starts the training's thread.
    *
    * @param cluster connects to the cluster that will train
+   * @param hardware asked when this training starts, since nodes may join while it waits
    * @param before completes when this training may start
    */
-  static Training begin(TrainingPlan plan, Supplier<ClusterClient> cluster, Future<Void> before) {
+  static Training begin(
+      TrainingPlan plan,
+      Supplier<ClusterClient> cluster,
+      Supplier<Hardware> hardware,
+      Future<Void> before) {
     TemporaryFolder folder = TemporaryFolder.create();
     try {
       TrainRequest request = request(plan, folder.path());
-      Training training = new Training(request, cluster, folder, before);
+      Training training = new Training(() -> request.on(hardware), cluster, folder, before);
       training.thread.start();
       return training;
     } catch (UncheckedIOException fault) {
@@ -127,20 +133,13 @@ public final class Training {
   }
 
   private void run(
-      TrainRequest request,
+      Supplier<TrainRequest> request,
       Supplier<ClusterClient> cluster,
       TemporaryFolder folder,
       Future<Void> before) {
-    RemoteTrainer remote =
-        new RemoteTrainer(request, () -> reach(cluster), SilentConsole.CONSOLE, interruption);
-    Trainer observed =
-        (assembly, directory, rows, finished) ->
-            remote.train(assembly, directory, new ProgressForwarder(rows, this::tell), finished);
     try (folder) {
       before.get();
-      new TrainingRun(request, observed, () -> RunDisplay.NONE, SilentConsole.CONSOLE, interruption)
-          .execute();
-      result.complete(readResult(request.directory()));
+      result.complete(train(request.get(), cluster));
     } catch (InterruptedException | ExecutionException | RuntimeException | Error fault) {
       result.completeExceptionally(
           interruption.isRequested()
@@ -149,6 +148,18 @@ public final class Training {
     } finally {
       over.complete(null);
     }
+  }
+
+  private TrainingResult train(TrainRequest request, Supplier<ClusterClient> cluster)
+      throws InterruptedException {
+    RemoteTrainer remote =
+        new RemoteTrainer(request, () -> reach(cluster), SilentConsole.CONSOLE, interruption);
+    Trainer observed =
+        (assembly, directory, rows, finished) ->
+            remote.train(assembly, directory, new ProgressForwarder(rows, this::tell), finished);
+    new TrainingRun(request, observed, () -> RunDisplay.NONE, SilentConsole.CONSOLE, interruption)
+        .execute();
+    return readResult(request.directory());
   }
 
   /**

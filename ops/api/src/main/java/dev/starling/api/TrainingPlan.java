@@ -36,7 +36,10 @@ public final class TrainingPlan {
     return new TrainingPlan(Objects.requireNonNull(data, "data"), Map.of(), null, null);
   }
 
-  /** Sets the number of learners over which the samples are partitioned; at least 1. */
+  /**
+   * Sets the number of learners over which the samples are partitioned; at least 1. By default, a
+   * large IID data set gets one learner per core of the cluster.
+   */
   public TrainingPlan learners(int learners) {
     return set("run.learners", Integer.toString(learners));
   }

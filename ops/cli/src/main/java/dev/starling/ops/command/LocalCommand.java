@@ -2,6 +2,7 @@ package dev.starling.ops.command;
 
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.node.JvmFlags;
+import dev.starling.config.RunConfig;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.local.LocalCluster;
 import dev.starling.ops.options.TrainOptions;
@@ -12,6 +13,7 @@ import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
 import dev.starling.ops.web.RunPage;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,16 +64,16 @@ public final class LocalCommand implements Callable<Integer> {
     if (jvms < 1 || jvms > MAX_JVMS) {
       throw new IllegalArgumentException("--jvms must lie in [1, " + MAX_JVMS + "], was " + jvms);
     }
-    TrainRequest request = options.request(console);
-    request.config().requireRealTime();
-    request.config().requireSharedData();
+    TrainRequest asked = options.request(console);
+    RunConfig config = asked.config();
+    config.requireRealTime();
+    config.requireSharedData();
     JvmFlags.require();
+    Path driverParent = config.aeronDirectory().orElseGet(EmbeddedDriver::defaultParent);
+    TrainRequest request =
+        asked.on(() -> LocalCluster.Plan.hardware(jvms, config.lanes(), driverParent));
     LocalCluster.Plan plan =
-        LocalCluster.Plan.of(
-            jvms,
-            request.run().learners(),
-            request.config().lanes(),
-            request.config().aeronDirectory().orElseGet(EmbeddedDriver::defaultParent));
+        LocalCluster.Plan.of(jvms, request.run(), config.lanes(), driverParent);
     plan.notes().forEach(line -> console.people().println("starling: " + line));
     Trainer trainer =
         (assembly, directory, rows, finished) -> {

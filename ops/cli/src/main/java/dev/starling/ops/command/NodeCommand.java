@@ -132,8 +132,8 @@ public final class NodeCommand implements Callable<Integer> {
       names = "--lanes",
       paramLabel = "N",
       description =
-          "Number of worker threads (lanes) that run learners. Default: cores minus"
-              + " one, or fewer if the transport buffers do not fit.")
+          "Number of worker threads (lanes) that run learners. Default: one per core, or fewer if"
+              + " the transport buffers do not fit; only primal-gossip uses the last core.")
   private Integer lanes;
 
   @Option(
@@ -319,10 +319,10 @@ public final class NodeCommand implements Callable<Integer> {
     return aeronDirectory == null ? EmbeddedDriver.defaultParent() : aeronDirectory;
   }
 
-  private int defaultLanes(String clusterName, String host) {
+  private LaneCount defaultLanes(String clusterName, String host) {
     LaneCount count = LaneCount.ofClusterNode(driverParent(), clusterName, host);
     count.note(driverParent()).ifPresent(note -> console.people().println("starling: " + note));
-    return count.lanes();
+    return count;
   }
 
   private int dataPort() {
@@ -349,10 +349,13 @@ public final class NodeCommand implements Callable<Integer> {
     String host = host();
     HostPort address =
         advertised().map(AdvertisedAddress::control).orElse(new HostPort(host, Math.max(1, port)));
+    Optional<LaneCount> byDefault =
+        lanes == null ? Optional.of(defaultLanes(clusterName, host)) : Optional.empty();
     return NodeSettings.builder(clusterName, name == null ? address.toString() : name, host)
         .port(port)
         .dataPort(dataPort())
-        .lanes(lanes == null ? defaultLanes(clusterName, host) : lanes)
+        .lanes(byDefault.map(LaneCount::lanes).orElse(lanes))
+        .extraLanes(byDefault.map(LaneCount::extraLanes).orElse(0))
         .data(Optional.ofNullable(data))
         .aeronDirectory(driverParent())
         .mtu(transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(host)))

@@ -1,6 +1,7 @@
 package dev.starling.ops.command;
 
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
@@ -10,6 +11,7 @@ import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.Party;
 import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.config.Hardware;
 import dev.starling.config.RunConfig;
 import dev.starling.keys.Keys;
 import dev.starling.ops.launch.VersionLines;
@@ -34,6 +36,7 @@ import dev.starling.ops.training.TrainingRun;
 import dev.starling.ops.web.RunPage;
 import dev.starling.run.Checkpoints;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -180,7 +183,8 @@ public final class TrainCommand implements Callable<Integer> {
     }
     JvmFlags.require();
     if (standing == null) {
-      return train(request, new ClusterTrainer(request, console, interruption));
+      TrainRequest fitted = request.on(() -> ClusterTrainer.hardware(request.config()));
+      return train(fitted, new ClusterTrainer(fitted, console, interruption));
     }
     requireFitForNodes(request);
     if (options.isDryRun()) {
@@ -188,14 +192,29 @@ public final class TrainCommand implements Callable<Integer> {
     }
     // Connect first: printing details of the run is pointless if the cluster is unreachable.
     try (ClusterClient cluster = reach(request.config())) {
-      return train(request, new RemoteTrainer(request, () -> cluster, console, interruption));
+      TrainRequest fitted = request.on(() -> RemoteTrainer.hardware(cluster));
+      return train(fitted, new RemoteTrainer(fitted, () -> cluster, console, interruption));
     }
   }
 
-  /** Does not connect, since no derived value depends on the cluster. */
+  /** Connects only if the number of learners depends on the cluster. */
   private int dryRunForCluster(TrainRequest request) throws InterruptedException {
+    TrainRequest fitted = request.on(() -> hardwareIfReachable(request.config()));
     return train(
-        request, new RemoteTrainer(request, () -> reach(request.config()), console, interruption));
+        fitted, new RemoteTrainer(fitted, () -> reach(fitted.config()), console, interruption));
+  }
+
+  private Hardware hardwareIfReachable(RunConfig config) {
+    try (ClusterClient cluster = reach(config)) {
+      return RemoteTrainer.hardware(cluster);
+    } catch (NodeException unreachable) {
+      console
+          .people()
+          .println(
+              "starling: run.learners will follow the cluster's cores, which are unknown: "
+                  + unreachable.getMessage());
+      return new Hardware(List.of(), true);
+    }
   }
 
   private int trainAtSites() {

@@ -171,7 +171,7 @@ final class Doctor {
       return unusable(driver);
     }
     TransportBudget budget = new TransportBudget(driver.available());
-    LaneCount byDefault = LaneCount.of(budget, NODES, Math.max(1, processors.available() - 1));
+    LaneCount byDefault = LaneCount.of(budget, NODES, processors.available());
     int lanes = driver.lanes().orElse(byDefault.lanes());
     String free = driver.parent() + " has " + bytes(driver.available()) + " free";
     int maxLanes = budget.maxLanes(NODES);

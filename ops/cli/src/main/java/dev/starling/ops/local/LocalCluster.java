@@ -5,11 +5,15 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.TransportBudget;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.config.Hardware;
 import dev.starling.ops.nodes.LaneCount;
+import dev.starling.run.NodeCapacity;
+import dev.starling.run.RunDescription;
 import dev.starling.timeline.JoinedTraces;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,18 +54,16 @@ public final class LocalCluster implements AutoCloseable {
     /**
      * Divides this machine's cores, half of its memory and the transport budget among the JVMs.
      *
-     * @param lanes lanes per JVM; empty for the JVM's share of the cores, capped at {@code
-     *     learners}
+     * @param lanes lanes per JVM; empty for the JVM's share of the cores, capped at the run's
+     *     learners
      * @throws dev.starling.cluster.aeron.DataPlaneException if the directory has too little space
      *     for the lanes
      */
-    public static Plan of(int jvms, int learners, OptionalInt lanes, Path driverParent) {
+    public static Plan of(int jvms, RunDescription run, OptionalInt lanes, Path driverParent) {
       int cores = Runtime.getRuntime().availableProcessors();
       // The cluster name is new, so no media driver exists for it yet.
       TransportBudget budget = TransportBudget.ofEmbeddedDriver(driverParent);
-      int plannedNodes = Math.max(jvms, TransportBudget.PLANNED_NODES);
-      LaneCount byDefault =
-          LaneCount.of(budget, plannedNodes, Math.max(1, Math.min(cores / jvms, learners)));
+      LaneCount byDefault = defaultLanes(budget, jvms, run.learners());
       int each = lanes.orElse(byDefault.lanes());
       budget.requireLocalCluster(driverParent, jvms, each);
       long heapBytes =
@@ -87,13 +89,23 @@ public final class LocalCluster implements AutoCloseable {
                 + " processors compete for CPU time: learners will be slower and staler"
                 + " than on separate machines");
       }
-      if (jvms > learners) {
-        notes.add(
-            (jvms - learners)
-                + " JVMs will host no learner: the number of learners is "
-                + learners);
+      if (lanes.isEmpty() && NodeCapacity.isSpread(run) && jvms * each < cores) {
+        notes.add("the JVMs have lanes for only %d of %d cores".formatted(jvms * each, cores));
       }
       return new Plan(jvms, each, heapBytes, driverParent.toAbsolutePath(), notes);
+    }
+
+    /** Returns the hardware that the JVMs can offer to a run; see {@link #of}. */
+    public static Hardware hardware(int jvms, OptionalInt lanes, Path driverParent) {
+      TransportBudget budget = TransportBudget.ofEmbeddedDriver(driverParent);
+      int each = lanes.orElse(defaultLanes(budget, jvms, Integer.MAX_VALUE).lanes());
+      return new Hardware(
+          Collections.nCopies(jvms, new NodeCapacity(each, physicalBytes() / jvms)), false);
+    }
+
+    private static LaneCount defaultLanes(TransportBudget budget, int jvms, int learners) {
+      int wanted = Math.max(1, Math.min(LaneCount.cores() / jvms, learners));
+      return LaneCount.of(budget, Math.max(jvms, TransportBudget.PLANNED_NODES), wanted);
     }
 
     private static long physicalBytes() {

@@ -120,12 +120,12 @@ class DoctorTest {
     driver = driver(1024 * MIB, "", List.of(), size);
     processors = new Processors(6, OptionalDouble.empty());
     assertThat(found("driver directory").level()).isEqualTo(Level.OK);
-    assertThat(found("driver directory").text()).contains("a node runs 5 lanes");
+    assertThat(found("driver directory").text()).contains("a node runs 6 lanes");
 
     processors = new Processors(16, OptionalDouble.empty());
     assertThat(found("driver directory").level()).isEqualTo(Level.WARNING);
     assertThat(found("driver directory").text()).contains("a node runs 6 lanes");
-    assertThat(found("driver directory").remedy()).contains("for 15 lanes", "--shm-size=5477m");
+    assertThat(found("driver directory").remedy()).contains("for 16 lanes", "--shm-size=6224m");
 
     driver =
         new Driver(driver.parent(), "", 1024 * MIB, OptionalInt.of(18), List.of(), size, false);

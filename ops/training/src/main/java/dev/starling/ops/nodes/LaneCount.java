@@ -1,6 +1,7 @@
 package dev.starling.ops.nodes;
 
 import dev.starling.cluster.aeron.TransportBudget;
+import dev.starling.cluster.node.NodeSettings;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -13,12 +14,17 @@ import java.util.Optional;
  */
 public record LaneCount(int wanted, int lanes, int nodes) {
 
+  /** Returns the number of cores, up to the most lanes that a node accepts. */
+  public static int cores() {
+    return Math.min(NodeSettings.MAX_LANES, Runtime.getRuntime().availableProcessors());
+  }
+
   /**
    * Returns the core count minus one, at least 1, leaving a core for the rest of the JVM and the
    * OS.
    */
   public static int spared() {
-    return Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
+    return Math.max(1, cores() - 1);
   }
 
   /** Fits {@code wanted} lanes for each of {@code nodes} into {@code budget}. */
@@ -34,7 +40,12 @@ public record LaneCount(int wanted, int lanes, int nodes) {
   /** Fits a cluster node's lanes to this machine's cores and the space in {@code directory}. */
   public static LaneCount ofClusterNode(Path directory, String cluster, String host) {
     TransportBudget budget = TransportBudget.ofSharedDriver(directory, cluster, host);
-    return of(budget, TransportBudget.PLANNED_NODES, spared());
+    return of(budget, TransportBudget.PLANNED_NODES, cores());
+  }
+
+  /** Returns 1 if a lane takes the core that {@link #spared} leaves free, and otherwise 0. */
+  public int extraLanes() {
+    return Math.max(0, lanes - spared());
   }
 
   /** Returns how many of the wanted lanes the default would allow with unlimited space. */

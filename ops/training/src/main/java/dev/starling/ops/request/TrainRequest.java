@@ -1,5 +1,6 @@
 package dev.starling.ops.request;
 
+import dev.starling.config.Hardware;
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.resume.EarlierRun;
@@ -9,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The user's request for a training run and its output.
@@ -43,6 +45,29 @@ public record TrainRequest(
     EarlierRun begun) {
   public TrainRequest {
     others = List.copyOf(others);
+  }
+
+  /** Returns the request with the learners that suit the hardware; see {@link RunConfig#on}. */
+  public TrainRequest on(Supplier<Hardware> hardware) {
+    if (!config.followsCores()) {
+      return this;
+    }
+    RunConfig fitted = config.on(hardware);
+    return new TrainRequest(
+        fitted,
+        fitted.describe(run.id()).withCheckpoints(run.checkpoints()),
+        directory,
+        dryRun,
+        json,
+        quiet,
+        verbose,
+        average,
+        name,
+        others,
+        command,
+        web,
+        timeline,
+        begun);
   }
 
   /** Returns whether the run was started earlier, so that its directory exists. */

@@ -7,6 +7,8 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.config.Hardware;
+import dev.starling.config.RunConfig;
 import dev.starling.measure.LinkTable;
 import dev.starling.ops.nodes.LaneCount;
 import dev.starling.ops.process.Interruption;
@@ -14,6 +16,7 @@ import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
 import dev.starling.run.InputLogs;
+import dev.starling.run.NodeCapacity;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
@@ -33,6 +36,19 @@ public final class ClusterTrainer implements Trainer {
     this.request = request;
     this.console = console;
     this.interruption = interruption;
+  }
+
+  /** Returns the hardware that the embedded node can offer to a run. */
+  public static Hardware hardware(RunConfig config) {
+    return Hardware.ofThisMachine(
+        config
+            .lanes()
+            .orElseGet(
+                () -> LaneCount.ofSingleNode(driverParent(config), LaneCount.cores()).lanes()));
+  }
+
+  private static Path driverParent(RunConfig config) {
+    return config.aeronDirectory().orElseGet(EmbeddedDriver::defaultParent);
   }
 
   @Override
@@ -63,7 +79,7 @@ public final class ClusterTrainer implements Trainer {
   }
 
   private NodeSettings nodeSettings() {
-    Path directory = request.config().aeronDirectory().orElseGet(EmbeddedDriver::defaultParent);
+    Path directory = driverParent(request.config());
     return NodeSettings.singleNode(request.config().clusterName(), request.config().clusterHost())
         .port(request.config().clusterPort())
         .lanes(lanes(directory))
@@ -87,21 +103,32 @@ public final class ClusterTrainer implements Trainer {
    */
   private int lanes(Path directory) {
     int processors = Runtime.getRuntime().availableProcessors();
-    int spared = LaneCount.spared();
-    int asked = Math.min(request.config().lanes().orElse(spared), request.run().learners());
+    int learners = request.run().learners();
+    boolean isSpread = NodeCapacity.isSpread(request.run());
+    int cores = isSpread ? LaneCount.cores() : LaneCount.spared();
+    int asked = Math.min(request.config().lanes().orElse(cores), learners);
     if (request.config().lanes().isEmpty()) {
-      LaneCount count = LaneCount.ofSingleNode(directory, asked);
-      count.note(directory).ifPresent(note -> console.people().println("starling: " + note));
-      return count.lanes();
+      // Learners that follow the cores are already limited to the lanes that fit.
+      boolean followsCores = request.config().followsCores();
+      LaneCount count = LaneCount.ofSingleNode(directory, followsCores ? cores : asked);
+      if (count.lanes() <= learners) {
+        count.note(directory).ifPresent(this::say);
+      }
+      if (isSpread && !followsCores && learners < cores) {
+        say("the run has learners for only %d of %d cores (--learners)".formatted(learners, cores));
+      }
+      return Math.min(count.lanes(), learners);
     }
     if (asked > processors) {
-      console
-          .people()
-          .println(
-              "starling: %d lanes oversubscribe %d processors; %d would be enough"
-                  .formatted(asked, processors, spared));
+      say(
+          "%d lanes oversubscribe %d processors; %d would be enough"
+              .formatted(asked, processors, cores));
     }
     return asked;
+  }
+
+  private void say(String note) {
+    console.people().println("starling: " + note);
   }
 
   private record OwnNode(ClusterNode node) implements ClusterAccess {

@@ -1,6 +1,8 @@
 package dev.starling.ops.training;
 
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.config.Hardware;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
@@ -31,6 +33,16 @@ public final class RemoteTrainer implements Trainer {
     this.cluster = cluster;
     this.console = console;
     this.interruption = interruption;
+  }
+
+  /** Asks a cluster for its reachable nodes. */
+  public static Hardware hardware(ClusterClient cluster) {
+    return new Hardware(
+        cluster.status().nodes().stream()
+            .filter(NodeStatus::isReachable)
+            .map(NodeStatus::capacity)
+            .toList(),
+        true);
   }
 
   @Override

@@ -1,0 +1,37 @@
+package dev.starling.run;
+
+/**
+ * The resources that a node offers to learners.
+ *
+ * @param lanes its worker threads, including the extra lanes; see {@link #isSpread}
+ * @param memoryBytes the physical memory of its machine, or its container's limit
+ */
+public record NodeCapacity(int lanes, long memoryBytes) {
+  /** The capacity of a node that is lost, or hosts no learners of a cluster. */
+  public static final NodeCapacity NONE = new NodeCapacity(0, 0);
+
+  /** Spread learners are placed one at a time, which would delay the start of a larger run. */
+  public static final int MAX_SPREAD_LEARNERS = 256;
+
+  /** Returns the capacity of a node that has this machine's memory to itself. */
+  public static NodeCapacity ofThisMachine(int lanes) {
+    return new NodeCapacity(lanes, ModelMemory.machineBytes());
+  }
+
+  /**
+   * Returns whether a run's learners are spread over all cores, in proportion to the nodes' lanes.
+   * Other runs give each node the same number, and leave its extra lane idle: they need fresh
+   * models, and a lane that shares its core with the transport leaves its learners stale.
+   */
+  public static boolean isSpread(RunDescription run) {
+    return run.gossip().algorithm().isPrimal()
+        && !run.data().placement().isLocal()
+        && !run.isStaged()
+        && run.learners() <= MAX_SPREAD_LEARNERS;
+  }
+
+  /** Returns how many learners, each on its own lane, fit in half of the memory; at least 1. */
+  public long learnersThatFit(RunDescription run, int parameters) {
+    return Math.max(1, memoryBytes / 2 / ModelMemory.bytesWithLane(run, parameters));
+  }
+}

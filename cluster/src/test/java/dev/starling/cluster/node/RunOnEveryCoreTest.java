@@ -1,0 +1,115 @@
+package dev.starling.cluster.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunResult;
+import dev.starling.config.RunConfig;
+import dev.starling.run.RunDescription;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class RunOnEveryCoreTest {
+  private final String cluster = "test-" + UUID.randomUUID().toString().substring(0, 8);
+  private final TestRun run = new TestRun();
+
+  @Test
+  void shouldUseTheExtraLaneOnlyForPrimalGossip() {
+    try (ClusterNode node =
+        start(NodeSettings.singleNode(cluster, "127.0.0.1").lanes(3).extraLanes(1))) {
+      TestRun.resultOf(run.run(node, primal("first", 3, 20)));
+      assertThat(threadsOfLearners(node)).containsExactly("lane-0", "lane-1", "lane-2");
+
+      RunResult other = TestRun.resultOf(run.run(node, TestRun.describe("other", 3, 20)));
+      assertThat(threadsOfLearners(node)).containsExactly("lane-0", "lane-0", "lane-1");
+      assertThat(other.progress().lanes()).isEqualTo(2);
+      assertThat(run.attended).isEmpty();
+
+      TestRun.resultOf(run.run(node, primal("fewer", 2, 20)));
+      assertThat(run.attended)
+          .extracting(RunEvent.MembershipChange::text)
+          .containsExactly("the run has learners for only 2 of 3 cores (--learners)");
+    }
+  }
+
+  @Test
+  @Tag("system")
+  void shouldFollowTheLanesOfNodesThatComeAndGo() {
+    try (ClusterNode first = start(standing("a", 1));
+        ClusterNode second = start(standing("b", 2, first).extraLanes(1));
+        ClusterClient client =
+            ClusterClient.connect(
+                cluster, TestRun.addressOf(second), Optional.empty(), ConfigFactory.empty())) {
+      TestRun.awaitNodes(client, 2);
+      assertThat(first.status().nodes())
+          .extracting(node -> node.capacity().lanes())
+          .containsExactly(1, 2);
+      client.submit(primal("joined", 4, 1_000_000), run.events::add);
+      awaitShares(client, 1, 3);
+
+      try (ClusterNode third = start(standing("c", 2, first))) {
+        awaitShares(client, 1, 2, 1);
+        // The coordinator goes with its node.
+        first.leave();
+        awaitShares(client, 2, 2);
+
+        assertThat(threadsOfLearners(second)).containsExactly("lane-0", "lane-1");
+        assertThat(threadsOfLearners(third)).containsExactly("lane-0", "lane-1");
+        client.endRun("joined");
+        assertThat(TestRun.resultOf(run.awaitEnd()).test()).hasSize(4);
+      }
+    }
+  }
+
+  private static void awaitShares(ClusterClient client, Integer... shares) {
+    TestRun.awaitStatus(
+        client,
+        "shares of " + List.of(shares),
+        status ->
+            status.nodes().stream().map(NodeStatus::learners).toList().equals(List.of(shares)));
+  }
+
+  private static List<String> threadsOfLearners(ClusterNode node) {
+    List<String> threads = Collections.synchronizedList(new ArrayList<>());
+    node.readLearners(learner -> threads.add(Thread.currentThread().getName()));
+    return threads;
+  }
+
+  /** The clocks are paced, so that the lanes leave the test's cores to the control plane. */
+  private static RunDescription primal(String id, int learners, long updates) {
+    List<String> keys =
+        List.of(
+            "algorithm.name=primal-gossip",
+            "data.source=digits",
+            "data.split=iid",
+            "run.model=softmax",
+            "clock.kind=paced",
+            "clock.update-rate=200",
+            "run.learners=" + learners,
+            "run.updates=" + updates);
+    return RunConfig.load(Optional.empty(), keys).describe(id);
+  }
+
+  private NodeSettingsBuilder standing(String name, int lanes, ClusterNode... known) {
+    return NodeSettings.builder(cluster, name, "127.0.0.1")
+        .lanes(lanes)
+        .joins(Arrays.stream(known).map(TestRun::addressOf).toList());
+  }
+
+  private static ClusterNode start(NodeSettingsBuilder settings) {
+    return ClusterNode.start(
+        settings.build(),
+        fault -> {
+          throw new AssertionError("the node broke", fault);
+        });
+  }
+}
