@@ -93,7 +93,7 @@ public final class VirtualOptionsReader {
       // every learner has a core of its own.
       count = Math.min(bursts.shares().size(), run.learners());
       cores = Math.ceil((double) run.learners() / count);
-    } else if (count == 0 && run.gossip().control().savesCpu()) {
+    } else if (count == 0 && !hasLinksOfLearners && run.gossip().control().savesCpu()) {
       // Only a machine has a controller, which chooses the update length.
       count = 1;
       cores = Math.min(run.learners(), Keys.MACHINE_CORES.range().max());

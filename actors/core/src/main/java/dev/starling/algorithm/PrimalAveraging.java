@@ -135,6 +135,15 @@ public final class PrimalAveraging implements AutoCloseable {
     startMeanSteps = Double.NaN;
   }
 
+  /**
+   * Drops the steps of the current block, after a peer's model has replaced the y of a checkpoint.
+   * z and the gain stay: a single y is far noisier than z, which catches up as t advances.
+   */
+  public void discardBlock() {
+    point.copyFrom(start);
+    pendingSteps = 0;
+  }
+
   /** Counts a step on x, and returns whether the block must end. */
   public boolean countStep() {
     // The first blocks are shorter, so that a run of a few steps evaluates a trained model.

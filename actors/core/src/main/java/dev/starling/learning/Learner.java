@@ -1,6 +1,7 @@
 package dev.starling.learning;
 
 import dev.starling.algorithm.Anchor;
+import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameView;
@@ -292,7 +293,7 @@ public final class Learner implements LearnerView, AutoCloseable {
       restart(nowNs, effects);
     } else {
       if (isOutdated) {
-        parts.primal().ifPresent(primal -> primal.resetTo(theta));
+        parts.primal().ifPresent(PrimalAveraging::discardBlock);
       }
       armGossip(nowNs, effects);
       if (state == LearnerState.RUNNING) {

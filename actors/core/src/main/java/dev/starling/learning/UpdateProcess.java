@@ -316,8 +316,12 @@ final class UpdateProcess implements AutoCloseable {
 
   /** Learns from a move between machines, which also shows that they have not stalled. */
   void onMove(FrameView frame, ParameterView move, long nowNs, LearnerEffects effects) {
+    long peer = frame.sourceVersion();
+    // A restart resets the count of updates.
     double peerSpeed =
-        (1.0 + Version.count(frame.sourceVersion())) / (1 + Version.count(versions.own()));
+        Version.incarnation(peer) == Version.incarnation(versions.own())
+            ? (1.0 + Version.count(peer)) / (1 + Version.count(versions.own()))
+            : 0;
     training.onMove(frame.offset(), move, frame.capacityIntegral(), peerSpeed);
     updatesSinceMove = 0;
     onVersionsAdvanced(nowNs, effects);

@@ -74,4 +74,15 @@ class PrimalAveragingTest {
 
     assertThat(new float[] {y.get(STATISTIC), primal.model().get(STATISTIC)}).containsOnly(0.2f);
   }
+
+  @Test
+  void shouldKeepTheAverageAndTheGainAfterAReturnFromACheckpoint() {
+    primal.point().set(LAST, 100);
+    y.set(LAST, 2);
+    primal.discardBlock();
+    primal.endBlock(y, 1064, 4, 1);
+
+    assertThat(y.get(LAST)).isEqualTo(2);
+    assertThat(primal.model().get(LAST)).isEqualTo(2f * 64 / 128);
+  }
 }

@@ -143,7 +143,9 @@ final class IdleKeys {
 
   private static boolean isSet(String key, Settings settings) {
     String value = settings.shown(key);
-    return !value.equals(Settings.exampleOf(key)) && !value.equals(Key.AUTO);
+    String example = Settings.exampleOf(key);
+    // A stored configuration spells the number 1 as 1.0.
+    return !List.of(example, example + ".0", Key.AUTO).contains(value);
   }
 
   /** States that {@code key} has an effect only if {@code ruler} has one of the wanted values. */

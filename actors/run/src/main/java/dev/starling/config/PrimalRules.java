@@ -5,6 +5,7 @@ import static dev.starling.keys.Keys.CAPACITY;
 import static dev.starling.keys.Keys.CLOCK;
 import static dev.starling.keys.Keys.DP_EPSILON;
 import static dev.starling.keys.Keys.MIXING;
+import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.PROTOCOL;
 import static dev.starling.keys.Keys.SOURCE;
@@ -33,7 +34,8 @@ final class PrimalRules {
     CAPACITY,
     PROTOCOL,
     MIXING,
-    WEIGHT
+    WEIGHT,
+    NETWORK_BANDWIDTH
   };
 
   /** One learner fits fewer training rows within a default run, so more speed only overfits. */
@@ -52,6 +54,8 @@ final class PrimalRules {
         && in.is(CLOCK, "natural")
         && Stream.of(DP_EPSILON, TOPOLOGY, STAGES, CAPACITY, PROTOCOL, MIXING, WEIGHT)
             .allMatch(in::isDefault)
+        // Simulated links of single learners have no controller, which fits gossip to the link.
+        && in.isDefault(NETWORK_BANDWIDTH)
         && !in.statesSettingOf(AlgorithmSettings.ANCHORED_GOSSIP)
         && in.data().trainingRows().orElse(0) >= MIN_ROWS;
   }

@@ -177,7 +177,7 @@ final class RunRules {
         return Choice.of(plain, reason).announced();
       }
     }
-    if (in.is(LEARNERS, 1)) {
+    if (in.is(LEARNERS, 1) && !in.statesSettingOf(AlgorithmSettings.PRIMAL_GOSSIP)) {
       return Choice.of(plain, "selected by run.learners: a single learner has no use for an anchor")
           .announced();
     }

@@ -453,7 +453,7 @@ public final class Keys {
               "Excludes stragglers: a node with less than a quarter of the fastest node's"
                   + " speed gets no learners.",
               "Applies if a run with natural clocks and shared data is more than twice as"
-                  + " fast without that node, and never to primal-gossip.");
+                  + " fast without that node; under primal-gossip, only with a number for run.updates.");
 
   // algorithm
 

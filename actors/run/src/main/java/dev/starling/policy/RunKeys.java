@@ -123,7 +123,9 @@ public final class RunKeys {
     if (key.equals("algorithm.name") && !ALGORITHMS.contains(value)) {
       throw refused(key + " must be anchored-gossip or gossip at a site, was " + quote(value));
     }
-    if (key.equals(Keys.STALENESS_TARGET.name()) && !isAtMost(value, MAX_STALENESS_TARGET)) {
+    if (key.equals(Keys.STALENESS_TARGET.name())
+        && !value.equals(Key.AUTO)
+        && !isAtMost(value, MAX_STALENESS_TARGET)) {
       throw refused(
           "%s must be at most %d at a site, was %s"
               .formatted(key, (int) MAX_STALENESS_TARGET, quote(value)));

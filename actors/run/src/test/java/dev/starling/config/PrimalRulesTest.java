@@ -40,6 +40,7 @@ class PrimalRulesTest {
     "run.topology=ring, anchored-gossip",
     "gossip.capacity=fixed, anchored-gossip",
     "algorithm.max-lag=8, anchored-gossip",
+    "network.bandwidth=1e6, anchored-gossip",
     "gossip.weight=0.25, gossip",
     "run.stages=2, gossip",
     "run.learners=1, gossip"
@@ -75,6 +76,17 @@ class PrimalRulesTest {
 
     assertThat(RunConfig.load(Optional.of(file), List.of()).describe())
         .isEqualTo(config("").describe());
+  }
+
+  @Test
+  void shouldAcceptItsSettingWhereTheHostHasOneCore() {
+    assertThat(config("run.learners=1 algorithm.horizon=64").describe().gossip().algorithmName())
+        .isEqualTo("primal-gossip");
+  }
+
+  @Test
+  void shouldNotWarnOfTheTargetThatAnEarlierReleaseStored() {
+    assertThat(config("algorithm.name=psgd gossip.staleness-target=1.0").warnings()).isEmpty();
   }
 
   private static RunConfig config(String more) {

@@ -44,14 +44,12 @@ final class LearnerStarter {
 
   /** Starts the learners; call when every node is prepared. */
   void begin() {
-    if (!run.isPinned()
-        && !run.description().isStaged()
-        && !NodeCapacity.isSpread(run.description())) {
+    if (!run.isPinned() && !run.description().isStaged()) {
       for (String line : run.spared().choose(run.nodes(), run.size())) {
         coordinator.log().info("run {}: {}", run.id(), line);
         run.tell(new RunEvent.Placed(line, 0));
       }
-      coordinator.learners().sparing().spare(run.spared().addresses());
+      coordinator.learners().sparing(run.description()).spare(run.spared().addresses());
     }
     startMissing();
   }
@@ -80,7 +78,7 @@ final class LearnerStarter {
   void startMissing() {
     if (run.phase() == RunPhase.SEATING || run.isRunning()) {
       placeStages();
-      if (coordinator.learners().sparing().isSettled()) {
+      if (coordinator.learners().sparing(run.description()).isSettled()) {
         run.missing().forEach(this::start);
       }
       timers.startAgain();

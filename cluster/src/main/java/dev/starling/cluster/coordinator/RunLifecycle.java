@@ -78,7 +78,7 @@ final class RunLifecycle {
         new RunState(
             record.run(), record.secret(), record.submitter(), membershipLog, coordinator.parts());
     run.resume(record);
-    coordinator.learners().sparing().goOnSparing(record.spared());
+    coordinator.learners().sparing(run.description()).goOnSparing(record.spared());
     coordinator.log().warn("run {}: taking over from the previous coordinator", run.id());
     RunLifecycle lifecycle = new RunLifecycle(coordinator, run, membershipLog);
     lifecycle.departures.takeOver(record);

@@ -28,7 +28,8 @@ public record LearnerPlacement(
     ActorRef<ShardingEnvelope<LearnerMessage>> pinned,
     ActorRef<ShardingEnvelope<LearnerMessage>> spread,
     List<RestingAllocation> allocations,
-    SparingAllocation sparing) {
+    SparingAllocation movableSparing,
+    SparingAllocation spreadSparing) {
 
   /** Starts this node's shard regions. Every node must call this before it joins. */
   public static LearnerPlacement init(ActorSystem<?> system, LaneGroup lanes) {
@@ -41,14 +42,21 @@ public record LearnerPlacement(
                 self),
             self);
     RestingAllocation allocation = new RestingAllocation(sparing, SystemNanoClock.INSTANCE);
-    RestingAllocation spreading =
-        new RestingAllocation(new SpreadAllocation(Cluster.get(system)), SystemNanoClock.INSTANCE);
+    SparingAllocation spreadSparing =
+        new SparingAllocation(new SpreadAllocation(Cluster.get(system)), self);
+    RestingAllocation spreading = new RestingAllocation(spreadSparing, SystemNanoClock.INSTANCE);
     return new LearnerPlacement(
         LearnerShards.init(system, lanes, allocation),
         PinnedShards.init(system, lanes),
         SpreadShards.init(system, lanes, spreading),
         List.of(allocation, spreading),
-        sparing);
+        sparing,
+        spreadSparing);
+  }
+
+  /** Returns the strategy that keeps the learners of {@code run} off excluded nodes. */
+  public SparingAllocation sparing(RunDescription run) {
+    return NodeCapacity.isSpread(run) ? spreadSparing : movableSparing;
   }
 
   /** Pauses rebalancing for {@code durationNs} from now; 0 resumes it. */

@@ -114,7 +114,8 @@ public final class ProbeResponder {
             port,
             UdpMtu.require(request.mtuBytes()),
             port,
-            TransportChoice.AUTO);
+            TransportChoice.AUTO,
+            0);
     return Result.sent(probe.send(requester, request.ticket(), request.plan()));
   }
 

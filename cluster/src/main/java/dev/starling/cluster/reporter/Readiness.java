@@ -28,10 +28,15 @@ record Readiness(NodeMemory memory, NodeStrength strength, List<StageLoad> loads
         run.isStaged() ? assembly.stageLoads() : List.of());
   }
 
-  private static boolean maySpare(RunDescription run) {
+  /** Returns whether the run may leave a slow node without learners. */
+  static boolean maySpare(RunDescription run) {
+    // Primal gossip waits for a slow node only if each learner has a limit of its own.
+    boolean waitsForSlowest =
+        run.gossip().algorithm().isPrimal()
+            ? run.limits().updates() > 0 && !run.limits().areUpdatesShared()
+            : run.clock().lead() > 0;
     return run.clock().sparesSlowNodes()
-        && !run.gossip().algorithm().isPrimal()
-        && run.clock().lead() > 0
+        && waitsForSlowest
         && !run.clock().isPaced()
         && !run.data().placement().isLocal();
   }

@@ -349,6 +349,7 @@ class RunCoordinatorTest {
                 learners.getRef(),
                 learners.getRef(),
                 List.of(allocation),
+                new SparingAllocation(allocation, member.system.address()),
                 new SparingAllocation(allocation, member.system.address())),
             new Membership(SystemNanoClock.INSTANCE),
             SystemNanoClock.INSTANCE),

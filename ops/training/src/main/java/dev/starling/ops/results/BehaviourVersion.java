@@ -35,9 +35,9 @@ public final class BehaviourVersion {
     }
     RunDescription.Gossip gossip = RunConfig.open(directory).describe().gossip();
     if (version == 5) {
-      return gossip.control().exchanges() && gossip.stalenessTarget() > 1
+      return gossip.control().exchanges()
           ? List.of(
-              "the run has behaviour version 5; corrected since: a staleness target above 1 no longer makes learners wait for other machines")
+              "the run has behaviour version 5; corrected since: a staleness target above 1 no longer makes learners wait for other machines, and simulated exchanges of large models no longer displace the steps")
           : List.of();
     }
     List<String> corrections = new ArrayList<>();
