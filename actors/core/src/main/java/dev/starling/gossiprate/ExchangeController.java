@@ -236,7 +236,7 @@ public final class ExchangeController implements NodeController {
     double moves =
         machines < 2 ? 0 : StalenessLaw.harmonic(machines - 1) * remotePairs / (1 - localShare);
     // A push is sent and mixed. Every learner mixes a move, but only the delegate sends for it.
-    double modelsPerUpdate = (2 * pushes + moves * (1 + 1.0 / here)) / target;
+    double modelsPerUpdate = (2 * pushes + effort * moves * (1 + 1.0 / here)) / target;
     double cost = gossipedModels > 0 ? gossipSteps / gossipedModels : Double.NaN;
     double gossipPerStepTime = modelsPerUpdate * cost;
     double longest = Math.min(settings.maxUpdateLength(), MAX_LENGTH_SHARE * updatesPerLearner);

@@ -114,6 +114,22 @@ class ExchangeControllerTest {
     assertThat(controller.choice().exchangesPerSecond()).isZero();
   }
 
+  @Test
+  void shouldNotBuyFresherModelsWithMoreThanTheCheapShare() {
+    ExchangeController controller =
+        placed(ControlSettings.ofExchange(true, 1000, UNBOUNDED), PARAMETERS, 2, 1);
+    for (int period = 0; period < 100; period++) {
+      measured.addWork(UPDATES_PER_SECOND, SECOND, 10 * SECOND / UPDATES_PER_SECOND, SECOND);
+      measured.addModels(10);
+      measured.addLag(true, 100, 100);
+      controller.decide(measured, SECOND);
+    }
+
+    // Both machines start exchanges, and each exchange costs each machine two steps here.
+    assertThat(4 * controller.choice().exchangesPerSecond() / UPDATES_PER_SECOND)
+        .isBetween(0.04, 0.06);
+  }
+
   /**
    * Repeats one period until the moving averages have settled.
    *

@@ -240,6 +240,15 @@ public final class DataPlane implements AutoCloseable {
     return lane == 0 ? streams.run() : 0;
   }
 
+  /**
+   * Returns the time for which a media driver in its own process has worked, for all nodes that
+   * share it. Is 0 during an outage, and restarts with a new driver. Must be called in a lane's
+   * duty cycle.
+   */
+  public long driverWorkNs() {
+    return streams.driverWorkNs();
+  }
+
   /** Returns the tracker of which lanes are inside a duty cycle. */
   public LaneGates gates() {
     return gates;

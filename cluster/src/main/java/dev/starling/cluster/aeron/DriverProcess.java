@@ -166,7 +166,10 @@ public final class DriverProcess {
         savesCpu
             ? DriverWait.savingCpu()
             : new DriverWait(
-                termBytes, () -> hasPackets(context.systemCounters()), SystemNanoClock.INSTANCE),
+                termBytes,
+                () -> hasPackets(context.systemCounters()),
+                new DriverWorkTime(context),
+                SystemNanoClock.INSTANCE),
         SystemNanoClock.INSTANCE);
     return context
         .aeronDirectoryName(directory.toString())

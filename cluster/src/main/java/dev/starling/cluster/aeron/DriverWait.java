@@ -3,6 +3,7 @@ package dev.starling.cluster.aeron;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
@@ -39,18 +40,23 @@ final class DriverWait implements IdleStrategy {
   private final long fillNs;
   private final BooleanSupplier hasPackets;
   private final NanoClock clock;
+  private final LongConsumer workTime;
   private long workedNs;
+  private long cycleStartNs;
 
   /**
    * Creates the strategy for a driver with this term length.
    *
    * @param hasPackets whether the driver has ever sent or received a packet
+   * @param workTime receives the nanoseconds of each duty cycle with work
    */
-  DriverWait(int termBytes, BooleanSupplier hasPackets, NanoClock clock) {
+  DriverWait(int termBytes, BooleanSupplier hasPackets, LongConsumer workTime, NanoClock clock) {
     fillNs = termBytes / 2 / BYTES_PER_NS;
     this.hasPackets = hasPackets;
+    this.workTime = workTime;
     this.clock = clock;
     workedNs = clock.nanoTime();
+    cycleStartNs = workedNs;
   }
 
   /**
@@ -70,6 +76,8 @@ final class DriverWait implements IdleStrategy {
   public void idle(int workCount) {
     if (workCount > 0) {
       reset();
+      workTime.accept(workedNs - cycleStartNs);
+      cycleStartNs = workedNs;
     } else {
       idle();
     }
@@ -78,6 +86,7 @@ final class DriverWait implements IdleStrategy {
   @Override
   public void idle() {
     LockSupport.parkNanos(parkNs());
+    cycleStartNs = clock.nanoTime();
   }
 
   /** Returns how long to park now. */

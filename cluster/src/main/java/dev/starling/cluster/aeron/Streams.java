@@ -268,4 +268,9 @@ final class Streams implements AutoCloseable {
     return new DataPlaneException(
         "the media driver rejected the stream " + channel + ": " + said, fault);
   }
+
+  /** See {@link DataPlane#driverWorkNs}. */
+  long driverWorkNs() {
+    return isClosed() ? 0 : DriverWorkTime.readNs(aeron.countersReader());
+  }
 }

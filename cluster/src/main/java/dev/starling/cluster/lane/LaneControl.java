@@ -44,6 +44,12 @@ final class LaneControl {
   private long models;
   private long stepNs;
   private long gossipNs;
+  private long embeddedDriverNs;
+
+  /** The last reading of {@link DataPlane#driverWorkNs}; 0 if there is none. */
+  private long sharedDriverNs;
+
+  private int learnersOnMachine;
 
   LaneControl(PreparedRun prepared, int parameters, SlotTable slots, LaneLog log) {
     this.prepared = prepared;
@@ -103,7 +109,7 @@ final class LaneControl {
         link.measured().addBlocked(nowNs - polledNs);
       }
       if (nowNs - reportedNs >= NodeControl.REPORT_NS) {
-        report(nowNs);
+        report(plane, nowNs);
       }
     } else {
       reportedNs = nowNs;
@@ -126,18 +132,40 @@ final class LaneControl {
     }
   }
 
-  private void report(long nowNs) {
+  private void report(DataPlane plane, long nowNs) {
     long stepBefore = stepNs;
     long gossipBefore = gossipNs;
     readTimes();
     link.measured()
-        .addWork(updates, stepNs - stepBefore, gossipNs - gossipBefore, nowNs - reportedNs);
+        .addWork(
+            updates,
+            stepNs - stepBefore,
+            gossipNs - gossipBefore + takeDriverNs(plane),
+            nowNs - reportedNs);
     link.measured().addModels(models);
     models = 0;
     NodeControl.count(link.choice(), updates, log::add);
     updates = 0;
     reportedNs = nowNs;
     control.report(link.measured(), nowNs);
+  }
+
+  /**
+   * Returns this lane's share of the media driver's work since the last call. Only the budget of
+   * cheap gossip includes the driver.
+   */
+  private long takeDriverNs(DataPlane plane) {
+    if (!prepared.description().gossip().control().savesCpu()) {
+      return 0;
+    }
+    long embeddedBefore = embeddedDriverNs;
+    long sharedBefore = sharedDriverNs;
+    embeddedDriverNs = log.get(LaneCounter.DRIVER_NS);
+    sharedDriverNs = plane.driverWorkNs();
+    long sharedNs = sharedBefore == 0 ? 0 : Math.max(0, sharedDriverNs - sharedBefore);
+    return embeddedDriverNs
+        - embeddedBefore
+        + sharedNs * slots.taken().size() / Math.max(1, learnersOnMachine);
   }
 
   private void readTimes() {
@@ -173,6 +201,7 @@ final class LaneControl {
       }
     }
     placement = new Placement(machineOf, threadOf);
+    learnersOnMachine = (int) IntStream.of(machineOf).filter(machine -> machine == HERE).count();
     areExchangesPlaced = false;
     link.place(placement, HERE);
     control.place(placement, HERE, hosted, Math.min(hosted, plane.lanesInUse()));

@@ -10,8 +10,10 @@ class DriverWaitTest {
   private static final long SECOND_NS = 1_000_000_000;
 
   private long nowNs;
+  private long workNs;
   private boolean hasPackets = true;
-  private final DriverWait wait = new DriverWait(TERM_BYTES, () -> hasPackets, () -> nowNs);
+  private final DriverWait wait =
+      new DriverWait(TERM_BYTES, () -> hasPackets, ns -> workNs += ns, () -> nowNs);
 
   @Test
   void shouldDelayAFrameByAQuarterOfTheSilenceAndTwoMillisecondsAtMost() {
@@ -41,5 +43,19 @@ class DriverWaitTest {
   void shouldParkWhileALaneFillsHalfATermIfAllNodesAreLocal() {
     hasPackets = false;
     assertThat(wait.parkNs()).isBetween(500_000L, 1_000_000L);
+  }
+
+  @Test
+  void shouldCountOnlyTheTimeOfCyclesWithWork() {
+    nowNs = 100;
+    wait.idle(0);
+    nowNs = 130;
+    wait.idle(1);
+    nowNs = 135;
+    wait.idle(2);
+    nowNs = 200;
+    wait.idle(0);
+
+    assertThat(workNs).isEqualTo(35);
   }
 }
