@@ -72,6 +72,13 @@ class PrimalGossipTest {
     assertThat(run.updates().total() / 80_000.0).isBetween(0.93, 0.96);
   }
 
+  @Test
+  void shouldLeaveMostOfAShortRunToTrainingIfTheModelIsLarge() {
+    RunSummary run = summary(TINY + FOUR + "machines.parameters=400000 run.seconds=1");
+
+    assertThat(run.updates().total()).isGreaterThan(2800);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "gossip.staleness-target=2, 2",

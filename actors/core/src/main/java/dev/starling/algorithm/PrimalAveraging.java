@@ -25,10 +25,11 @@ import dev.starling.params.StateWriter;
  * <p>n is the number of live learners. H is the largest of the {@link #HORIZON}, the staleness in
  * steps and 3/(1 − β), because z oscillates if steps reach it later than H. t counts the mean steps
  * per learner since the model was initialised or replaced, so that a slow learner's z keeps up with
- * the others. The terms in t are a warm-up: early gradients are large and agree, so their sum would
- * overshoot. G falls again with the schedule from η₀, so that at the end z has caught up with y,
- * and all learners agree. ν = (1 + β)/2 keeps plain SGD away from its limit of stability. With the
- * momentum β, an optimizer already lags, and would oscillate at a low ν.
+ * the others. A faster learner counts its own steps. The terms in t are a warm-up: early gradients
+ * are large and agree, so their sum would overshoot. G falls again with the schedule from η₀, so
+ * that at the end z has caught up with y, and all learners agree. ν = (1 + β)/2 keeps plain SGD
+ * away from its limit of stability. With the momentum β, an optimizer already lags, and would
+ * oscillate at a low ν.
  *
  * <p>This is primal averaging, a form of momentum. It replaces the outer momentum of {@link
  * DiLoCo}, and needs no common model to start a round from.
@@ -83,6 +84,9 @@ public final class PrimalAveraging implements AutoCloseable {
   /** The mean steps per learner at the start of the block; NaN in the first block. */
   private double startMeanSteps = Double.NaN;
 
+  /** t minus this learner's own steps; at least 0. */
+  private double behindSteps;
+
   /**
    * @param momentum the optimizer's β, or β₁
    * @param statistics indices of running statistics, which get neither gain nor lag; not copied
@@ -132,6 +136,7 @@ public final class PrimalAveraging implements AutoCloseable {
     pendingSteps = 0;
     gain = 1;
     ageSteps = 0;
+    behindSteps = 0;
     startMeanSteps = Double.NaN;
   }
 
@@ -160,6 +165,8 @@ public final class PrimalAveraging implements AutoCloseable {
   public void endBlock(ParameterVector y, double meanSteps, int learners, double rateShare) {
     double elapsedSteps =
         Double.isNaN(startMeanSteps) ? pendingSteps : Math.max(0, meanSteps - startMeanSteps);
+    elapsedSteps = Math.max(elapsedSteps, pendingSteps - behindSteps);
+    behindSteps += elapsedSteps - pendingSteps;
     float blockGain = (float) (gain / rateFactor);
     startMeanSteps = meanSteps;
     pendingSteps = 0;
@@ -192,6 +199,7 @@ public final class PrimalAveraging implements AutoCloseable {
     out.putInt(pendingSteps);
     out.putDouble(gain);
     out.putDouble(ageSteps);
+    out.putDouble(behindSteps);
     out.putDouble(startMeanSteps);
     out.putParameters(average);
     out.putParameters(point);
@@ -202,6 +210,7 @@ public final class PrimalAveraging implements AutoCloseable {
     pendingSteps = in.getInt();
     gain = in.getDouble();
     ageSteps = in.getDouble();
+    behindSteps = in.getDouble();
     startMeanSteps = in.getDouble();
     in.getParameters(average);
     in.getParameters(point);

@@ -49,12 +49,6 @@ public final class ExchangeController implements NodeController {
   /** The shortest update of such a run; IID data gain nothing from fresher models. */
   private static final int MIN_CHEAP_LENGTH = 8;
 
-  /**
-   * A cheap update spans at most this share of the run so far, because the models must agree
-   * whenever a time limit or early stopping ends the run.
-   */
-  private static final double MAX_LENGTH_SHARE = 0.04;
-
   /** The smallest factor on the lead, which applies within the machine. */
   private static final int MIN_LEAD_FACTOR = 2;
 
@@ -239,7 +233,11 @@ public final class ExchangeController implements NodeController {
     double modelsPerUpdate = (2 * pushes + effort * moves * (1 + 1.0 / here)) / target;
     double cost = gossipedModels > 0 ? gossipSteps / gossipedModels : Double.NaN;
     double gossipPerStepTime = modelsPerUpdate * cost;
-    double longest = Math.min(settings.maxUpdateLength(), MAX_LENGTH_SHARE * updatesPerLearner);
+    // A time limit or early stopping may end the run at any step t. Gossip that costs c steps per
+    // update has then taken the share c/τ, and the share τ/t is unmixed. τ = √(c·t) minimises the
+    // sum.
+    double longest =
+        Math.min(settings.maxUpdateLength(), Math.sqrt(gossipPerStepTime * updatesPerLearner));
     double cheap = Math.min(longest, gossipPerStepTime / CHEAP_GOSSIP_PER_STEP_TIME);
     // However short the run, gossip must leave half of the time to training.
     return Math.max(cheap, gossipPerStepTime);
