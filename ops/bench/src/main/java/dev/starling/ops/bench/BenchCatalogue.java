@@ -2,6 +2,7 @@ package dev.starling.ops.bench;
 
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.lan.LanBenchmark;
+import dev.starling.ops.bench.lan.ScalingBenchmark;
 import dev.starling.ops.bench.nodes.GossipBenchmark;
 import dev.starling.ops.bench.nodes.LanTransferBenchmark;
 import dev.starling.ops.bench.nodes.RoundsBenchmark;
@@ -32,7 +33,8 @@ final class BenchCatalogue {
           new VersionEngineBenchmark(),
           new GrowthBenchmark(),
           new StartBenchmark(),
-          new LanBenchmark());
+          new LanBenchmark(),
+          new ScalingBenchmark());
 
   private BenchCatalogue() {}
 

@@ -1,15 +1,18 @@
-"""One rank of PyTorch's side of `starling bench lan`.
+"""One rank of PyTorch's side of `starling bench lan` and `starling bench scaling`.
 
 Prints "ready", reads a time limit in seconds, and trains until standard input closes. Rank 0 prints
-the seconds until the target accuracy, or the limit if it is not reached by then.
+the seconds until the target accuracy, or the limit if it is not reached by then. Without
+--accuracy, the ranks train for the whole time and print the test loss.
 """
 import argparse
+import json
+import math
 import os
 import sys
 import threading
 import time
 from pathlib import Path
-from typing import Optional
+from typing import Any, Iterator, Optional
 
 import numpy as np
 import torch
@@ -18,6 +21,7 @@ import torch.nn as nn
 import torch.nn.functional as F
 from torch.distributed.algorithms.ddp_comm_hooks import default_hooks, post_localSGD_hook, powerSGD_hook
 from torch.distributed.algorithms.model_averaging.averagers import PeriodicModelAverager
+from torch.distributed.algorithms.model_averaging.utils import average_parameters
 from torch.nn.parallel import DistributedDataParallel
 
 CLASSES = 10
@@ -30,11 +34,14 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--method", choices=["ddp", "fp16", "powersgd", "post-local"], required=True)
     parser.add_argument("--setting", type=int, required=True, help="rank of PowerSGD, or period of local SGD")
     parser.add_argument("--data", type=Path, required=True, help="folder that LanData has written")
-    parser.add_argument("--master", required=True, help="HOST:PORT of rank 0")
-    for name in ("rank", "ranks", "hidden", "batch", "seed"):
+    parser.add_argument("--rendezvous", required=True, help="URL at which the ranks meet")
+    parser.add_argument("--interface", required=True, help="network interface for Gloo")
+    parser.add_argument("--hidden", required=True, help="widths of the hidden layers, separated by commas")
+    parser.add_argument("--lr", type=float, required=True)
+    for name in ("rank", "ranks", "batch", "seed"):
         parser.add_argument("--" + name, type=int, required=True)
-    for name in ("lr", "accuracy", "evaluation-seconds"):
-        parser.add_argument("--" + name, type=float, required=True)
+    for name in ("accuracy", "evaluation-seconds", "weight-decay"):
+        parser.add_argument("--" + name, type=float)
     return parser.parse_args()
 
 
@@ -45,14 +52,18 @@ def read_samples(file: Path) -> tuple[torch.Tensor, torch.Tensor]:
     return rows[:, :-1], rows[:, -1].long()
 
 
-def build_model(features: int, hidden: int) -> nn.Module:
-    """Returns an MLP with Starling's initialization: He for the hidden layer, Glorot for the output."""
-    first, last = nn.Linear(features, hidden), nn.Linear(hidden, CLASSES)
-    nn.init.kaiming_uniform_(first.weight, nonlinearity="relu")
-    nn.init.xavier_uniform_(last.weight)
-    for layer in (first, last):
+def build_model(features: int, hidden: str, classes: int) -> nn.Module:
+    """Returns an MLP with Starling's initialization: He for the hidden layers, Glorot for the output."""
+    widths = [features, *map(int, hidden.split(",")), classes]
+    *inner, last = [nn.Linear(inputs, outputs) for inputs, outputs in zip(widths, widths[1:])]
+    modules: list[nn.Module] = []
+    for layer in inner:
+        nn.init.kaiming_uniform_(layer.weight, nonlinearity="relu")
         nn.init.zeros_(layer.bias)
-    return nn.Sequential(first, nn.ReLU(), last)
+        modules += [layer, nn.ReLU()]
+    nn.init.xavier_uniform_(last.weight)
+    nn.init.zeros_(last.bias)
+    return nn.Sequential(*modules, last)
 
 
 def register_hook(model: DistributedDataParallel, method: str, setting: int) -> Optional[PeriodicModelAverager]:
@@ -71,12 +82,12 @@ def register_hook(model: DistributedDataParallel, method: str, setting: int) -> 
     return None
 
 
-def train(options: argparse.Namespace, limit_seconds: float) -> float:
+def seconds_to_accuracy(options: argparse.Namespace, limit_seconds: float) -> float:
     """Returns the seconds to the target accuracy on rank 0; does not return on other ranks."""
     x, y = read_samples(options.data / f"train-{options.rank}.f32")
-    validation_x, validation_y = read_samples(options.data / "validation.f32")
+    validation_x, validation_y = read_samples(options.data / "held-out.f32")
     torch.manual_seed(options.seed * options.ranks + options.rank)
-    module = build_model(x.shape[1], options.hidden)
+    module = build_model(x.shape[1], options.hidden, CLASSES)
     model = DistributedDataParallel(module)
     averager = register_hook(model, options.method, options.setting)
     # Every sample has the same weight in the objective, as in Starling, although partitions differ in size.
@@ -108,6 +119,55 @@ def train(options: argparse.Namespace, limit_seconds: float) -> float:
                     return min(seconds, limit_seconds)
 
 
+def endless_batches(samples: int, batch: int) -> Iterator[torch.Tensor]:
+    while True:
+        yield from torch.randperm(samples).split(batch)
+
+
+def loss_after(options: argparse.Namespace, seconds: float) -> float:
+    """Trains with AdamW and a cosine schedule, on several ranks by post-local SGD, and returns the test loss."""
+    x, y = read_samples(options.data / f"train-{options.rank}.f32")
+    test_x, test_y = read_samples(options.data / "held-out.f32")
+    torch.manual_seed(options.seed * options.ranks + options.rank)
+    # Adam's moments of inactive units decay to denormal numbers, which are slow.
+    torch.set_flush_denormal(True)
+    module = build_model(x.shape[1], options.hidden, int(test_y.max()) + 1)
+    # Local steps bypass this wrapper, which would copy every gradient.
+    synchronous = DistributedDataParallel(module) if options.ranks > 1 else module
+    has_fused_kernel = tuple(map(int, torch.__version__.split(".")[:2])) >= (2, 4)
+    kernel: dict[str, Any] = {"fused": True} if has_fused_kernel else {}
+    optimizer = torch.optim.AdamW(module.parameters(), options.lr, weight_decay=options.weight_decay, **kernel)
+    batches = endless_batches(len(y), options.batch)
+    dist.barrier()
+    start = time.perf_counter()
+
+    def progress() -> float:
+        return min(1.0, (time.perf_counter() - start) / seconds)
+
+    def step(model: nn.Module) -> None:
+        rows = next(batches)
+        optimizer.param_groups[0]["lr"] = options.lr * (1 + math.cos(math.pi * progress())) / 2
+        optimizer.zero_grad(set_to_none=True)
+        F.cross_entropy(model(x[rows]), y[rows]).backward()
+        optimizer.step()
+
+    for _ in range(WARM_UP_STEPS):
+        step(synchronous)
+    finished = torch.zeros(1)
+    while not finished.item():
+        for _ in range(options.setting):
+            if progress() < 1:
+                step(module)
+        finished.fill_(float(progress() >= 1))
+        if options.ranks > 1:
+            world: Any = dist.group.WORLD
+            average_parameters(module.parameters(), world)
+            # All ranks must stop after the same average.
+            dist.all_reduce(finished)
+    with torch.no_grad():
+        return float(F.cross_entropy(module(test_x), test_y))
+
+
 def exit_with_input() -> None:
     sys.stdin.read()
     os._exit(0)
@@ -119,11 +179,15 @@ def main() -> None:
     if not limit:
         return
     options = parse_arguments()
-    threading.Thread(target=exit_with_input, daemon=True).start()
+    watcher = threading.Thread(target=exit_with_input, daemon=True)
+    watcher.start()
     torch.set_num_threads(1)
-    os.environ["GLOO_SOCKET_IFNAME"] = "eth0"
-    dist.init_process_group("gloo", f"tcp://{options.master}", rank=options.rank, world_size=options.ranks)
-    print("=", train(options, float(limit)), flush=True)
+    os.environ["GLOO_SOCKET_IFNAME"] = options.interface
+    dist.init_process_group("gloo", options.rendezvous, rank=options.rank, world_size=options.ranks)
+    train = loss_after if options.accuracy is None else seconds_to_accuracy
+    # The json module spells NaN and Infinity as Java does.
+    print("=", json.dumps(train(options, float(limit))), flush=True)
+    watcher.join()
 
 
 if __name__ == "__main__":

@@ -25,6 +25,9 @@ import picocli.CommandLine.Parameters;
           + " result is their ratio, as the median and range over the rounds; absolute"
           + " figures depend on the machine's load. 'starling bench list' lists the"
           + " benchmarks.",
+      "",
+      "'scaling' measures how many times longer one learner on one core needs for the test loss"
+          + " of two cores, two JVMs, two machines (with root) and PyTorch (if installed).",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -38,13 +41,15 @@ public final class BenchCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",
       arity = "0..*",
-      description = "Benchmarks to run, or 'list'. Default: all but lan and transfer-lan")
+      description = "Benchmarks to run, or 'list'. Default: all but lan, scaling and transfer-lan")
   private List<String> names;
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "Measurements per variant, excluding warm-up. Default: 5; for lan, 3 seeds")
+      description =
+          "Measurements per variant, excluding warm-up. Default: 5; for lan, 3 seeds; for"
+              + " scaling, 1 seed")
   private Integer rounds;
 
   @Option(
@@ -52,7 +57,7 @@ public final class BenchCommand implements Callable<Integer> {
       paramLabel = "S",
       description =
           "Duration of one measurement in seconds. Default: 1; for transfer-lan, 1.5; for lan, a"
-              + " time limit of 120")
+              + " time limit of 120; for scaling, 12")
   private Double seconds;
 
   @Option(

@@ -24,9 +24,10 @@ class LanBenchmarkTest {
         Interleaving.run("lan", new LanBenchmark().comparisons(pace).get(0), pace);
 
     assertThat(result.lines())
-        .hasSize(TorchLanTrainer.isInstalled() ? 5 : 1)
+        .hasSize(TorchLanTrainer.isInstalled() ? 6 : 2)
         .allSatisfy(
             line -> assertThat(line.figure().median()).isStrictlyBetween(0.0, LIMIT_SECONDS))
+        .filteredOn(line -> !line.contender().equals("one learner"))
         .allSatisfy(line -> assertThat(line.note()).endsWith(" MB").doesNotContain(" 0.0 MB"));
   }
 

@@ -1,5 +1,7 @@
 package dev.starling.ops.bench.lan;
 
+import static dev.starling.ops.bench.lan.LanWorkload.NODES;
+
 import dev.starling.ops.bench.comparison.Amount;
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
@@ -7,13 +9,14 @@ import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
 import dev.starling.ops.bench.lan.LanContender.Figure;
 import dev.starling.ops.bench.lan.TorchLanTrainer.Method;
+import dev.starling.run.RunAssembly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Measures the time and the bytes to a target accuracy on three machines with rate-limited links,
- * beside PyTorch's data-parallel methods.
+ * beside PyTorch's data-parallel methods and one learner that has one core and all the data.
  *
  * <p>All use plain SGD at a constant learning rate. PyTorch's rates were chosen by doubling, from
  * 0.05 or 0.1 up to 0.4 (0.2 for post-local SGD with label skew), by the steps to the target in a
@@ -117,12 +120,12 @@ public final class LanBenchmark implements Benchmark {
 
   private static List<Contender> contenders(
       LanWorkload workload, int megabits, List<Method> methods, Figure figure, Pace pace) {
-    LanData data = new LanData(workload);
+    LanData data = new LanData(seed -> workload.keys(seed, NODES), NODES, RunAssembly::curvePart);
     List<Contender> all = new ArrayList<>();
     all.add(
         new LanContender(
             Contender.STARLING,
-            () -> new StarlingLanTrainer(workload, megabits, LEARNING_RATE),
+            () -> new StarlingLanTrainer(workload, NODES, megabits, LEARNING_RATE),
             figure,
             pace.rounds(),
             data));
@@ -136,6 +139,15 @@ public final class LanBenchmark implements Benchmark {
                 pace.rounds(),
                 data));
       }
+    }
+    if (figure == Figure.SECONDS) {
+      all.add(
+          new LanContender(
+              "one learner",
+              () -> new StarlingLanTrainer(workload, 1, megabits, LEARNING_RATE),
+              figure,
+              pace.rounds(),
+              data));
     }
     return all;
   }

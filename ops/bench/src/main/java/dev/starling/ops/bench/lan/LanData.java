@@ -12,20 +12,27 @@ import java.nio.FloatBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Exports the partitions and the validation samples of Starling's run for {@code lan_torch.py}, so
+ * Exports the partitions and the held-out samples of Starling's run for {@code lan_torch.py}, so
  * that both sides see the same data. Used by one thread.
  */
 final class LanData implements AutoCloseable {
-  private final LanWorkload workload;
+  private final IntFunction<List<String>> keysBySeed;
+  private final int ranks;
+  private final Function<RunAssembly, DataSet> heldOut;
   private final Map<Integer, Path> folders = new HashMap<>();
 
-  LanData(LanWorkload workload) {
-    this.workload = workload;
+  LanData(IntFunction<List<String>> keysBySeed, int ranks, Function<RunAssembly, DataSet> heldOut) {
+    this.keysBySeed = keysBySeed;
+    this.ranks = ranks;
+    this.heldOut = heldOut;
   }
 
   /** Returns the folder with the data of {@code seed}. */
@@ -35,19 +42,17 @@ final class LanData implements AutoCloseable {
 
   private Path export(int seed) {
     RunAssembly run =
-        RunAssembly.open(RunConfig.load(Optional.empty(), workload.keys(seed)).describe());
+        RunAssembly.open(RunConfig.load(Optional.empty(), keysBySeed.apply(seed)).describe());
     try {
       Path folder = TemporaryFiles.folder("starling-bench-data");
-      for (int rank = 0; rank < LanWorkload.NODES; rank++) {
+      for (int rank = 0; rank < ranks; rank++) {
         write(
             folder.resolve("train-" + rank + ".f32"),
             run.data().train(),
             run.partitions().rows(rank));
       }
-      write(
-          folder.resolve("validation.f32"),
-          run.curvePart(),
-          IntStream.range(0, run.curvePart().size()).toArray());
+      DataSet samples = heldOut.apply(run);
+      write(folder.resolve("held-out.f32"), samples, IntStream.range(0, samples.size()).toArray());
       return folder;
     } catch (IOException fault) {
       throw new UncheckedIOException("cannot export the data for PyTorch: " + fault, fault);

@@ -16,13 +16,13 @@ record LanWorkload(String source, boolean isSkewed, double accuracy) {
   static final int EVALUATION_MILLIS = 100;
 
   /** Returns the configuration keys that determine the model and each learner's samples. */
-  List<String> keys(int seed) {
+  List<String> keys(int seed, int learners) {
     return List.of(
-        "run.learners=" + NODES,
+        "run.learners=" + learners,
         "run.seed=" + seed,
         "run.model=\"mlp:" + HIDDEN + "\"",
         "data.source=" + source,
-        "data.split=\"" + (isSkewed ? "dirichlet:0.1" : "iid") + "\"",
+        "data.split=\"" + (isSkewed && learners > 1 ? "dirichlet:0.1" : "iid") + "\"",
         "steps.batch=" + BATCH);
   }
 }

@@ -3,11 +3,8 @@ package dev.starling.ops.bench.lan;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.ops.bench.process.ChildStart;
-import dev.starling.ops.bench.process.TemporaryFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,45 +12,31 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Starling's side of {@link LanBenchmark}: {@code starling node} on three machines, and {@code
- * starling train --cluster} on a fourth. Algorithm, gossip and compression keep their defaults.
+ * Starling's side of {@link LanBenchmark}: runs on a {@link LanCluster}. Algorithm, gossip and
+ * compression keep their defaults.
  */
 final class StarlingLanTrainer implements LanTrainer {
-  private static final int SUBMITTER = LanWorkload.NODES;
-  private static final long MAX_END_SECONDS = 10;
   private static final long POLL_MILLIS = 20;
-
-  /** The first node of an installation also writes the class archive, which takes a minute. */
-  private static final long MAX_FORMING_SECONDS = 240;
 
   /** An unmeasured first run lets the JIT compile the code, as on a long-running node. */
   private static final double WARM_UP_SECONDS = 15;
 
   private final LanWorkload workload;
   private final double learningRate;
-  private final String cluster = "bench-" + ProcessHandle.current().pid();
-  private final List<Process> nodes = new ArrayList<>();
-  private final ShapedLan lan;
-  private Path folder;
+  private final int learners;
+  private final LanCluster cluster;
   private int runs;
 
-  /** Starts the nodes and warms them up. */
-  StarlingLanTrainer(LanWorkload workload, int megabitsPerSecond, double learningRate) {
+  /** Starts a node per learner and warms them up. A single node is pinned to one core. */
+  StarlingLanTrainer(LanWorkload workload, int learners, int megabits, double learningRate) {
     this.workload = workload;
+    this.learners = learners;
     this.learningRate = learningRate;
-    lan = new ShapedLan(LanWorkload.NODES + 1, megabitsPerSecond);
+    List<String> pinning = learners == 1 ? Cores.allowed().pin(0) : List.of();
+    cluster = new LanCluster(learners, megabits, node -> pinning);
     try {
-      folder = TemporaryFiles.folder("starling-bench-lan");
-      for (int machine = 0; machine < LanWorkload.NODES; machine++) {
-        nodes.add(startNode(machine));
-      }
-      awaitNodes();
       train(0, WARM_UP_SECONDS, List.of());
     } catch (IOException fault) {
       close();
@@ -61,34 +44,9 @@ final class StarlingLanTrainer implements LanTrainer {
     }
   }
 
-  private Process startNode(int machine) throws IOException {
-    String seeds =
-        IntStream.range(0, LanWorkload.NODES)
-            .mapToObj(ShapedLan::address)
-            .collect(Collectors.joining(","));
-    List<String> words = new ArrayList<>(List.of("node", "--ends-with-input", "--lanes", "1"));
-    words.addAll(List.of("--bind", ShapedLan.address(machine), "--join", seeds));
-    return start(machine, words, folder.resolve("node-" + machine + ".log"));
-  }
-
-  private void awaitNodes() throws IOException {
-    Path log = folder.resolve("status.log");
-    NanoClock clock = SystemNanoClock.INSTANCE;
-    long deadlineNs = clock.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_FORMING_SECONDS);
-    while (clock.nanoTime() - deadlineNs < 0 && nodes.stream().allMatch(Process::isAlive)) {
-      List<String> words = List.of("status", "--cluster", ShapedLan.address(0), "--format", "json");
-      start(SUBMITTER, words, log).onExit().join();
-      String status = Files.readString(log, StandardCharsets.UTF_8);
-      if (status.split("\"ready\"", -1).length - 1 == LanWorkload.NODES) {
-        return;
-      }
-    }
-    throw new IOException("the nodes did not form a cluster: see " + keepLogs());
-  }
-
   @Override
   public Cost costToTarget(int seed, boolean hasStraggler, double limitSeconds) {
-    ProcessHandle last = nodes.get(LanWorkload.NODES - 1).toHandle();
+    ProcessHandle last = cluster.lastNode();
     List<String> until = List.of("--until", "accuracy:" + workload.accuracy());
     try (Throttle unused = hasStraggler ? Throttle.of(last) : null) {
       Run run = train(seed, limitSeconds, until);
@@ -125,11 +83,10 @@ final class StarlingLanTrainer implements LanTrainer {
   }
 
   private Run train(int seed, double seconds, List<String> options) throws IOException {
-    Path run = folder.resolve("run-" + runs++);
-    List<String> words = new ArrayList<>(List.of("train", "--cluster", ShapedLan.address(0)));
+    Path run = cluster.folder().resolve("run-" + runs++);
+    List<String> words = new ArrayList<>(options);
     words.addAll(List.of("--no-bounds", "--out", run.toString(), "--seconds", "" + seconds));
-    words.addAll(options);
-    List<String> keys = new ArrayList<>(workload.keys(seed));
+    List<String> keys = new ArrayList<>(workload.keys(seed, learners));
     keys.addAll(
         List.of(
             "steps.size=" + learningRate,
@@ -139,17 +96,18 @@ final class StarlingLanTrainer implements LanTrainer {
     keys.forEach(key -> words.addAll(List.of("--set", key)));
     Path metrics = run.resolve("metrics.csv");
     NavigableMap<Long, Long> sentBytesByFileSize = new TreeMap<>();
-    long bytesBefore = lan.sentBytes(LanWorkload.NODES);
-    Process submitter = start(SUBMITTER, words, Path.of(run + ".log"));
+    long bytesBefore = cluster.sentBytes();
+    Process submitter = cluster.submit(words, Path.of(run + ".log"));
     boolean hasExited = false;
     while (!hasExited) {
       hasExited = exitsSoon(submitter);
       sentBytesByFileSize.computeIfAbsent(
-          metrics.toFile().length(), size -> lan.sentBytes(LanWorkload.NODES) - bytesBefore);
+          metrics.toFile().length(), size -> cluster.sentBytes() - bytesBefore);
     }
     int code = submitter.exitValue();
     if (!Files.exists(run.resolve("summary.json"))) {
-      throw new IOException("starling train exited with code " + code + ": see " + keepLogs());
+      throw new IOException(
+          "starling train exited with code " + code + ": see " + cluster.keepLogs());
     }
     return new Run(metrics, sentBytesByFileSize);
   }
@@ -164,34 +122,8 @@ final class StarlingLanTrainer implements LanTrainer {
     }
   }
 
-  private Process start(int machine, List<String> arguments, Path log) throws IOException {
-    List<String> command = new ArrayList<>(lan.prefix(machine));
-    command.addAll(ChildStart.starling(arguments));
-    command.addAll(List.of("--cluster-name", cluster));
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(log.toFile())
-        .start();
-  }
-
-  private Path keepLogs() {
-    Path kept = TemporaryFiles.keep(folder);
-    folder = null;
-    return kept;
-  }
-
   @Override
   public void close() {
-    nodes.forEach(Process::destroy);
-    for (Process node : nodes) {
-      node.onExit()
-          .completeOnTimeout(node, MAX_END_SECONDS, TimeUnit.SECONDS)
-          .join()
-          .destroyForcibly();
-    }
-    lan.close();
-    if (folder != null) {
-      TemporaryFiles.remove(folder);
-    }
+    cluster.close();
   }
 }

@@ -9,7 +9,7 @@ import org.agrona.CloseHelper;
 
 /** PyTorch's side of {@link LanBenchmark}: one process of {@code lan_torch.py} per machine. */
 final class TorchLanTrainer implements LanTrainer {
-  private static final String SCRIPT = "lan_torch.py";
+  static final String SCRIPT = "lan_torch.py";
   private static final int FIRST_PORT = 29_500;
 
   private final LanWorkload workload;
@@ -67,7 +67,7 @@ final class TorchLanTrainer implements LanTrainer {
     String options =
         String.format(
             Locale.ROOT,
-            "--method %s --setting %d --lr %s --master %s:%d --rank %d --ranks %d --hidden %d --batch %d --seed %d --accuracy %s --evaluation-seconds %s --data",
+            "--method %s --setting %d --lr %s --interface eth0 --rendezvous tcp://%s:%d --rank %d --ranks %d --hidden %d --batch %d --seed %d --accuracy %s --evaluation-seconds %s --data",
             method.option(),
             method.setting(),
             method.learningRate(),

@@ -1,5 +1,5 @@
 /**
- * Network namespaces with shaped links, and the benchmark of time to accuracy on them, beside
- * PyTorch.
+ * Network namespaces with shaped links, and the benchmarks of whole runs beside PyTorch: time to
+ * accuracy, and speed-up over one learner.
  */
 package dev.starling.ops.bench.lan;

@@ -1,0 +1,90 @@
+package dev.starling.ops.bench.lan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.starling.ops.bench.process.ChildStart;
+import dev.starling.ops.bench.process.TemporaryFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Starling's side of {@link ScalingBenchmark}. Each run starts fresh JVMs, and returns the test
+ * loss of its worst learner.
+ */
+record StarlingScalingRuns(ScalingWorkload workload, Cores cores) {
+  static final int MEGABITS_PER_SECOND = 1000;
+
+  private interface Launcher {
+    Process start(List<String> options, Path log) throws IOException;
+  }
+
+  /** Runs the baseline, which is evaluated rarely so that its core goes to training. */
+  double onOneCore(int seed, double seconds) {
+    Launcher launcher =
+        pinned(cores.pin(0), "train", "--learners", "1", "--set", "measuring.evaluation=3s");
+    return loss(launcher, seed, seconds);
+  }
+
+  double onCores(int seed, double seconds) {
+    return loss(pinned(cores.pin(0, 1), "train"), seed, seconds);
+  }
+
+  double onJvms(int seed, double seconds) {
+    return loss(pinned(cores.pin(0, 1), "local", "--jvms", "2"), seed, seconds);
+  }
+
+  double onMachines(int seed, double seconds) {
+    try (LanCluster nodes = new LanCluster(2, MEGABITS_PER_SECOND, cores::pin)) {
+      return loss(nodes::submit, seed, seconds);
+    }
+  }
+
+  private static Launcher pinned(List<String> pinning, String... arguments) {
+    return (options, log) -> {
+      List<String> command = new ArrayList<>(pinning);
+      command.addAll(ChildStart.starling(List.of(arguments)));
+      command.addAll(options);
+      ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+      return builder.redirectOutput(log.toFile()).start();
+    };
+  }
+
+  private double loss(Launcher launcher, int seed, double seconds) {
+    try {
+      Path folder = TemporaryFiles.folder("starling-bench-scaling");
+      Path run = folder.resolve("run");
+      List<String> options = new ArrayList<>(List.of("--no-bounds", "--quiet"));
+      options.addAll(List.of("--out", run.toString(), "--seconds", "" + seconds));
+      workload.keys(seed).forEach(key -> options.addAll(List.of("--set", key)));
+      int code = launcher.start(options, folder.resolve("run.log")).onExit().join().exitValue();
+      if (code != 0) {
+        Path kept = TemporaryFiles.keep(folder);
+        throw new IOException("starling exited with code " + code + ": see " + kept);
+      }
+      String summary = Files.readString(run.resolve("summary.json"));
+      TemporaryFiles.remove(folder);
+      return worstLoss(summary, seconds);
+    } catch (IOException fault) {
+      throw new UncheckedIOException(fault.getMessage(), fault);
+    }
+  }
+
+  /**
+   * Reads the loss from the text of {@code summary.json}.
+   *
+   * @throws IOException if a run of a second or more overran, which would distort the speed-up
+   */
+  static double worstLoss(String json, double seconds) throws IOException {
+    JsonNode summary = new ObjectMapper().readTree(json);
+    double actual = summary.at("/run/seconds").asDouble();
+    if (seconds >= 1 && actual > 1.05 * seconds + 0.5) {
+      throw new IOException(
+          "a run of " + seconds + " s took " + actual + " s: measure on an idle machine");
+    }
+    return summary.at("/loss/max").asDouble(Double.NaN);
+  }
+}
