@@ -1,8 +1,9 @@
 """Takes the measurements, and writes docs/figures.md and the headline table of README.md.
 
 Build with `mvn -P bench -DskipTests package` first. STARLING_PYTHON selects the Python that has PyTorch. The
-measurements `links` and `lan-*` need root. The results are saved to ops/bench/figures/results.json after each
-measurement. Exits with 1 if a measurement failed or was left out for lack of time; its figures read "not measured".
+measurements `links` and `lan-*`, and the machines of `scaling`, need root. The results are saved to
+ops/bench/figures/results.json after each measurement. If they come from several machines, the pages say so.
+Exits with 1 if a measurement failed or was left out for lack of time; its figures read "not measured".
 """
 from __future__ import annotations
 

@@ -27,9 +27,13 @@ SUMMARY_KEYS = (
     "checkpoints.bytes", "checkpoints.laneMicros", "departures.0.detectionSeconds", "departures.0.decisionSeconds",
     "departures.0.recoverySeconds")
 NOTE_FIGURES = {"cpuSecondsPerGb": r"([\d.]+) CPU seconds per GB", "medianAgeMs": r"median ([\d.]+) ms",
-                "p99AgeMs": r"99th percentile ([\d.]+) ms"}
+                "p99AgeMs": r"99th percentile ([\d.]+) ms", "learningRate": r"learning rate ([\d.]+)",
+                "period": r", period (\d+)"}
 # The cost of one seed in a note of `bench lan`. Of two runs with one seed, the last has the straggler.
 SEED_COST = re.compile(r"([\d.]+) s and ([\d.]+) MB(?:;|$)")
+
+# The times of one seed in a note of `bench scaling`.
+SEED_TIMES = re.compile(r"in ([\d.]+) s, for which one learner needs ([\d.]+) s")
 
 
 class Measurement(Protocol):
@@ -73,7 +77,7 @@ def read_bench(folder: Path) -> list[Record]:
 
 
 def read_notes(lines: list[str], records: list[Record]) -> None:
-    """Adds the figures that `bench lan` and `transfer-lan` print below a contender to the record of its case."""
+    """Adds the figures that a benchmark prints below a contender to the record of its case."""
     record: Record = {}
     for line, note in zip(lines, lines[1:]):
         record = next((each for each in records if line.startswith(each["case"] + " (")), record)
@@ -81,6 +85,12 @@ def read_notes(lines: list[str], records: list[Record]) -> None:
         for key, pattern in NOTE_FIGURES.items():
             if found := re.search(pattern, note):
                 record[f"{contender}.{key}"] = float(found[1])
+        if pairs := SEED_TIMES.findall(note):
+            speed_ups = [float(baseline) / float(own) for own, baseline in pairs]
+            record.update({
+                f"{contender}.seconds": float(pairs[0][0]), f"{contender}.min": min(speed_ups),
+                f"{contender}.max": max(speed_ups),
+                f"{contender}.baselineSeconds": statistics.median(float(baseline) for _, baseline in pairs)})
         if costs := SEED_COST.findall(note):
             times = [float(seconds) for seconds, _ in costs]
             record.update({
@@ -272,9 +282,10 @@ FORTY_EIGHT = ("--learners 48 --update-rate 6 --updates 180", "--learners 6 --up
 # Each measurement with its timeout in seconds. The most important come first, in case the time runs out.
 MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
     "archive": (Archive(), 10),
-    "lan-iid": (Bench("lan", "100 Mbit/s, IID", LAN), 600),
-    "lan-skew": (Bench("lan", "100 Mbit/s, label skew", LAN), 600),
+    "lan-iid": (Bench("lan", "100 Mbit/s, IID", LAN), 800),
+    "lan-skew": (Bench("lan", "100 Mbit/s, label skew", LAN), 800),
     "lan-straggler": (Bench("lan", "straggler", LAN), 700),
+    "scaling": (Bench("scaling", "", "--rounds 3"), 1800),
     "mlp-32": (Bench("sgd", "hidden, batch 32"), 90),
     "mlp-128": (Bench("sgd", "hidden, batch 128"), 90),
     "lenet": (Bench("lenet"), 90),

@@ -78,6 +78,29 @@ def test_results_of_two_commits_do_not_pass_for_one_set():
     assert "builds measured | 2 |" in text("machine", {"a": result(), "b": result(commit="def"), "c": result()})
 
 
+def test_the_pages_say_which_results_come_from_another_machine():
+    results = {"lan-iid": result(), "lan-skew": result(commit="def"), "scaling": result(processor="8 cores")}
+    assert "| 2 cores for `lan-iid`, `lan-skew`; 8 cores for `scaling` |" in tables.page(results)
+    assert "different machines" in tables.page(results)
+    assert "different machines" not in tables.with_headline(README, results)
+    assert "different machines" in tables.with_headline(README, {**results, "lan-skew": results["scaling"]})
+
+
+def test_one_learner_has_a_row_but_is_no_pytorch_method(tmp_path):
+    notes = {name: "seed 1: 9.00 s and 300.0 MB" for name in ["starling", *tables.LAN_METHODS]}
+    results = {"lan-iid": lan_result(tmp_path, {**notes, "one learner": "seed 1: 1.00 s and 0.1 MB"})}
+    assert "| one Starling learner on one core | 1.0 s |" in text("lan", results)
+    assert "(DDP) | 1.00 |" in text("headline", results)
+
+
+def test_a_speed_up_has_its_times_its_range_and_the_tuned_values(tmp_path):
+    note = ("seed 1: loss 0.3000 in 12 s, for which one learner needs 18 s; "
+            "seed 2: loss 0.2000 in 12 s, for which one learner needs 30 s; learning rate 0.004, period 16")
+    table = text("scaling", {"scaling": lan_result(tmp_path, {"post-local SGD": note})})
+    assert "two processes | 12.0 s | 24.0 s | 2.00 (1.50 to 2.50) | 0.004, 16 |" in table
+    assert "1 Gbit/s | not measured |" in table
+
+
 def test_the_headline_shows_time_and_bytes_beside_a_faster_rival(tmp_path):
     notes = {name: "seed 1: 9.00 s and 300.0 MB" for name in ["starling", *tables.LAN_METHODS]}
     notes["starling"] = "seed 1: 4.00 s and 20.0 MB; seed 2: 3.00 s and 30.0 MB; seed 3: 1.00 s and 70.0 MB"
