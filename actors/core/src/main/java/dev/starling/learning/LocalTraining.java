@@ -128,11 +128,9 @@ final class LocalTraining implements AutoCloseable {
       double rate = anchor == null ? stepSize : stepSize * anchor.rateFactor();
       optimizer.step(point, task.gradient(), rate);
       task.afterStep(point, rate);
-      // A slow machine corrects as much per second as a fast one, which keeps the sum at 0.
-      // Primal gossip weighs the moves instead.
-      double speedRatio = primal == null ? scale.speedRatio() : 1;
-      if (correction.apply(point, scheduledRate * speedRatio) && task.hasOwnParameters()) {
-        task.putBackOwn(point);
+      if (primal == null) {
+        // A slow machine corrects as much per second as a fast one, which keeps the sum at 0.
+        correctDrift(point, scale.speedRatio());
       }
     }
     if (anchor != null) {
@@ -149,7 +147,14 @@ final class LocalTraining implements AutoCloseable {
    */
   void endBlock(ParameterVector theta, double updates, double steps, long elapsedNs, int learners) {
     scheduledRate = schedule.rateAt(updates, elapsedNs);
+    correctDrift(primal.point(), primal.pendingSteps());
     primal.endBlock(theta, steps, learners, scheduledRate / schedule.initialRate());
+  }
+
+  private void correctDrift(ParameterVector point, double steps) {
+    if (correction.apply(point, scheduledRate * steps) && task.hasOwnParameters()) {
+      task.putBackOwn(point);
+    }
   }
 
   /** Returns the model at which the gradient is taken, and which the optimizer moves. */
