@@ -30,7 +30,7 @@ record Tuning(double learningRate, int period) {
     Tuning best = scaled.apply(1);
     for (int direction = -1; direction <= 1; direction += 2) {
       for (int move = 1; move <= MAX_MOVES; move++) {
-        Tuning next = scaled.apply(Math.pow(factor, direction * move));
+        Tuning next = scaled.apply(StrictMath.pow(factor, direction * move));
         // This comparison ranks NaN, the loss of a diverged run, last.
         if (Double.compare(loss.applyAsDouble(next), loss.applyAsDouble(best)) >= 0) {
           break;
