@@ -171,7 +171,7 @@ final class LocalTraining implements AutoCloseable {
    * which is no drift, so its weight is the square of the speeds' ratio. The faster machine applies
    * its correction more often, and takes that ratio once more to keep the sum at 0.
    *
-   * @param peerSpeed the peer's updates divided by this learner's; 0 if unknown
+   * @param peerSpeed the peer's updates divided by this learner's; above 0
    */
   void onMove(int offset, ParameterView move, double moveRate, double peerSpeed) {
     double ratio = Math.min(peerSpeed, 1 / peerSpeed);

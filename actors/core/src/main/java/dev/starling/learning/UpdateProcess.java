@@ -76,6 +76,9 @@ final class UpdateProcess implements AutoCloseable {
   /** Null unless the algorithm is primal gossip. */
   private final PrimalAveraging primal;
 
+  /** Null unless the algorithm is primal gossip. */
+  private final PeerSpeeds peerSpeeds;
+
   /** Null unless the learners share the update limit. */
   private final SharedProgress shared;
 
@@ -130,6 +133,7 @@ final class UpdateProcess implements AutoCloseable {
             ? Math.max(1, law.target())
             : 1;
     primal = training.primal();
+    peerSpeeds = primal == null ? null : new PeerSpeeds();
     this.clock = clock;
     this.training = training;
     this.guard = guard;
@@ -316,12 +320,10 @@ final class UpdateProcess implements AutoCloseable {
 
   /** Learns from a move between machines, which also shows that they have not stalled. */
   void onMove(FrameView frame, ParameterView move, long nowNs, LearnerEffects effects) {
-    long peer = frame.sourceVersion();
-    // A restart resets the count of updates.
     double peerSpeed =
-        Version.incarnation(peer) == Version.incarnation(versions.own())
-            ? (1.0 + Version.count(peer)) / (1 + Version.count(versions.own()))
-            : 0;
+        primal == null
+            ? 1
+            : peerSpeeds.ratio(frame.source(), frame.sourceVersion(), versions.own());
     training.onMove(frame.offset(), move, frame.capacityIntegral(), peerSpeed);
     updatesSinceMove = 0;
     onVersionsAdvanced(nowNs, effects);

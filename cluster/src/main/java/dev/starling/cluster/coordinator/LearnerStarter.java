@@ -45,7 +45,7 @@ final class LearnerStarter {
   /** Starts the learners; call when every node is prepared. */
   void begin() {
     if (!run.isPinned() && !run.description().isStaged()) {
-      for (String line : run.spared().choose(run.nodes(), run.size())) {
+      for (String line : run.spared().choose(run.nodes(), run.description())) {
         coordinator.log().info("run {}: {}", run.id(), line);
         run.tell(new RunEvent.Placed(line, 0));
       }

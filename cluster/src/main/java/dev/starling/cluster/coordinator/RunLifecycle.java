@@ -179,7 +179,7 @@ final class RunLifecycle {
               }
               node.prepared(prepared.route());
               run.stageAffinity().hear(node, prepared);
-              run.spared().hear(node, prepared);
+              run.spared().hear(node, prepared, run.description());
               run.statistics().welcome(node.name());
               node.heard(coordinator.clock().nanoTime());
               if (run.phase() == RunPhase.ENDING) {

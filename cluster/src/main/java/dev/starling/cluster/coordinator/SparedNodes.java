@@ -4,6 +4,8 @@ import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.placement.SlowNodes;
+import dev.starling.run.NodeCapacity;
+import dev.starling.run.RunDescription;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -18,12 +20,12 @@ final class SparedNodes {
   private final Map<RunNode, SlowNodes.Node> measured = new HashMap<>();
   private List<String> addresses = List.of();
 
-  void hear(RunNode node, CoordinatorMessage.NodePrepared prepared) {
+  void hear(RunNode node, CoordinatorMessage.NodePrepared prepared, RunDescription run) {
     measured.put(
         node,
         new SlowNodes.Node(
             NodeAddress.text(node.address()),
-            prepared.route().lanesInUse(false),
+            prepared.route().lanesInUse(NodeCapacity.isSpread(run)),
             prepared.strength().operationsPerSecond()));
   }
 
@@ -40,9 +42,9 @@ final class SparedNodes {
    *
    * @return one message per excluded node
    */
-  List<String> choose(Collection<RunNode> all, int learners) {
+  List<String> choose(Collection<RunNode> all, RunDescription run) {
     List<SlowNodes.Node> nodes = all.stream().map(measured::get).toList();
-    List<SlowNodes.Node> slow = SlowNodes.among(nodes, learners);
+    List<SlowNodes.Node> slow = SlowNodes.among(nodes, run.learners(), NodeCapacity.isSpread(run));
     addresses = slow.stream().map(SlowNodes.Node::address).toList();
     double fastest =
         nodes.stream().mapToDouble(SlowNodes.Node::operationsPerSecond).max().orElse(0);

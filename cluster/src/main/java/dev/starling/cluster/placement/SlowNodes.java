@@ -24,8 +24,13 @@ public final class SlowNodes {
    */
   public record Node(String address, int lanes, double operationsPerSecond) {}
 
-  /** Returns the nodes to exclude: never all, and none unless every node was benchmarked. */
-  public static List<Node> among(List<Node> nodes, int learners) {
+  /**
+   * Returns the nodes to exclude: never all, and none unless every node was benchmarked.
+   *
+   * @param isSpread whether learners are placed in proportion to the lanes, and not equally per
+   *     node
+   */
+  public static List<Node> among(List<Node> nodes, int learners, boolean isSpread) {
     if (nodes.stream().anyMatch(node -> node.operationsPerSecond() == 0)) {
       return List.of();
     }
@@ -34,9 +39,9 @@ public final class SlowNodes {
             .sorted(Comparator.comparingDouble(Node::operationsPerSecond).reversed())
             .toList();
     int best = bySpeed.size();
-    double shortest = turn(bySpeed, learners) / LEAST_GAIN;
+    double shortest = turn(bySpeed, learners, isSpread) / LEAST_GAIN;
     for (int kept = best - 1; kept > 0 && isSlow(bySpeed.get(kept), bySpeed.get(0)); kept--) {
-      double turn = turn(bySpeed.subList(0, kept), learners);
+      double turn = turn(bySpeed.subList(0, kept), learners, isSpread);
       if (turn < shortest) {
         shortest = turn;
         best = kept;
@@ -49,13 +54,14 @@ public final class SlowNodes {
     return LEAST_TIMES_SLOWER * node.operationsPerSecond() < fastest.operationsPerSecond();
   }
 
-  /**
-   * Returns the seconds until every learner has done one operation, with learners spread evenly.
-   */
-  private static double turn(List<Node> nodes, int learners) {
+  /** Returns the seconds until every learner has done one operation. */
+  private static double turn(List<Node> nodes, int learners, boolean isSpread) {
+    double perLane = (double) learners / nodes.stream().mapToInt(Node::lanes).sum();
     double each = Math.ceil((double) learners / nodes.size());
     return nodes.stream()
-        .mapToDouble(node -> Math.ceil(each / node.lanes()) / node.operationsPerSecond())
+        .mapToDouble(
+            node ->
+                Math.ceil(isSpread ? perLane : each / node.lanes()) / node.operationsPerSecond())
         .max()
         .orElse(0);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,9 +27,20 @@ class SlowNodesTest {
     List<SlowNodes.Node> all = Stream.of(nodes.split(" ", -1)).map(SlowNodesTest::node).toList();
     assertThat(
             String.join(
-                " ", SlowNodes.among(all, learners).stream().map(SlowNodes.Node::address).toList()))
+                " ",
+                SlowNodes.among(all, learners, false).stream()
+                    .map(SlowNodes.Node::address)
+                    .toList()))
         .as(what)
         .isEqualTo(spared);
+  }
+
+  @Test
+  void shouldCountTheLanesOfAllNodesIfLearnersAreSpread() {
+    List<SlowNodes.Node> all = List.of(node("2x10"), node("16x10"), node("16x1"));
+
+    assertThat(SlowNodes.among(all, 34, true)).containsExactly(node("16x1"));
+    assertThat(SlowNodes.among(all, 34, false)).isEmpty();
   }
 
   private static SlowNodes.Node node(String text) {

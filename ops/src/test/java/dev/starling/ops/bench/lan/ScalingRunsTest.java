@@ -14,7 +14,7 @@ class ScalingRunsTest {
   @Tag("system")
   void shouldGetATestLossFromStarlingAndFromPostLocalSgd() {
     Cores cores = Cores.allowed();
-    assumeTrue(cores.ids().size() >= ScalingWorkload.CORES, "needs two cores");
+    assumeTrue(cores.ids().size() >= ScalingWorkload.CORES, "platform: needs two cores");
     StarlingScalingRuns runs = new StarlingScalingRuns(ScalingWorkload.SMALL, cores);
 
     assertThat(runs.onCores(1, SECONDS)).isFinite().isPositive();

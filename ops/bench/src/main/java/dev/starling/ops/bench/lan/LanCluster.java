@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,7 +27,12 @@ final class LanCluster implements AutoCloseable {
   /** The first node of an installation also writes the class archive, which takes a minute. */
   private static final long MAX_FORMING_SECONDS = 240;
 
-  private final String cluster = "bench-" + ProcessHandle.current().pid();
+  private static final AtomicInteger CREATED = new AtomicInteger();
+
+  /** Unique, because the media driver of the previous cluster outlives its nodes. */
+  private final String cluster =
+      "bench-" + ProcessHandle.current().pid() + "-" + CREATED.incrementAndGet();
+
   private final List<Process> nodes = new ArrayList<>();
   private final int size;
   private final ShapedLan lan;
