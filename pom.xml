@@ -60,6 +60,9 @@
     <jmdns.version>3.6.5</jmdns.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <parquet.version>1.18.1</parquet.version>
+    <parquet-floor.version>2.3</parquet-floor.version>
+    <aircompressor.version>2.0.3</aircompressor.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <fastdoubleparser.version>2.0.1</fastdoubleparser.version>
     <juniversalchardet.version>2.5.0</juniversalchardet.version>
@@ -258,6 +261,41 @@
         <artifactId>zstd-jni</artifactId>
         <version>${zstd.version}</version>
         <classifier>${zstd.platform}</classifier>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-hadoop</artifactId>
+        <version>${parquet.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.xerial.snappy</groupId>
+            <artifactId>snappy-java</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.github.luben</groupId>
+            <artifactId>zstd-jni</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>javax.annotation</groupId>
+            <artifactId>javax.annotation-api</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>blue.strategic.parquet</groupId>
+        <artifactId>parquet-floor</artifactId>
+        <version>${parquet-floor.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>${aircompressor.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

@@ -220,6 +220,10 @@ class ArchitectureTest {
       roomsOf("io.aeron..", "cluster.aeron..", "cluster.frames", "ops.bench.child");
 
   @ArchTest
+  static final ArchRule parquetShouldStayInItsRoom =
+      roomsOf("org.apache.parquet..", "data.parquet");
+
+  @ArchTest
   static final ArchRule kryoLibraryShouldStayInItsRooms =
       roomsOf("com.esotericsoftware..", "kryo", "checkpoint");
 

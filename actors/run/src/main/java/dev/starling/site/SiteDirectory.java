@@ -41,7 +41,9 @@ public final class SiteDirectory implements SiteDisk {
     mapping = SiteMapping.of(policy.mapping().root().unwrapped());
     if (!Files.isRegularFile(tables().trainFile())) {
       throw new DataException(
-          "the site " + directory + " has no train.csv: put the site's training rows there");
+          "the site "
+              + directory
+              + " has no train.csv: put the site's training rows there, or in train.parquet");
     }
     audit = new AuditLog(directory, clock);
     ledger = new PrivacyLedger(directory.resolve(SitePrivacy.LEDGER_FILE), clock);

@@ -7,6 +7,7 @@ import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
+import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.sample.SampleReader;
 import dev.starling.data.table.MappedTable;
 import java.nio.file.Files;
@@ -24,21 +25,33 @@ import java.util.function.Supplier;
  * DataException} has a {@link ShareableText}.
  */
 public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping mapping) {
-  private static final String TRAIN = "train.csv";
-  private static final String TEST = "test.csv";
 
-  /** Returns the tables {@code train.csv} and, if it exists, {@code test.csv} of a directory. */
+  /**
+   * Returns the tables {@code train.csv} and, if it exists, {@code test.csv} of a directory. Where
+   * one is absent, {@code train.parquet} or {@code test.parquet} takes its place.
+   */
   public static SiteTables in(Path directory, SiteMapping mapping) {
     return new SiteTables(
-        directory.resolve(TRAIN),
-        Optional.of(directory.resolve(TEST)).filter(Files::exists),
+        find(directory, "train"),
+        Optional.of(find(directory, "test")).filter(Files::exists),
         mapping);
+  }
+
+  private static Path find(Path directory, String set) {
+    Path csv = directory.resolve(set + ".csv");
+    Path parquet = directory.resolve(set + ".parquet");
+    return Files.exists(csv) || !Files.exists(parquet) ? csv : parquet;
+  }
+
+  /** Returns a name for messages that reveals nothing of the site's paths. */
+  private static String nameOf(String set, Path file) {
+    return set + (ParquetFile.hasExtension(file) ? ".parquet" : ".csv");
   }
 
   /** Returns the training table's column names after the mapping. They must stay at the site. */
   public List<String> columns() {
     return reading(
-        TRAIN,
+        nameOf("train", trainFile),
         () -> {
           try (MappedTable table = MappedTable.open(trainFile, mapping.columns())) {
             return table.names();
@@ -55,7 +68,9 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
    */
   public SiteStatistics statistics(
       String target, Predicate<String> isFeature, Set<String> categorical, int minRows) {
-    return reading(TRAIN, () -> SiteStatistics.of(values(target, isFeature, categorical), minRows));
+    return reading(
+        nameOf("train", trainFile),
+        () -> SiteStatistics.of(values(target, isFeature, categorical), minRows));
   }
 
   /** Returns the values of the features and, last, of the target, with inferred types. */
@@ -85,11 +100,11 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
    * @param minRows least rows behind a warning about the spelling of categories
    */
   public SiteData read(AgreedSchema schema, int minRows) {
-    try (MappedTable table = reading(TRAIN, () -> open(trainFile, schema))) {
+    try (MappedTable table = reading(nameOf("train", trainFile), () -> open(trainFile, schema))) {
       List<String> warnings = new ArrayList<>();
       DataSet train =
           reading(
-              TRAIN,
+              nameOf("train", trainFile),
               () -> {
                 List<ColumnValues> values = ColumnValues.read(table, withTarget(schema.data()));
                 warnings.addAll(SchemaCheck.warnings(schema, table.names(), values, minRows));
@@ -97,7 +112,9 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
               });
       Optional<DataSet> test =
           testFile.map(
-              file -> reading(TEST, () -> readTest(file, schema, table.names(), warnings)));
+              file ->
+                  reading(
+                      nameOf("test", file), () -> readTest(file, schema, table.names(), warnings)));
       return new SiteData(train, test, warnings, table.notes());
     }
   }
@@ -109,7 +126,9 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
           .filter(name -> trained.contains(name) && !table.names().contains(name))
           .forEach(
               name ->
-                  warnings.add("column '%s' is absent from test.csv, and imputed".formatted(name)));
+                  warnings.add(
+                      "column '%s' is absent from %s, and imputed"
+                          .formatted(name, nameOf("test", file))));
       return SampleReader.all(table.samples(schema.data()), schema.data());
     }
   }

@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
 
 /** Data file formats, detected from the content. */
 enum FileKind {
-  /** A table: delimited, JSON lines or ARFF. */
+  /** A table: delimited, JSON lines, ARFF or Parquet. */
   TABLE("csv"),
   /** Sparse lines of index:value pairs. */
   LIBSVM("libsvm"),
@@ -57,6 +58,9 @@ enum FileKind {
     Path file = source.path();
     if (Files.isDirectory(file)) {
       return IMAGES;
+    }
+    if (ParquetFile.isParquet(file)) {
+      return TABLE;
     }
     String ofAscii = TextFile.encodingOfAscii(requireText(file));
     String encoding = source.option("encoding").isEmpty() ? ofAscii : source.option("encoding");

@@ -6,6 +6,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
@@ -13,6 +14,7 @@ import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.LibsvmSamples;
 import dev.starling.data.table.TableFile;
+import dev.starling.data.table.TableInput;
 import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +38,9 @@ final class FileSamples {
   /** Null unless the source has files per site. */
   private final JoinedTable joined;
 
+  /** Null unless the source is in LIBSVM format. */
   private final TextFile text;
+
   private final TableFile table;
 
   private FileSamples(SourceSpec source, DataSchema known) {
@@ -44,9 +48,12 @@ final class FileSamples {
     this.known = known;
     requireKnownOptions(source);
     joined = isTable(source) && SiteFiles.isOfSites(source.path()) ? SiteFiles.join(source) : null;
-    TextFile own = joined == null ? text(source.path(), source) : null;
-    text = own == null || known == null ? own : own.decodedFor(known);
-    table = joined == null ? new TableFile(text) : joined.table();
+    text = isTable(source) ? null : text(source.path(), source, known);
+    table =
+        joined == null
+            ? new TableFile(
+                text == null ? input(source.path(), source, known) : TableInput.of(text))
+            : joined.table();
   }
 
   /**
@@ -158,9 +165,18 @@ final class FileSamples {
     return joined;
   }
 
-  static TextFile text(Path file, SourceSpec source) {
+  /** Opens a table; {@code known} is null unless it is read under an existing schema. */
+  static TableInput input(Path path, SourceSpec source, DataSchema known) {
+    return TableInput.of(path, file -> text(file, source, known));
+  }
+
+  static TextFile text(Path file, SourceSpec source, DataSchema known) {
+    if (!isTable(source) && ParquetFile.isParquet(file)) {
+      throw new DataException(file + " is a Parquet file; expected LIBSVM format");
+    }
     FileKind.requireText(file);
-    return TextFile.of(file, source.option("encoding"), ReadingVersion.of(source));
+    TextFile text = TextFile.of(file, source.option("encoding"), ReadingVersion.of(source));
+    return known == null ? text : text.decodedFor(known);
   }
 
   private static void requireOneFile(SourceSpec source) {

@@ -7,6 +7,7 @@ import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.text.Compression;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ public final class OwnData {
           + IdxFolder.TRAIN_IMAGES
           + " and "
           + IdxFolder.TRAIN_LABELS
-          + ", or one .csv, .tsv, .data, .jsonl, .arff, .libsvm or .svm file (each may be compressed)";
+          + ", or one .csv, .tsv, .data, .jsonl, .arff, .parquet, .libsvm or .svm file (each may be compressed)";
 
   /** Options of the held-out data that also apply to every node's own data. */
   private static final Set<String> SHARED_OPTIONS =
@@ -71,6 +72,10 @@ public final class OwnData {
           .forEach(sets::add);
     } catch (IOException error) {
       throw new DataException(folder + " cannot be read: " + error, error);
+    }
+    if (!sets.stream().allMatch(ParquetFile::hasExtension)) {
+      // A folder that was valid before Parquet was read stays valid.
+      sets.removeIf(ParquetFile::hasExtension);
     }
     if (sets.isEmpty()) {
       throw ShareableText.attach(
@@ -111,7 +116,7 @@ public final class OwnData {
   private static String kindOf(Path file) {
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
     String bare = Compression.withoutExtension(name);
-    if (TABLES.stream().anyMatch(bare::endsWith)) {
+    if (TABLES.stream().anyMatch(bare::endsWith) || ParquetFile.hasExtension(file)) {
       return "csv";
     }
     return bare.endsWith(".libsvm") || bare.endsWith(".svm") ? "libsvm" : "";

@@ -5,9 +5,10 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
+import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.table.LibsvmRows;
-import dev.starling.data.table.TableFormatGuess;
+import dev.starling.data.table.TableInput;
 import dev.starling.data.table.TableOptions;
 import dev.starling.data.table.TableRows;
 import dev.starling.data.text.DataFile;
@@ -43,8 +44,10 @@ public final class PredictionInputs {
               .formatted(spec));
     }
     source.requireOptionsAmong(OPTIONS);
-    TextFile text = FileSamples.text(source.path(), source).decodedFor(schema);
-    return of(text, text, source, source.kind().equals("libsvm"), schema);
+    return FileSamples.isTable(source)
+        ? new TableRows(
+            FileSamples.input(source.path(), source, schema), TableOptions.of(source), schema)
+        : new LibsvmRows(FileSamples.text(source.path(), source, schema), schema);
   }
 
   /**
@@ -58,11 +61,20 @@ public final class PredictionInputs {
     source.requireOptionsAmong(OPTIONS);
     try {
       StreamStart start = StreamStart.of(STANDARD_INPUT, in);
+      if (ParquetFile.isParquet(start.head())) {
+        return new TableRows(
+            TableInput.of(ParquetFile.of(STANDARD_INPUT, start.all())),
+            TableOptions.of(source),
+            schema);
+      }
       OtherFormats.refuse(STANDARD_INPUT, start.head().readNBytes(OtherFormats.START_BYTES));
       TextFile head =
           TextFile.of(STANDARD_INPUT, start::head, source.option("encoding")).decodedFor(schema);
       boolean isLibsvm = FileKind.of(head, ReadingVersion.LATEST) == FileKind.LIBSVM;
-      return of(head, head.from(start::all), source, isLibsvm, schema);
+      TextFile all = head.from(start::all);
+      return isLibsvm
+          ? new LibsvmRows(all, schema)
+          : new TableRows(TableInput.of(head, all), TableOptions.of(source), schema);
     } catch (IOException error) {
       throw DataFile.unreadable(STANDARD_INPUT, error);
     }
@@ -75,17 +87,5 @@ public final class PredictionInputs {
       // The original message lists the built-in data sets, which are no use as inference input.
       throw new DataException(named.place() + ": there is no such file", unknown);
     }
-  }
-
-  /**
-   * @param head the start of the text, from which the format is inferred
-   */
-  private static PredictionInput of(
-      TextFile head, TextFile all, SourceSpec source, boolean isLibsvm, DataSchema schema) {
-    if (isLibsvm) {
-      return new LibsvmRows(all, schema);
-    }
-    TableOptions options = TableOptions.of(source);
-    return new TableRows(all, TableFormatGuess.of(head, options, schema), options, schema);
   }
 }

@@ -2,6 +2,7 @@ package dev.starling.data.source;
 
 import dev.starling.data.DataException;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.LeafJson;
 import dev.starling.data.text.DataFile;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -34,7 +36,7 @@ final class SiteFiles {
   private static final String TEST = "test";
   private static final Pattern GLOB = Pattern.compile("[*?\\[{]");
   private static final Pattern EXTENSION =
-      Pattern.compile("(?i)\\.(csv|tsv|data|arff|json|jsonl)(\\.(gz|bz2|xz))?$");
+      Pattern.compile("(?i)\\.(csv|tsv|data|arff|json|jsonl|parquet|parq|pq)(\\.(gz|bz2|xz))?$");
 
   /**
    * A file with training or test rows.
@@ -81,18 +83,30 @@ final class SiteFiles {
     return files;
   }
 
+  /** Parquet files beside text tables are often copies, and were never read as clients. */
   private static List<SiteFile> find(Path path) {
+    List<SiteFile> texts = findTexts(path);
+    return texts.isEmpty() ? find(path, SiteFiles::isTable) : texts;
+  }
+
+  private static List<SiteFile> findTexts(Path path) {
+    return find(path, file -> isTable(file) && !ParquetFile.hasExtension(file));
+  }
+
+  private static List<SiteFile> find(Path path, Predicate<Path> isWanted) {
     if (Files.isRegularFile(path)) {
       return List.of(new SiteFile(path, stem(path), false));
     }
     List<Path> entries = Files.isDirectory(path) ? list(path, "*") : matches(path);
-    List<Path> tables = entries.stream().filter(SiteFiles::isTable).toList();
+    List<Path> tables = entries.stream().filter(isWanted).toList();
     // Files of one name, as in the matches of */data.csv, are told apart by their folders.
     boolean isByFolder =
         tables.stream().map(Path::getParent).distinct().count() > 1
             && tables.stream().map(SiteFiles::stem).distinct().count() < tables.size();
     List<SiteFile> inFolders = new ArrayList<>();
-    entries.stream().filter(Files::isDirectory).forEach(folder -> addFolder(folder, inFolders));
+    entries.stream()
+        .filter(Files::isDirectory)
+        .forEach(folder -> addFolder(folder, isWanted, inFolders));
     List<SiteFile> files = new ArrayList<>(inFolders);
     for (Path table : tables) {
       files.add(
@@ -103,9 +117,9 @@ final class SiteFiles {
     return files;
   }
 
-  private static void addFolder(Path folder, List<SiteFile> files) {
+  private static void addFolder(Path folder, Predicate<Path> isWanted, List<SiteFile> files) {
     String name = folder.getFileName().toString();
-    List<Path> tables = list(folder, "*").stream().filter(SiteFiles::isTable).toList();
+    List<Path> tables = list(folder, "*").stream().filter(isWanted).toList();
     for (Path table : tables) {
       if (name.equals(TRAIN) || name.equals(TEST)) {
         files.add(new SiteFile(table, stem(table), name.equals(TEST)));
@@ -168,12 +182,17 @@ final class SiteFiles {
   /** Reads and joins the files of {@code source}. */
   static JoinedTable join(SourceSpec source) {
     JoinedTable table = new JoinedTable(source.path().toString(), source);
-    for (SiteFile file : of(source.path())) {
+    List<SiteFile> files = of(source.path());
+    if (find(source.path(), SiteFiles::isTable).size() > files.size()) {
+      table.note(
+          "the Parquet files beside the clients' text tables are not read; give all clients one format");
+    }
+    for (SiteFile file : files) {
       if (LeafJson.isLeaf(file.path())) {
         table.addLeaf(file.path(), file.isTest());
       } else {
         table.addTable(
-            file.path(), FileSamples.text(file.path(), source), file.site(), file.isTest());
+            file.path(), FileSamples.input(file.path(), source, null), file.site(), file.isTest());
       }
     }
     return table;

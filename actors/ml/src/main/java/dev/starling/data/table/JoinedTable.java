@@ -53,6 +53,7 @@ public final class JoinedTable {
   private final List<String> notes = new ArrayList<>();
 
   private final Set<String> categorical = new HashSet<>();
+  private final Set<String> indices = new HashSet<>();
   private long bytes;
   private List<String> columns;
   private Path firstFile;
@@ -73,10 +74,10 @@ public final class JoinedTable {
   }
 
   /** Appends the rows of one site's table. */
-  public void addTable(Path path, TextFile file, String site, boolean isTest) {
+  public void addTable(Path path, TableInput file, String site, boolean isTest) {
     SourceSpec spec = columns == null ? source : source.with("header", hasHeader ? "yes" : "no");
     TableOptions options = TableOptions.of(spec);
-    TableFormat format = TableFormatGuess.of(file, options);
+    TableFormat format = file.format(options, null);
     haveOwnMissingMarks &= format.hasOwnMissingMark();
     int width = format.hasHeader() ? format.columns() : format.lastColumn() + 1;
     List<String> own = IntStream.range(0, width).mapToObj(format::nameOf).toList();
@@ -85,6 +86,7 @@ public final class JoinedTable {
     }
     int[] places = places(path, own);
     format.categorical().forEach(column -> categorical.add(own.get(column)));
+    format.indices().forEach(column -> indices.add(own.get(column)));
     NumberText numbers = options.numbers(format);
     try (Table table = Table.parse(file, format, options, row -> {}, rows -> rows)) {
       table.notes().forEach(note -> notes.add(path + ": " + note));
@@ -238,7 +240,13 @@ public final class JoinedTable {
                 new SequenceInputStream(
                     Collections.enumeration(all.stream().map(ByteArrayInputStream::new).toList())),
             "UTF-8");
-    return new TableFile(joined, format -> format.joined(categorical, haveOwnMissingMarks));
+    return new TableFile(
+        TableInput.of(joined), format -> format.joined(categorical, indices, haveOwnMissingMarks));
+  }
+
+  /** Adds a note on the choice of files. */
+  public void note(String note) {
+    notes.add(note);
   }
 
   /** Returns the first notes on how the files were read, such as the rows that were dropped. */

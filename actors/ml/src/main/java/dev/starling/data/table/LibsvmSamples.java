@@ -65,7 +65,8 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
           counts.add(count);
           allNonZeros += count;
           // Each sample has its count, its target and its non-zeros in memory at least.
-          TableLimits.requireFirstRows(file, size, 2L * size + allNonZeros);
+          TableLimits.requireFirstRows(
+              file.name(), file.scannedLines(), size, 2L * size + allNonZeros);
           hasWeights |= !Double.isNaN(line.weight());
           labelTexts.add(line.label().toCharArray(), 0, line.label().length(), number);
           if (line.size() > 0) {

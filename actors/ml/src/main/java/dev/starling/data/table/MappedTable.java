@@ -46,11 +46,11 @@ public final class MappedTable implements AutoCloseable {
   }
 
   private MappedTable(Path path, Map<String, ColumnMapping> mappings, String header) {
-    TextFile file = TextFile.of(path);
+    TableInput file = TableInput.of(path, TextFile::of);
     TableOptions options =
         TableOptions.of(
             new SourceSpec(path.toString(), "csv", path.toString(), Map.of("header", header)));
-    TableFormat own = TableFormatGuess.of(file, options);
+    TableFormat own = file.format(options, null);
     if (!own.hasHeader()) {
       throw ShareableText.attach(
           new DataException(file.name() + " has no header; its first row must name the columns"),

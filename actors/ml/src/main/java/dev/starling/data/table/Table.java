@@ -1,8 +1,8 @@
 package dev.starling.data.table;
 
 import dev.starling.data.HeapFullException;
+import dev.starling.data.text.DataFile;
 import dev.starling.data.text.NumberText;
-import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
  * @param mapping translates each row on its way to a pass
  */
 record Table(
-    TextFile file,
+    TableInput file,
     TableFormat format,
     TableOptions options,
     List<String> notes,
@@ -42,7 +42,7 @@ record Table(
    * @throws HeapFullException as soon as that bound exceeds the heap
    */
   static Table parse(
-      TextFile file,
+      TableInput file,
       TableFormat format,
       TableOptions options,
       Consumer<Row> observer,
@@ -53,16 +53,16 @@ record Table(
     int rowsPerCheck = 1 + CELLS_PER_HEAP_CHECK / format.columns();
     long[] rows = {0};
     try {
-      format.forEachRow(
-          file,
+      file.forEachRow(
+          format,
           row -> {
             totals.add(row.parseNumbers(numbers));
             observer.accept(row);
             buffer.add(row);
             if (++rows[0] % rowsPerCheck == 0) {
               long values = minValues.applyAsLong(rows[0]);
-              TableLimits.requireFirstRows(file, rows[0], values);
-              if (!TableLimits.isLikelyToFit(file, rows[0], values)) {
+              TableLimits.requireFirstRows(file.name(), file.expectedRows(), rows[0], values);
+              if (!TableLimits.isLikelyToFit(file.expectedRows(), rows[0], values)) {
                 buffer.close(); // The file will probably be refused, so spare the disk.
               }
             }
@@ -100,13 +100,13 @@ record Table(
         };
     if (!buffer.isOpen()) {
       NumberText numbers = numbers();
-      format.forEachRow(file, row -> unlessTotal.accept(row.parseNumbers(numbers)), header -> {});
+      file.forEachRow(format, row -> unlessTotal.accept(row.parseNumbers(numbers)), header -> {});
       return;
     }
     try {
       buffer.forEach(unlessTotal);
     } catch (IOException error) {
-      throw file.unreadable(error);
+      throw DataFile.unreadable(name(), error);
     }
   }
 

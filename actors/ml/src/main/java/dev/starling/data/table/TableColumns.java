@@ -192,7 +192,8 @@ final class TableColumns {
     String name = format.hasHeader() ? format.names().get(column).toLowerCase(Locale.ROOT) : "";
     boolean isNameless = format.hasHeader() && NAMELESS.matcher(name).matches();
     boolean isLong = format.hasHeader() || cells.rows() >= LEAST_COUNTED_ROWS;
-    return (isLong && cells.isRowIndex() && ROW_INDEX_NAMES.matcher(name).matches())
+    return format.indices().contains(column)
+        || (isLong && cells.isRowIndex() && ROW_INDEX_NAMES.matcher(name).matches())
         || (column == 0 && isNameless && (cells.holdsWholeNumbers() || cells.isIdentifier()));
   }
 

@@ -8,7 +8,6 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.text.NumberText;
-import dev.starling.data.text.TextFile;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,20 +24,20 @@ public final class TableFile implements AutoCloseable {
     OPTIONS.addAll(LabelGuess.OPTIONS);
   }
 
-  private final TextFile file;
+  private final TableInput file;
   private final UnaryOperator<TableFormat> declarations;
 
   /** Null until the text is parsed. */
   private Table table;
 
-  public TableFile(TextFile file) {
+  public TableFile(TableInput file) {
     this(file, format -> format);
   }
 
   /**
    * @param declarations adds what is known of the format apart from the text
    */
-  TableFile(TextFile file, UnaryOperator<TableFormat> declarations) {
+  TableFile(TableInput file, UnaryOperator<TableFormat> declarations) {
     this.file = file;
     this.declarations = declarations;
   }
@@ -52,7 +51,7 @@ public final class TableFile implements AutoCloseable {
   public SampleFile open(SourceSpec spec, List<String> notes) {
     TableOptions options = TableOptions.of(spec);
     TableFormat format =
-        table == null ? declarations.apply(TableFormatGuess.of(file, options)) : table.format();
+        table == null ? declarations.apply(file.format(options, null)) : table.format();
     requireColumns(format);
     int target = TableColumns.target(format, options, file.name());
     TableSurvey survey = survey(format, spec, target);
@@ -161,9 +160,7 @@ public final class TableFile implements AutoCloseable {
   public SampleFile like(SourceSpec spec, DataSchema schema) {
     TableOptions options = TableOptions.of(spec);
     TableFormat format =
-        table == null
-            ? declarations.apply(TableFormatGuess.of(file, options, schema))
-            : table.format();
+        table == null ? declarations.apply(file.format(options, schema)) : table.format();
     ColumnMatch match = ColumnMatch.of(file.name(), format, options, schema);
     int target = match.target();
     if (target < 0) {

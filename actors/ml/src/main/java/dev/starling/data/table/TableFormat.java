@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 /**
  * The syntax and layout of a table.
  *
+ * @param syntax null unless the table is one text
  * @param skippedRows number of title rows before the header, or before the first sample if there is
  *     no header
  * @param columns number of columns, at least 1
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  * @param headerLine the line of the header; 0 if the names do not come from one row
  * @param warnings notes on uncertain inferences, each with the option that overrides it
  * @param categorical zero-based columns that the file itself declares categorical
+ * @param indices zero-based columns that the file itself declares a row index
  * @param hasOwnMissingMark whether the syntax yields every missing value as an empty cell, so that
  *     texts such as NA are values
  */
@@ -36,6 +38,7 @@ record TableFormat(
     List<String> warnings,
     NonSamples nonSamples,
     Set<Integer> categorical,
+    Set<Integer> indices,
     boolean hasOwnMissingMark) {
 
   private static final int NEAREST_NAMES_WIDTH = 200;
@@ -64,6 +67,7 @@ record TableFormat(
         warnings,
         NonSamples.NONE,
         categorical,
+        Set.of(),
         hasOwnMissingMark);
   }
 
@@ -79,11 +83,13 @@ record TableFormat(
         warnings,
         nonSamples,
         categorical,
+        indices,
         hasOwnMissingMark);
   }
 
   /** Returns the format of a {@link JoinedTable}, with what the joined files declare. */
-  TableFormat joined(Set<String> categoricalNames, boolean haveOwnMissingMarks) {
+  TableFormat joined(
+      Set<String> categoricalNames, Set<String> indexNames, boolean haveOwnMissingMarks) {
     Set<Integer> declared =
         categoricalNames.stream().map(names::indexOf).collect(Collectors.toSet());
     return new TableFormat(
@@ -97,6 +103,7 @@ record TableFormat(
         warnings,
         nonSamples,
         declared,
+        indexNames.stream().map(names::indexOf).collect(Collectors.toSet()),
         haveOwnMissingMarks);
   }
 

@@ -122,6 +122,7 @@ public final class TableFormatGuess {
         warnings,
         nonSamples,
         Set.of(),
+        Set.of(),
         false);
   }
 

@@ -1,7 +1,6 @@
 package dev.starling.data.table;
 
 import dev.starling.data.HeapFullException;
-import dev.starling.data.text.TextFile;
 
 /** Refuses a table that cannot fit the Java heap, before the memory is allocated. Stateless. */
 final class TableLimits {
@@ -60,22 +59,22 @@ final class TableLimits {
   }
 
   /** Checks the float32 values of a file's first rows, and reports the likely need of all rows. */
-  static void requireFirstRows(TextFile file, long rows, long values) {
+  static void requireFirstRows(String file, long expectedRows, long rows, long values) {
     if (values * Float.BYTES > MAX_HEAP_BYTES) {
       throw HeapFullException.of(
-          "%s, judging by its first %,d rows,".formatted(file.name(), rows),
-          bytesAtEnd(file, rows, values),
+          "%s, judging by its first %,d rows,".formatted(file, rows),
+          bytesAtEnd(expectedRows, rows, values),
           null);
     }
   }
 
   /** Returns whether a file would fit if it went on like its first rows. */
-  static boolean isLikelyToFit(TextFile file, long rows, long values) {
-    return bytesAtEnd(file, rows, values) <= MAX_HEAP_BYTES;
+  static boolean isLikelyToFit(long expectedRows, long rows, long values) {
+    return bytesAtEnd(expectedRows, rows, values) <= MAX_HEAP_BYTES;
   }
 
-  private static long bytesAtEnd(TextFile file, long rows, long values) {
-    return (long) (Math.max(1, (double) file.scannedLines() / rows) * values * Float.BYTES);
+  private static long bytesAtEnd(long expectedRows, long rows, long values) {
+    return (long) (Math.max(1, (double) expectedRows / rows) * values * Float.BYTES);
   }
 
   /** Checks the dense float32 samples of a table. */

@@ -6,14 +6,13 @@ import dev.starling.data.ShareableText;
 import dev.starling.data.preprocessing.RowScaler;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.text.NumberText;
-import dev.starling.data.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Inference input from a delimited table. */
+/** Inference input from a table. */
 public final class TableRows implements PredictionInput {
-  private final TextFile file;
+  private final TableInput file;
   private final TableFormat format;
   private final RowEncoder encoder;
 
@@ -23,9 +22,9 @@ public final class TableRows implements PredictionInput {
   /** Minimum number of cells per row. */
   private final int needed;
 
-  public TableRows(TextFile file, TableFormat format, TableOptions options, DataSchema schema) {
+  public TableRows(TableInput file, TableOptions options, DataSchema schema) {
     this.file = file;
-    this.format = format;
+    format = file.format(options, schema);
     List<ColumnEncoder> encoders = ColumnMatch.of(file.name(), format, options, schema).encoders();
     encoder = new RowEncoder(file.name(), encoders);
     numbers = new NumberText(format.decimalComma());
@@ -51,8 +50,8 @@ public final class TableRows implements PredictionInput {
 
   @Override
   public void forEach(Sink sink) {
-    format.forEachRow(
-        file,
+    file.forEachRow(
+        format,
         row -> {
           requireColumns(row);
           sink.accept(cells(row), scaler.scaled(encoder.encode(row), row.line()));

@@ -8,6 +8,7 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.table.LibsvmSamples;
 import dev.starling.data.table.TableFile;
+import dev.starling.data.table.TableInput;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.TextFile;
 import java.io.ByteArrayInputStream;
@@ -26,7 +27,7 @@ public record ReadSamples(
   public static ReadSamples ofTable(byte[] bytes, String options) {
     List<String> notes = new ArrayList<>();
     SourceSpec spec = SourceSpec.parse("csv:f" + options);
-    return of(new TableFile(file(bytes, spec)).open(spec, notes), notes);
+    return of(new TableFile(TableInput.of(file(bytes, spec))).open(spec, notes), notes);
   }
 
   public static ReadSamples ofLibsvm(String text, String options) {

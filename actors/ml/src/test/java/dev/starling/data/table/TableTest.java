@@ -35,7 +35,7 @@ class TableTest {
 
   @Test
   void shouldReadTheHeadAndThenParseTheTextOnce() {
-    try (TableFile table = new TableFile(file)) {
+    try (TableFile table = new TableFile(TableInput.of(file))) {
       assertThat(table.open(SPEC.excluding("kind"), new ArrayList<>()).cells("kind")).hasSize(40);
       SampleFile samples = table.open(SPEC, new ArrayList<>());
       SampleFile fitted = samples.withCategoriesOf(row -> row < 30, new ArrayList<>());
@@ -115,7 +115,11 @@ class TableTest {
   private static Table parse(TextFile text, long valuesPerRow) {
     TableOptions options = TableOptions.of(SPEC);
     return Table.parse(
-        text, TableFormatGuess.of(text, options), options, row -> {}, rows -> rows * valuesPerRow);
+        TableInput.of(text),
+        TableFormatGuess.of(text, options),
+        options,
+        row -> {},
+        rows -> rows * valuesPerRow);
   }
 
   private static List<String> rows(Table table) {

@@ -1,0 +1,139 @@
+package dev.starling.data.table;
+
+import dev.starling.data.DataSchema;
+import dev.starling.data.parquet.ParquetFile;
+import dev.starling.data.text.TextFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The stored rows of a table, as text or in another form. Used by one thread. */
+public abstract class TableInput {
+  TableInput() {}
+
+  public static TableInput of(TextFile file) {
+    return new Text(file, file);
+  }
+
+  /**
+   * Returns a text that can be read only once.
+   *
+   * @param head the start of the text, from which the format is inferred
+   */
+  public static TableInput of(TextFile head, TextFile all) {
+    return new Text(head, all);
+  }
+
+  public static TableInput of(ParquetFile file) {
+    return new Parquet(file);
+  }
+
+  /**
+   * Opens a table in the form that its content shows.
+   *
+   * @param asText opens a file that is not Parquet
+   */
+  public static TableInput of(Path path, Function<Path, TextFile> asText) {
+    return ParquetFile.isParquet(path) ? of(ParquetFile.of(path)) : of(asText.apply(path));
+  }
+
+  abstract String name();
+
+  /** Returns the approximate number of rows; 0 if it is unknown. */
+  abstract long expectedRows();
+
+  /**
+   * Infers or reads the format.
+   *
+   * @param known the schema under which the table is read; null if one is to be inferred
+   */
+  abstract TableFormat format(TableOptions options, DataSchema known);
+
+  /** Passes on the rows below the header, in the format that {@link #format} has returned. */
+  abstract void forEachRow(TableFormat format, Consumer<Row> action, Consumer<Row> repeatedHeaders);
+
+  private static final class Text extends TableInput {
+    private final TextFile head;
+    private final TextFile all;
+
+    Text(TextFile head, TextFile all) {
+      this.head = head;
+      this.all = all;
+    }
+
+    @Override
+    String name() {
+      return all.name();
+    }
+
+    @Override
+    long expectedRows() {
+      return all.scannedLines();
+    }
+
+    @Override
+    TableFormat format(TableOptions options, DataSchema known) {
+      return known == null
+          ? TableFormatGuess.of(head, options)
+          : TableFormatGuess.of(head, options, known);
+    }
+
+    @Override
+    void forEachRow(TableFormat format, Consumer<Row> action, Consumer<Row> repeatedHeaders) {
+      format.forEachRow(all, action, repeatedHeaders);
+    }
+  }
+
+  private static final class Parquet extends TableInput {
+    private final ParquetFile file;
+
+    Parquet(ParquetFile file) {
+      this.file = file;
+    }
+
+    @Override
+    String name() {
+      return file.name();
+    }
+
+    @Override
+    long expectedRows() {
+      return file.rows();
+    }
+
+    @Override
+    TableFormat format(TableOptions options, DataSchema known) {
+      List<String> notes = new ArrayList<>();
+      if (!file.repeated().isEmpty()) {
+        notes.add(
+            "lists and maps are not read: %s (write each element as a column to use them)"
+                .formatted(ColumnMatch.listed(file.repeated())));
+      }
+      List<String> names =
+          ColumnNames.unique(file.names().stream().map(Row::normalized).toList(), notes);
+      TableLimits.requireColumns(name(), 1, names.size());
+      // With a schema, the categories of the model decide whether NA is one.
+      return new TableFormat(
+          null,
+          false,
+          0,
+          names.size(),
+          names.size() - 1,
+          names,
+          0,
+          notes,
+          NonSamples.NONE,
+          file.categorical(),
+          file.indices(),
+          known == null);
+    }
+
+    @Override
+    void forEachRow(TableFormat format, Consumer<Row> action, Consumer<Row> repeatedHeaders) {
+      Row row = new Row();
+      file.forEachRow(0, file.rowGroups(), (line, cells) -> action.accept(row.set(line, cells)));
+    }
+  }
+}

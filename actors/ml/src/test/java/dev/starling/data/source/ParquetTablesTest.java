@@ -1,0 +1,125 @@
+package dev.starling.data.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.starling.data.DataSchema;
+import dev.starling.data.parquet.ParquetFile;
+import dev.starling.data.parquet.ParquetFiles;
+import dev.starling.data.sample.PredictionInput;
+import dev.starling.data.schema.SiteMapping;
+import dev.starling.data.schema.SiteTables;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ParquetTablesTest {
+  static final String HEADER = "size,colour,kind\n";
+  static final String FIELDS =
+      "optional double size; optional binary colour (STRING); optional binary kind (STRING);";
+  static final List<String> ROWS =
+      IntStream.range(0, 60)
+          .mapToObj(i -> (i == 7 ? "" : i * 37 % 61 + ".5") + ",c" + i % 3 + ",k" + i % 2)
+          .toList();
+
+  @TempDir Path folder;
+
+  static List<String> features(PredictionInput input) {
+    List<String> rows = new ArrayList<>();
+    input.forEach((cells, features) -> rows.add(Arrays.toString(features)));
+    return rows;
+  }
+
+  static void assertSameFeatures(Path actual, Path expected) {
+    DataSchema schema = DataSources.open(expected.toString(), 1).schema();
+    assertThat(DataSources.open(actual.toString(), 1).schema()).isEqualTo(schema);
+    assertThat(DataSources.like(actual.toString(), schema).size()).isEqualTo(ROWS.size());
+    assertThat(features(PredictionInputs.open(actual.toString(), schema)))
+        .isEqualTo(features(PredictionInputs.open(expected.toString(), schema)));
+  }
+
+  private Path write(String name) throws IOException {
+    return ParquetFiles.write(folder.resolve(name), FIELDS, "{}", ROWS);
+  }
+
+  @Test
+  void shouldGiveTheFeaturesOfTheSameRowsAsCsv() throws IOException {
+    assertSameFeatures(
+        write("a"), Files.writeString(folder.resolve("a.csv"), HEADER + String.join("\n", ROWS)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "int32 x (DECIMAL(5,2))|-150|-1.50",
+        "int32 x (DATE)|31|1970-02-01",
+        "int64 x (TIMESTAMP(MICROS,true))|-500000|1969-12-31T23:59:59.500Z",
+        "int32 x (UINT_32)|-1|4294967295",
+        "float x|0.1|0.1",
+        "double x|NaN|''"
+      })
+  void shouldTakeTypesFromTheFile(String field, String stored, String cell) throws IOException {
+    Path file =
+        ParquetFiles.write(
+            folder.resolve("a"), "optional " + field + ";", "{}", List.of(stored, ""));
+    List<String> read = new ArrayList<>();
+    ParquetFile.of(file).forEachRow(0, 1, (row, cells) -> read.addAll(cells));
+    assertThat(read).containsExactly(cell, "");
+  }
+
+  @Test
+  void shouldReadOneRowGroupAlone() throws IOException {
+    List<String> read = new ArrayList<>();
+    ParquetFile.of(write("a")).forEachRow(1, 2, (row, cells) -> read.add(String.join(",", cells)));
+    assertThat(read).isEqualTo(ROWS.subList(16, 32));
+  }
+
+  @Test
+  void shouldTakeAPandasIndexForNeitherFeatureNorTarget() throws IOException {
+    Path indexed =
+        ParquetFiles.write(
+            folder.resolve("indexed"),
+            FIELDS + "optional int64 patient; optional int64 __index_level_1__;",
+            "{\"index_columns\": [\"patient\", \"__index_level_1__\"]}",
+            ROWS.stream().map(row -> row + "," + row.hashCode() + ",5").toList());
+    assertSameFeatures(indexed, write("plain"));
+  }
+
+  @Test
+  void shouldReadClientsSitesNodesAndStandardInput() throws IOException {
+    Path file = write("north/train.parquet");
+    HeldOutData run = HeldOutData.open(write("south/train.parquet").toString(), 1, null);
+    assertThat(DataSources.open(folder.toString(), 1).sites().names())
+        .containsExactly("north", "south");
+    assertThat(SiteTables.in(file.getParent(), SiteMapping.of(Map.of())).columns())
+        .containsExactly("size", "colour", "kind");
+    assertThat(OwnData.read(file.getParent(), run).size()).isEqualTo(60);
+    try (InputStream in = Files.newInputStream(file)) {
+      assertThat(features(PredictionInputs.open("-", in, run.schema()))).hasSize(60);
+    }
+  }
+
+  @Test
+  void shouldNameADamagedOrTruncatedFileWithoutQuotingIt() throws IOException {
+    Path file = write("a.parquet");
+    byte[] changed = Files.readAllBytes(file);
+    byte[] truncated = Arrays.copyOf(changed, changed.length - 9);
+    changed[60]++;
+    for (byte[] bytes : List.of(changed, truncated)) {
+      Files.write(file, bytes);
+      assertThatThrownBy(() -> DataSources.open(file.toString(), 1))
+          .hasMessage(file + " is a damaged or truncated Parquet file; copy or write it again");
+    }
+  }
+}
