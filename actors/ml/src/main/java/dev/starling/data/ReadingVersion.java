@@ -11,7 +11,8 @@ public enum ReadingVersion {
   /** Standardization, one-hot encoding and imputation. */
   V2,
   V3,
-  V4;
+  V4,
+  V5;
 
   /** A change to the reading, and the version that introduced it. */
   public enum Rule {
@@ -40,7 +41,9 @@ public enum ReadingVersion {
     /** In ARFF and JSON only the format's own mark is a missing value, so NA may be a category. */
     OWN_MISSING_MARKS(V4),
     /** The 07:00 after a date is a time of day rather than a feature of LIBSVM. */
-    TIMESTAMPS_BEFORE_LIBSVM(V4);
+    TIMESTAMPS_BEFORE_LIBSVM(V4),
+    /** A folder of text tables with _SUCCESS or names such as part-00000 is one table. */
+    PART_FILES(V5);
 
     private final ReadingVersion since;
 
@@ -53,7 +56,7 @@ public enum ReadingVersion {
   public static final String OPTION = "reading";
 
   /** The version of new runs, and of a source without the option. */
-  public static final ReadingVersion LATEST = V4;
+  public static final ReadingVersion LATEST = V5;
 
   /**
    * Returns the version that {@code source} asks for.

@@ -56,7 +56,7 @@ final class DataPreview {
   }
 
   boolean hasFilesPerSite() {
-    return readable(() -> DataSources.hasFilesPerSite(source())).orElse(false);
+    return readable(() -> DataSources.hasFilesPerSite(TableKeys.source(settings))).orElse(false);
   }
 
   /** Returns the number of sites with training samples; empty if there are none. */

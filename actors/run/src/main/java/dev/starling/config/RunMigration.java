@@ -113,6 +113,9 @@ public final class RunMigration {
    */
   public static RunConfig withDefaultsOf(int version, List<String> overrides) {
     List<String> all = new ArrayList<>(overrides);
+    if (version == 4 || version == 5) {
+      all.add(0, "data.reading=4");
+    }
     keepFormerAlgorithm(all);
     if (version <= 4) {
       all.add(0, "gossip.between-machines=push");

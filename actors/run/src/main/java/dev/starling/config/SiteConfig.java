@@ -77,8 +77,11 @@ public final class SiteConfig {
       // The same as unset, and an older site may not know auto for this key.
       return false;
     }
+    // The template of 0.4 states its own default.
+    boolean wasDefault =
+        key.equals(Keys.READING.name()) && String.valueOf(value.unwrapped()).equals("4");
     return layers.stream()
-        .filter(layer -> !(isDefault && SettingLayers.listsEveryKey(layer)))
+        .filter(layer -> !((isDefault || wasDefault) && SettingLayers.listsEveryKey(layer)))
         .anyMatch(layer -> SettingLayers.textIn(layer, key).isPresent());
   }
 

@@ -46,6 +46,11 @@ final class TableKeys {
       options.put(key, SILENT.contains(value) ? "" : value);
     }
     options.put("by", Partitioners.siteColumn(settings.text(Keys.SPLIT.name())));
+    if (settings.text(Keys.SPLIT.name()).equals("sites")
+        && settings.get(Keys.READING) >= ReadingVersion.V5.number()
+        && settings.checked(SOURCE, () -> DataSources.hasParts(source))) {
+      options.put(DataSources.PARTS, "clients");
+    }
     int reading = settings.get(Keys.READING);
     if (reading != ReadingVersion.LATEST.number() && DataSources.isTable(source)) {
       options.put(ReadingVersion.OPTION, Integer.toString(reading));

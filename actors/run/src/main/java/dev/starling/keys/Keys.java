@@ -244,7 +244,7 @@ public final class Keys {
                   + " multiply the class weights. Scaling and scores are not weighted.");
 
   public static final Key<Integer> READING =
-      integer("data.reading", "4", "[1, 4]")
+      integer("data.reading", "5", "[1, 5]")
           .help(
               "Version of the parsing and scaling of tables.",
               "A stored run keeps its version, and so its results. A run directory without this key means 1."

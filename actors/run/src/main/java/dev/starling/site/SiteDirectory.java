@@ -5,6 +5,7 @@ import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteTables;
+import dev.starling.data.table.PartFolder;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.platform.Platform;
 import dev.starling.policy.AuditLog;
@@ -39,7 +40,8 @@ public final class SiteDirectory implements SiteDisk {
     this.directory = directory;
     policy = SitePolicy.read(directory);
     mapping = SiteMapping.of(policy.mapping().root().unwrapped());
-    if (!Files.isRegularFile(tables().trainFile())) {
+    if (!Files.isRegularFile(tables().trainFile())
+        && !PartFolder.of(tables().trainFile()).isTable()) {
       throw new DataException(
           "the site "
               + directory

@@ -2,6 +2,7 @@ package dev.starling.site;
 
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteTables;
+import dev.starling.data.table.PartFolder;
 import dev.starling.policy.AuditLog;
 import dev.starling.privacy.PrivacyLedger;
 import java.nio.file.Files;
@@ -38,8 +39,18 @@ public interface SiteDisk {
   default String dataHash() {
     SiteTables tables = tables();
     return Stream.concat(Stream.of(tables.trainFile()), tables.testFile().stream())
-        .filter(Files::isRegularFile)
-        .map(file -> AuditLog.sha256(file) + "  " + file.getFileName() + "\n")
+        .flatMap(
+            table ->
+                Stream.concat(
+                        Stream.of(table),
+                        PartFolder.of(table).parts().stream().map(PartFolder.Part::path))
+                    .filter(Files::isRegularFile)
+                    .map(
+                        file ->
+                            AuditLog.sha256(file)
+                                + "  "
+                                + table.getFileName().resolve(table.relativize(file))
+                                + "\n"))
         .collect(Collectors.joining());
   }
 }

@@ -237,7 +237,7 @@ class RunConfigTest {
               holdout-by = ""
               class-weights = "none"
               sample-weights = ""
-              reading = 4
+              reading = 5
               split = "dirichlet:0.1"
               placement = "shared"
             }

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * fashion-mnist         70,000 images of 28×28 in 10 classes, from an installed copy
  * my.csv, data/my.txt   a table or a LIBSVM file, compressed or not, detected from its content
  * DIR, GLOB, leaf.json  one table per site; see SiteFiles
+ * DIR                   ?parts=table|clients; the part files of one table; see PartFolder
  * DIR, idx:DIR          ?classes=K; the four files of the MNIST family, gzipped or not
  * csv:FILE              ?target=COLUMN &amp;without=COLUMN,COLUMN &amp;task=classification|regression
  *                       &amp;classes=K &amp;header=yes|no &amp;encoding=NAME &amp;decimal=point|comma
@@ -61,6 +62,9 @@ import java.util.stream.Stream;
  * synthetic data.
  */
 public final class DataSources {
+  /** The source option that says whether part files are one {@code table} or {@code clients}. */
+  public static final String PARTS = "parts";
+
   private static final String FASHION_MINI = "fashion-mini";
 
   private static final List<String> NAMES =
@@ -177,15 +181,25 @@ public final class DataSources {
     SourceSpec source = SourceSpec.parse(spec);
     return isFile(source)
         || (!isNamed(source)
-            && (!Files.isDirectory(source.place()) || SiteFiles.isOfSites(source.place())));
+            && (!Files.isDirectory(source.place())
+                || hasParts(spec)
+                || SiteFiles.isOfSites(source.place())));
   }
 
   /** Returns whether {@code spec} is a folder or glob of tables, or LEAF's JSON. */
   public static boolean hasFilesPerSite(String spec) {
     SourceSpec source = SourceSpec.parse(spec);
     return source.kind().equals("csv")
-        ? SiteFiles.isOfSites(source.path())
-        : !isNamed(source) && SiteFiles.isOfSites(source.place());
+        ? SiteFiles.isOfSites(source.path(), source)
+        : !isNamed(source) && SiteFiles.isOfSites(source.place(), source);
+  }
+
+  /** Returns whether {@code spec} names a folder of part files. Reads no table. */
+  public static boolean hasParts(String spec) {
+    SourceSpec source = SourceSpec.parse(spec);
+    return isNamed(source)
+        ? isFile(source) && SiteFiles.hasParts(source.path())
+        : SiteFiles.hasParts(source.place());
   }
 
   /**
@@ -205,7 +219,8 @@ public final class DataSources {
   public static boolean isLibsvm(String spec) {
     SourceSpec source = SourceSpec.parse(spec);
     Path file = source.kind().equals("libsvm") ? source.path() : source.place();
-    return Files.isRegularFile(file) && located(source, null).kind().equals("libsvm");
+    return (Files.isRegularFile(file) || hasParts(spec))
+        && located(source, null).kind().equals("libsvm");
   }
 
   /**
@@ -293,13 +308,17 @@ public final class DataSources {
     }
     SourceSpec file = source.asFile(folder);
     Path place = file == null ? source.place() : file.path();
-    if (SiteFiles.isOfSites(place)) {
+    if (SiteFiles.isOfSites(place, source)) {
+      if (source.options().containsKey(PARTS) && FileKind.of(place, source) == FileKind.LIBSVM) {
+        throw new DataException(
+            place + " has parts in LIBSVM format, but clients need tables; choose another --split");
+      }
       return new SourceSpec(source.text(), "csv", place.toString(), source.options());
     }
     if (file == null) {
       throw unknown(source);
     }
-    FileKind kind = FileKind.of(file);
+    FileKind kind = FileKind.of(place, source);
     return new SourceSpec(source.text(), kind.prefix(), file.argument(), file.options());
   }
 

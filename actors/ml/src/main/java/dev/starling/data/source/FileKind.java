@@ -5,6 +5,7 @@ import dev.starling.data.ReadingVersion;
 import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
+import dev.starling.data.table.PartFolder;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
@@ -14,6 +15,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,12 +52,14 @@ enum FileKind {
   }
 
   /**
-   * Detects the format from the start of a file.
+   * Detects the format from the start of a file, or of the largest part in a folder.
    *
    * @throws DataException if the file is missing or unreadable
    */
-  static FileKind of(SourceSpec source) {
-    Path file = source.path();
+  static FileKind of(Path file, SourceSpec source) {
+    if (SiteFiles.hasParts(file)) {
+      return of(Collections.max(PartFolder.of(file).parts(), PartFolder.BY_SIZE).path(), source);
+    }
     if (Files.isDirectory(file)) {
       return IMAGES;
     }

@@ -13,6 +13,8 @@ import dev.starling.data.sample.SampleReader;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.LibsvmSamples;
+import dev.starling.data.table.PartFolder;
+import dev.starling.data.table.PartTable;
 import dev.starling.data.table.TableFile;
 import dev.starling.data.table.TableInput;
 import dev.starling.data.text.TextFile;
@@ -41,19 +43,32 @@ final class FileSamples {
   /** Null unless the source is in LIBSVM format. */
   private final TextFile text;
 
+  /** Null if the source has files per site. */
+  private final TableInput input;
+
+  private final List<String> notesOnParts = new ArrayList<>();
   private final TableFile table;
 
   private FileSamples(SourceSpec source, DataSchema known) {
     this.source = source;
     this.known = known;
     requireKnownOptions(source);
-    joined = isTable(source) && SiteFiles.isOfSites(source.path()) ? SiteFiles.join(source) : null;
-    text = isTable(source) ? null : text(source.path(), source, known);
-    table =
-        joined == null
-            ? new TableFile(
-                text == null ? input(source.path(), source, known) : TableInput.of(text))
-            : joined.table();
+    joined =
+        isTable(source) && SiteFiles.isOfSites(source.path(), source)
+            ? SiteFiles.join(source)
+            : null;
+    if (joined != null) {
+      text = null;
+      input = null;
+    } else if (isTable(source) || SiteFiles.hasParts(source.path())) {
+      input = input(source.path(), source, known);
+      text =
+          !isTable(source) && input instanceof PartTable parts ? parts.lines(notesOnParts) : null;
+    } else {
+      text = text(source.path(), source, known);
+      input = TableInput.of(text);
+    }
+    table = joined == null ? new TableFile(input) : joined.table();
   }
 
   /**
@@ -66,8 +81,10 @@ final class FileSamples {
     try (files.table) {
       return action.apply(files);
     } catch (DataException error) {
-      boolean isOfJoined =
-          files.joined != null && error.getMessage().startsWith(source.path() + ":");
+      if (files.joined == null) {
+        throw files.input.withOwnRows(error);
+      }
+      boolean isOfJoined = error.getMessage().startsWith(source.path() + ":");
       throw isOfJoined
           ? new DataException(files.joined.withOwnRows(error.getMessage()), error)
           : error;
@@ -147,6 +164,7 @@ final class FileSamples {
       spec = spec.excluding(column);
     }
     if (!isTable(source)) {
+      notes.addAll(notesOnParts);
       text.warning().ifPresent(notes::add);
       return known == null
           ? LibsvmSamples.of(text, spec)
@@ -156,6 +174,8 @@ final class FileSamples {
     if (joined != null) {
       notes.replaceAll(joined::withOwnRows);
       notes.addAll(0, joined.notes());
+    } else {
+      notes.replaceAll(input::withOwnRows);
     }
     return samples;
   }
@@ -171,6 +191,10 @@ final class FileSamples {
   }
 
   static TextFile text(Path file, SourceSpec source, DataSchema known) {
+    if (SiteFiles.hasParts(file)) {
+      return new PartTable(PartFolder.of(file), part -> text(part, source, known))
+          .lines(new ArrayList<>());
+    }
     if (!isTable(source) && ParquetFile.isParquet(file)) {
       throw new DataException(file + " is a Parquet file; expected LIBSVM format");
     }
@@ -180,7 +204,7 @@ final class FileSamples {
   }
 
   private static void requireOneFile(SourceSpec source) {
-    if (SiteFiles.isOfSites(source.path())) {
+    if (SiteFiles.isOfSites(source.path(), source)) {
       throw new DataException(
           source.path() + " has the tables of several clients; expected a single table");
     }

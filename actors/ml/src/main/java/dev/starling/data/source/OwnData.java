@@ -8,6 +8,7 @@ import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
+import dev.starling.data.table.PartFolder;
 import dev.starling.data.text.Compression;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ public final class OwnData {
           + IdxFolder.TRAIN_IMAGES
           + " and "
           + IdxFolder.TRAIN_LABELS
-          + ", or one .csv, .tsv, .data, .jsonl, .arff, .parquet, .libsvm or .svm file (each may be compressed)";
+          + ", or one .csv, .tsv, .data, .jsonl, .arff, .parquet, .libsvm or .svm file (each may be compressed), or part files";
 
   /** Options of the held-out data that also apply to every node's own data. */
   private static final Set<String> SHARED_OPTIONS =
@@ -77,6 +78,14 @@ public final class OwnData {
       // A folder that was valid before Parquet was read stays valid.
       sets.removeIf(ParquetFile::hasExtension);
     }
+    if (isOneTable(folder, run) && (sets.size() != 1 || hasOtherParts(folder, run))) {
+      return folder;
+    }
+    if (sets.isEmpty()) {
+      PartFolder.of(folder).skipped().stream()
+          .filter(inner -> SiteFiles.hasParts(inner) && !isHeldOut(inner, run))
+          .forEach(sets::add);
+    }
     if (sets.isEmpty()) {
       throw ShareableText.attach(
           new DataException(folder + " contains no data; it must contain " + WANTED),
@@ -96,6 +105,18 @@ public final class OwnData {
           sets.size());
     }
     return sets.get(0);
+  }
+
+  /** Earlier reading versions ignore the files beside the one with a known extension. */
+  private static boolean hasOtherParts(Path folder, HeldOutData run) {
+    return PartFolder.of(folder).parts().size() > 1
+        && ReadingVersion.of(run.source()).has(ReadingVersion.Rule.PART_FILES);
+  }
+
+  private static boolean isOneTable(Path folder, HeldOutData run) {
+    return SiteFiles.hasParts(folder)
+        && !isHeldOut(folder, run)
+        && PartFolder.of(folder).parts().stream().noneMatch(part -> isHeldOut(part.path(), run));
   }
 
   private static String nameOf(Path set, Path folder) {
@@ -123,7 +144,7 @@ public final class OwnData {
   }
 
   private static DataSet readAs(Path set, HeldOutData run) {
-    if (Files.isDirectory(set)) {
+    if (Files.isDirectory(set) && !SiteFiles.hasParts(set)) {
       requireClasses(set, run);
       return IdxFolder.readPair(set, IdxFolder.TRAIN_IMAGES, IdxFolder.TRAIN_LABELS, run.classes());
     }
@@ -153,11 +174,10 @@ public final class OwnData {
 
   /** Returns a source for {@code file} that inherits the run's column options. */
   private static SourceSpec specOf(Path file, HeldOutData run) {
+    String kind = Files.isDirectory(file) ? FileKind.of(file, run.source()).prefix() : kindOf(file);
     Map<String, String> options = new LinkedHashMap<>(run.source().options());
-    options
-        .keySet()
-        .retainAll(kindOf(file).equals("csv") ? SHARED_OPTIONS : Set.of(ReadingVersion.OPTION));
-    return new SourceSpec(file.toString(), kindOf(file), file.toString(), options);
+    options.keySet().retainAll(kind.equals("csv") ? SHARED_OPTIONS : Set.of(ReadingVersion.OPTION));
+    return new SourceSpec(file.toString(), kind, file.toString(), options);
   }
 
   private static DataSet requireAlike(DataSet own, HeldOutData run) {

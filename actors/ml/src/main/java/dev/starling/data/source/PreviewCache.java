@@ -82,12 +82,7 @@ final class PreviewCache {
         Stream.concat(
                 Stream.of(source), Stream.of("validation", "test", "schema").map(source::beside))
             .filter(Objects::nonNull)
-            .map(SourceSpec::path)
-            .flatMap(
-                path ->
-                    SiteFiles.isOfSites(path)
-                        ? SiteFiles.of(path).stream().map(SiteFiles.SiteFile::path)
-                        : Stream.of(path))
+            .flatMap(SiteFiles::paths)
             .toList();
     if (!paths.stream().allMatch(Files::isRegularFile)) {
       return null;

@@ -1,10 +1,12 @@
 package dev.starling.data.source;
 
 import dev.starling.data.DataException;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.LeafJson;
+import dev.starling.data.table.PartFolder;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -18,6 +20,8 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the files of a data source that has one part per site. Stateless.
@@ -45,7 +49,62 @@ final class SiteFiles {
    */
   record SiteFile(Path path, String site, boolean isTest) {}
 
+  /** The readings of a folder of part files. */
+  private enum Parts {
+    TABLE,
+    CLIENTS
+  }
+
   private SiteFiles() {}
+
+  /** Returns whether {@code path} is a folder that new runs read as one table by default. */
+  static boolean hasParts(Path path) {
+    if (!Files.isDirectory(path) || IdxFolder.isPresent(path) || IdxFolder.hasOnlyTestSet(path)) {
+      return false;
+    }
+    PartFolder folder = PartFolder.of(path);
+    return folder.isMarked() || (folder.isTable() && findTexts(path).isEmpty());
+  }
+
+  /** Returns whether {@code path} has files per site under the options of {@code source}. */
+  static boolean isOfSites(Path path, SourceSpec source) {
+    return followsParts(path, source)
+        ? source.choice(DataSources.PARTS, Parts.TABLE) == Parts.CLIENTS
+        : isOfSites(path);
+  }
+
+  /** Returns false also for parts that the reading version of a stored run takes for clients. */
+  private static boolean followsParts(Path path, SourceSpec source) {
+    return hasParts(path)
+        && (ReadingVersion.of(source).has(ReadingVersion.Rule.PART_FILES)
+            || findTexts(path).isEmpty());
+  }
+
+  /** Returns the files on which the rows of {@code source} depend. */
+  static Stream<Path> paths(SourceSpec source) {
+    Path path = source.path();
+    if (followsParts(path, source)) {
+      return PartFolder.of(path).parts().stream().map(PartFolder.Part::path);
+    }
+    return isOfSites(path) ? of(path).stream().map(SiteFile::path) : Stream.of(path);
+  }
+
+  /** Makes a client of each key=value folder, or else of each part. */
+  private static List<SiteFile> ofParts(Path path, JoinedTable table) {
+    List<String> notes =
+        new ArrayList<>(List.of("the part files are read as clients, not as one table"));
+    List<PartFolder.Part> parts = PartFolder.of(path).checkedParts(notes);
+    notes.forEach(table::note);
+    return parts.stream().map(part -> new SiteFile(part.path(), clientOf(part), false)).toList();
+  }
+
+  private static String clientOf(PartFolder.Part part) {
+    return part.partition().isEmpty()
+        ? stem(part.path())
+        : part.partition().entrySet().stream()
+            .map(Map.Entry::toString)
+            .collect(Collectors.joining("/"));
+  }
 
   /** Returns whether {@code path} is a folder of tables, a glob with a match, or LEAF's JSON. */
   static boolean isOfSites(Path path) {
@@ -182,8 +241,9 @@ final class SiteFiles {
   /** Reads and joins the files of {@code source}. */
   static JoinedTable join(SourceSpec source) {
     JoinedTable table = new JoinedTable(source.path().toString(), source);
-    List<SiteFile> files = of(source.path());
-    if (find(source.path(), SiteFiles::isTable).size() > files.size()) {
+    boolean isParts = followsParts(source.path(), source);
+    List<SiteFile> files = isParts ? ofParts(source.path(), table) : of(source.path());
+    if (!isParts && find(source.path(), SiteFiles::isTable).size() > files.size()) {
       table.note(
           "the Parquet files beside the clients' text tables are not read; give all clients one format");
     }

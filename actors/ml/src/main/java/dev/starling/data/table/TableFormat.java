@@ -107,6 +107,23 @@ record TableFormat(
         haveOwnMissingMarks);
   }
 
+  /** Returns a delimited format whose first row is the header, if there is one. */
+  TableFormat withHeaderAsRow() {
+    return new TableFormat(
+        syntax,
+        decimalComma,
+        hasHeader() ? skippedRows : 0,
+        columns,
+        lastColumn,
+        List.of(),
+        0,
+        warnings,
+        new NonSamples(List.of(), nonSamples.units()),
+        categorical,
+        indices,
+        hasOwnMissingMark);
+  }
+
   /** Parses the rows below the header, apart from units. */
   void forEachRow(TextFile file, Consumer<Row> action, Consumer<Row> repeatedHeaders) {
     int[] toSkip = {skippedRows + (hasHeader() ? 1 : 0)};

@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.text.TextFile;
@@ -31,12 +32,28 @@ public abstract class TableInput {
   }
 
   /**
-   * Opens a table in the form that its content shows.
+   * Opens a file or a folder of parts in the form that its content shows.
    *
    * @param asText opens a file that is not Parquet
    */
   public static TableInput of(Path path, Function<Path, TextFile> asText) {
+    PartFolder folder = PartFolder.of(path);
+    if (folder.isTable()) {
+      return new PartTable(folder, asText);
+    }
     return ParquetFile.isParquet(path) ? of(ParquetFile.of(path)) : of(asText.apply(path));
+  }
+
+  /** Replaces the table's row numbers in a message by the rows of the files that hold them. */
+  public String withOwnRows(String message) {
+    return message;
+  }
+
+  /** Returns an error about this table with the rows of its files, and any other unchanged. */
+  public DataException withOwnRows(DataException error) {
+    String message = error.getMessage();
+    String own = message.startsWith(name() + ":") ? withOwnRows(message) : message;
+    return own.equals(message) ? error : new DataException(own, error);
   }
 
   abstract String name();

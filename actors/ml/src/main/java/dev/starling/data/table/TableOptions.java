@@ -50,6 +50,7 @@ public record TableOptions(
               "keep",
               "schema",
               "by",
+              "parts",
               "holdout-by",
               "categorical",
               "max-categories",

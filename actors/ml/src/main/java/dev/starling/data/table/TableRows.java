@@ -45,18 +45,22 @@ public final class TableRows implements PredictionInput {
 
   @Override
   public List<String> warnings() {
-    return encoder.warnings();
+    return encoder.warnings().stream().map(file::withOwnRows).toList();
   }
 
   @Override
   public void forEach(Sink sink) {
-    file.forEachRow(
-        format,
-        row -> {
-          requireColumns(row);
-          sink.accept(cells(row), scaler.scaled(encoder.encode(row), row.line()));
-        },
-        header -> {});
+    try {
+      file.forEachRow(
+          format,
+          row -> {
+            requireColumns(row);
+            sink.accept(cells(row), scaler.scaled(encoder.encode(row), row.line()));
+          },
+          header -> {});
+    } catch (DataException error) {
+      throw file.withOwnRows(error);
+    }
   }
 
   private void requireColumns(Row row) {

@@ -87,7 +87,12 @@ public final class TextFile {
    * stream after detection on its head.
    */
   public TextFile from(Opener bytes) {
-    return new TextFile(name, bytes, charset, certain, 0);
+    return from(name, bytes);
+  }
+
+  /** Like {@link #from(Opener)}, under another name. */
+  public TextFile from(String newName, Opener bytes) {
+    return new TextFile(newName, bytes, charset, certain, 0);
   }
 
   /** Returns this text, or the one in the {@link EarlierEncoding} if {@code schema} needs that. */

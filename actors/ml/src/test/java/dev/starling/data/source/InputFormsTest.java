@@ -126,7 +126,8 @@ class InputFormsTest {
   }
 
   private FileKind kindOf(String text) throws IOException {
-    return FileKind.of(SourceSpec.parse("csv:" + write(text.getBytes(UTF_8))));
+    SourceSpec source = SourceSpec.parse("csv:" + write(text.getBytes(UTF_8)));
+    return FileKind.of(source.path(), source);
   }
 
   @ParameterizedTest

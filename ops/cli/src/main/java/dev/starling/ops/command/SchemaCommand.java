@@ -11,6 +11,7 @@ import dev.starling.data.schema.SiteData;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteStatistics;
 import dev.starling.data.schema.SiteTables;
+import dev.starling.data.table.PartFolder;
 import dev.starling.data.text.TextCell;
 import dev.starling.keys.Keys;
 import dev.starling.ops.launch.VersionLines;
@@ -160,7 +161,10 @@ public final class SchemaCommand implements Callable<Integer> {
       throw new IllegalArgumentException(
           "name a table or a site's directory, or use --cluster HOST --sites");
     }
-    boolean isSite = Files.isDirectory(place);
+    boolean isSite =
+        Files.isDirectory(place)
+            && (Files.exists(SiteTables.in(place, SiteMapping.of(Map.of())).trainFile())
+                || !PartFolder.of(place).isTable());
     SitePolicy policy = isSite ? SitePolicy.read(place) : SitePolicy.DEFAULT;
     SiteMapping mapping = SiteMapping.of(policy.mapping().root().unwrapped());
     SiteTables tables =

@@ -1,0 +1,285 @@
+package dev.starling.data.table;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.ShareableText;
+import dev.starling.data.text.TextFile;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Streams part files as one table, followed by the columns of their key=value folders. The largest
+ * part gives the format, since a small one is too little evidence. Rows are numbered through all
+ * parts, and {@link #withOwnRows} translates the numbers back. Used by one thread.
+ */
+public final class PartTable extends TableInput {
+  private static final Pattern ROW = Pattern.compile("\\b(row|line) (\\d{1,18})\\b(?! of )");
+
+  private final PartFolder folder;
+  private final Function<Path, TextFile> asText;
+  private final List<String> notes = new ArrayList<>();
+  private final Map<PartFolder.Part, TableInput> inputs = new LinkedHashMap<>();
+  private final Map<PartFolder.Part, TableFormat> formats = new HashMap<>();
+
+  /** The parts that have been read, by the number of lines before them. */
+  private final NavigableMap<Long, Path> starts = new TreeMap<>();
+
+  private final PartFolder.Part largest;
+
+  /** The columns within the files. */
+  private List<String> columns;
+
+  /** The keys of the folders, apart from those that the files have as columns. */
+  private List<String> keys;
+
+  /**
+   * @param asText opens a part that is not Parquet
+   */
+  public PartTable(PartFolder folder, Function<Path, TextFile> asText) {
+    this.folder = folder;
+    this.asText = asText;
+    notes.add("the folder is read as one table; part files: %,d".formatted(folder.parts().size()));
+    for (PartFolder.Part part : folder.checkedParts(notes)) {
+      inputs.put(part, folder.reading(part, () -> TableInput.of(part.path(), asText)));
+    }
+    largest = Collections.max(inputs.keySet(), PartFolder.BY_SIZE);
+  }
+
+  @Override
+  String name() {
+    return folder.path().toString();
+  }
+
+  @Override
+  long expectedRows() {
+    return inputs.values().stream().mapToLong(TableInput::expectedRows).sum();
+  }
+
+  @Override
+  TableFormat format(TableOptions options, DataSchema known) {
+    TableFormat model = folder.reading(largest, () -> inputs.get(largest).format(options, known));
+    inputs
+        .keySet()
+        .forEach(
+            part ->
+                formats.put(
+                    part, folder.reading(part, () -> formatOf(part, model, options, known))));
+    List<String> warnings = new ArrayList<>(notes);
+    warnings.addAll(model.warnings());
+    columns =
+        new ArrayList<>(
+            model.hasHeader()
+                ? model.names()
+                : IntStream.range(0, model.columns()).mapToObj(model::nameOf).toList());
+    if (model.syntax() instanceof JsonLines) {
+      addKeysOfAllParts(warnings);
+    }
+    keys = largest.partition().keySet().stream().filter(key -> !columns.contains(key)).toList();
+    List<String> names = Stream.concat(columns.stream(), keys.stream()).toList();
+    return new TableFormat(
+        null,
+        model.decimalComma(),
+        0,
+        names.size(),
+        model.lastColumn(),
+        model.hasHeader() || !keys.isEmpty() ? names : List.of(),
+        0,
+        warnings,
+        NonSamples.NONE,
+        model.categorical(),
+        model.indices(),
+        model.hasOwnMissingMark());
+  }
+
+  private TableFormat formatOf(
+      PartFolder.Part part, TableFormat model, TableOptions options, DataSchema known) {
+    if (model.syntax() instanceof JsonLines) {
+      TextFile text = asText.apply(part.path());
+      try {
+        return JsonLines.format(text, false, model.hasOwnMissingMark(), List.of());
+      } catch (IOException error) {
+        throw text.unreadable(error);
+      }
+    }
+    return isDelimited(model) ? model : inputs.get(part).format(options, known);
+  }
+
+  private static boolean isDelimited(TableFormat format) {
+    return format.syntax() instanceof CheckedQuotes || format.syntax() instanceof Separator;
+  }
+
+  /** Spark's JSON omits the keys of nulls, so a sound part may lack a column. */
+  private void addKeysOfAllParts(List<String> warnings) {
+    columns =
+        Stream.concat(
+                columns.stream(),
+                inputs.keySet().stream().flatMap(part -> formats.get(part).names().stream()))
+            .distinct()
+            .toList();
+    List<String> lacking =
+        inputs.keySet().stream()
+            .filter(part -> formats.get(part).columns() < columns.size())
+            .map(part -> part.path().toString())
+            .toList();
+    if (!lacking.isEmpty()) {
+      warnings.add(
+          "parts that lack keys of other parts, which become missing values: "
+              + ColumnMatch.listed(lacking));
+    }
+  }
+
+  @Override
+  void forEachRow(TableFormat format, Consumer<Row> action, Consumer<Row> repeatedHeaders) {
+    long lines = 0;
+    for (PartFolder.Part part : inputs.keySet()) {
+      starts.put(lines, part.path());
+      lines = folder.reading(part, new Pass(part, lines, action)::read);
+    }
+  }
+
+  /** One pass over one part. */
+  private final class Pass {
+    private final PartFolder.Part part;
+    private final TableFormat own;
+    private final long linesBefore;
+    private final Consumer<Row> action;
+    private final Row joined = new Row();
+
+    /** Where the part has each column; null until its header is read. */
+    private int[] places;
+
+    Pass(PartFolder.Part part, long linesBefore, Consumer<Row> action) {
+      this.part = part;
+      this.linesBefore = linesBefore;
+      this.action = action;
+      own = formats.get(part);
+    }
+
+    /** Returns the number of the last line among all parts. */
+    long read() {
+      if (!isDelimited(own) || !own.hasHeader()) {
+        places = placesOf(own.hasHeader() ? own.names() : columns);
+      }
+      inputs
+          .get(part)
+          .forEachRow(isDelimited(own) ? own.withHeaderAsRow() : own, this::accept, header -> {});
+      return Math.max(linesBefore, joined.line());
+    }
+
+    private void accept(Row row) {
+      if (places == null) {
+        places = placesOf(ColumnNames.unique(row.cells()));
+        return;
+      }
+      if (row.size() <= own.lastColumn() || row.hasCellsFrom(own.columns())) {
+        throw RowErrors.of(
+            part.path().toString(),
+            row.line(),
+            "is truncated or has other columns; all parts need the same columns",
+            "%d instead of %d".formatted(row.size(), own.columns()));
+      }
+      joined.handleBegin(linesBefore + row.line());
+      for (int place : places) {
+        joined.handleField(
+            joined.size(),
+            row.chars(place),
+            row.start(place),
+            row.end(place) - row.start(place),
+            false);
+      }
+      for (String key : keys) {
+        String value = part.partition().get(key);
+        joined.handleField(joined.size(), value.toCharArray(), 0, value.length(), false);
+      }
+      action.accept(joined);
+    }
+
+    private int[] placesOf(List<String> names) {
+      if (names.equals(columns)) {
+        return IntStream.range(0, names.size()).toArray();
+      }
+      if (!(own.syntax() instanceof JsonLines)) {
+        requireAll(columns, names, "%s lacks the column '%s' of %s");
+        requireAll(names, columns, "%s has a column '%s', unlike %s");
+      }
+      return columns.stream().mapToInt(names::indexOf).toArray();
+    }
+
+    private void requireAll(List<String> wanted, List<String> present, String message) {
+      for (String name : wanted) {
+        if (!present.contains(name)) {
+          throw ShareableText.attach(
+              new DataException(
+                  message.formatted(part.path(), name, largest.path())
+                      + "; all parts need the same columns"),
+              "the file has other columns than the largest part; all parts need the same columns");
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns the lines of all parts as one text, for LIBSVM, which has neither header nor columns.
+   *
+   * @param allNotes receives notes on how the folder is read
+   */
+  public TextFile lines(List<String> allNotes) {
+    allNotes.addAll(notes);
+    if (!largest.partition().isEmpty()) {
+      allNotes.add("key=value folders give no feature in LIBSVM format");
+    }
+    long lines = 0;
+    for (PartFolder.Part part : inputs.keySet()) {
+      starts.put(lines, part.path());
+      lines += folder.reading(part, () -> countLines(part.path()));
+    }
+    List<Path> files = List.copyOf(starts.values());
+    return asText.apply(largest.path()).from(name(), () -> new JoinedLines(files));
+  }
+
+  private long countLines(Path file) {
+    TextFile text = asText.apply(file);
+    try (BufferedReader reader = text.open()) {
+      long lines = 0;
+      while (reader.readLine() != null) {
+        lines++;
+      }
+      return lines;
+    } catch (IOException error) {
+      throw text.unreadable(error);
+    }
+  }
+
+  @Override
+  public String withOwnRows(String message) {
+    return ROW.matcher(message)
+        .replaceAll(
+            match -> {
+              long line = Long.parseLong(match.group(2));
+              Map.Entry<Long, Path> start = starts.lowerEntry(line);
+              return Matcher.quoteReplacement(
+                  start == null
+                      ? match.group()
+                      : "%s %d of %s"
+                          .formatted(
+                              match.group(1),
+                              line - start.getKey(),
+                              folder.path().relativize(start.getValue())));
+            });
+  }
+}
