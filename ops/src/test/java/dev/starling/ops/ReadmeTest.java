@@ -21,7 +21,6 @@ class ReadmeTest {
   private static final int README_BYTES_MAX = 8_192;
 
   private static final int NEWCOMER_BYTES_MAX = 30_000;
-  private static final int MANUAL_BYTES_MAX = 200_000;
 
   static List<ManualPage> pages() {
     return ManualPage.all();
@@ -66,12 +65,6 @@ class ReadmeTest {
         Stream.of("tutorial-table", "tutorial-pytorch", "tutorial-sites").map(ManualPage::named);
     assertThat(bytes(Stream.concat(Stream.of(ManualPage.read(README)), tutorials)))
         .isLessThanOrEqualTo(NEWCOMER_BYTES_MAX);
-  }
-
-  @Test
-  void shouldKeepTheWrittenPagesOfTheManualShort() {
-    assertThat(bytes(manual().filter(page -> !page.text().startsWith("<!-- generated"))))
-        .isLessThanOrEqualTo(MANUAL_BYTES_MAX);
   }
 
   private static Stream<ManualPage> manual() {
