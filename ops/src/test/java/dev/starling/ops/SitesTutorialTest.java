@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Types the commands of docs/tutorial-sites.md and docs/vpn.md into a shell. */
 @Tag("system")
+@Tag("concurrent")
 class SitesTutorialTest {
   private static final List<String> SITES = List.of("east", "north", "south");
   private static final ManualPage TUTORIAL = ManualPage.named("tutorial-sites");

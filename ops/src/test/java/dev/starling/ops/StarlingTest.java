@@ -158,7 +158,7 @@ class StarlingTest {
     assertThat(train.exit()).isEqualTo(ExitCode.OK);
     assertThat(train.out())
         .containsPattern(
-            "--learners=N +Number of learners. Default: one per site or client; else 4")
+            "--learners=N +Number of learners. Default: with primal-gossip in real time, one per")
         .contains("Examples:", "Exit codes:", "130", "Data and model:", "Clocks and gossip:");
     assertThat(Capture.of("help", "train").out()).isEqualTo(train.out());
   }

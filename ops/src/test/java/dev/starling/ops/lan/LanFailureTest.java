@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * same.
  */
 @Tag("system")
+@Tag("concurrent")
 class LanFailureTest {
   private static final int MAX_STATUS_ASKED = 20;
   private static final int LEARNERS = 12;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Five machines that lose each other, once each way; the script does it as often as one asks. */
 @Tag("system")
+@Tag("concurrent")
 class OutagesIT {
   private static final Path SCRIPT = Path.of("src/test/bash/outages").toAbsolutePath();
   private static final long TIMEOUT_SECONDS = 400;
