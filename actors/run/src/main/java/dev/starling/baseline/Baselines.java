@@ -10,8 +10,14 @@ import java.util.Objects;
  * @param centralised one learner trained on the pooled data
  * @param isolated the local-only baseline: each learner trained on its own partition without
  *     communication, in learner order
+ * @param shortenedTo the updates per learner if they are fewer than those of the run; else null
  */
-public record Baselines(BaselineScore centralised, List<BaselineScore> isolated) {
+public record Baselines(BaselineScore centralised, List<BaselineScore> isolated, Long shortenedTo) {
+  /** Creates baselines of the run's own length. */
+  public Baselines(BaselineScore centralised, List<BaselineScore> isolated) {
+    this(centralised, isolated, null);
+  }
+
   public Baselines {
     Objects.requireNonNull(centralised, "centralised");
     isolated = List.copyOf(isolated);

@@ -232,6 +232,11 @@ public final class RunConfig {
                 () -> settings.refused(key, "must be a whole number in [0, " + last + "]")));
   }
 
+  /** Returns whether the user has set {@code run.updates} to a number above 0. */
+  public boolean statesUpdates() {
+    return run.limits().updates() > 0 && !derived.containsKey(Keys.UPDATES.name());
+  }
+
   public boolean baselinesEnabled() {
     return settings.get(Keys.BASELINES_ENABLED);
   }

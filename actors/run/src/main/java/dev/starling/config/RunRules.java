@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.BATCH;
 import static dev.starling.keys.Keys.CAPACITY;
@@ -41,7 +42,7 @@ final class RunRules {
 
   static final List<Rule<?>> RULES =
       List.of(
-          LearnerRules.RULE,
+          LearnerRules.RULE, LengthRules.RULE,
           Rule.of(SPLIT, RunRules::split).reads(SOURCE, PLACEMENT, STAGES),
           // The template of `starling config` states the default model.
           Rule.of(MODEL, RunRules::model)
@@ -49,8 +50,7 @@ final class RunRules {
               .alsoFor(MODEL.defaultText()),
           // The option --seconds sets no limit of updates, which DP-SGD needs.
           Rule.of(UPDATES, RunRules::updates)
-              .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES)
-              .alsoFor("0"),
+              .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES, MEAN_UPDATES).alsoFor("0"),
           Rule.of(BATCH, RunRules::batch).reads(DP_EPSILON),
           Rule.of(CLOCK, RunRules::clock),
           Rule.of(EVALUATION, RunRules::evaluation),
@@ -60,7 +60,7 @@ final class RunRules {
               .reads(LEARNERS)
               .reads(PrimalRules.KEYS));
 
-  static final long DEFAULT_UPDATES = 2000;
+  
 
   private static final long SITE_UPDATES = 1000;
   private static final int SITE_EPOCHS = 10;
@@ -111,9 +111,9 @@ final class RunRules {
     }
     String missing = missingForUnequalSpeeds(in);
     return missing.isEmpty()
-        ? Choice.of(DEFAULT_UPDATES, "the mean over the learners, so slower ones make fewer")
+        ? Choice.of(in.get(MEAN_UPDATES), "the mean over the learners, so slower ones make fewer")
             .keptAuto()
-        : Choice.of(DEFAULT_UPDATES, "for each learner, since a shared limit needs " + missing);
+        : Choice.of(in.get(MEAN_UPDATES), "for each learner, since a shared limit needs " + missing);
   }
 
   /** Returns what learners would need to run at their own speeds; empty if they lack nothing. */

@@ -50,6 +50,7 @@ final class StepRules {
 
   private static final Set<String> LINEAR_MODELS = Set.of("linear", "logistic", "softmax");
   private static final double MIN_ADAM_DECAY = 0.1;
+  private static final double FULL_FLOOR_ROWS = 50_000;
   private static final double MAX_ADAM_DECAY = 10;
   private static final double MAX_SGD_DECAY = 0.1;
 
@@ -198,7 +199,7 @@ final class StepRules {
           sparse(in)
               .filter(rows -> !isAdam)
               .map(StepRules::sparseDecay)
-              .or(() -> in.data().table().map(table -> tableDecay(table, isAdam, isNetwork)));
+              .or(() -> in.data().table().map(table -> tableDecay(table, isAdam, isNetwork, minAdamDecay(in, table))));
       if (fitted.isPresent()) {
         return fitted.get();
       }
@@ -221,23 +222,30 @@ final class StepRules {
    * chosen on small UCI tables.
    */
   private static Choice<Double> tableDecay(
-      DataPreview.Table table, boolean isAdam, boolean isNetwork) {
+      DataPreview.Table table, boolean isAdam, boolean isNetwork, double minOfAdam) {
     double ofAdam =
         (isNetwork ? 20.0 * table.features() + 50 : 3.0 * table.features()) / table.samples();
     double decay =
         isAdam
-            ? Math.max(MIN_ADAM_DECAY, Math.min(MAX_ADAM_DECAY, ofAdam))
+            ? Math.max(minOfAdam, Math.min(MAX_ADAM_DECAY, ofAdam))
             : sgdDecay(isNetwork, table.samples());
     double noise = Math.min(1, table.residualShare() / FULL_DECAY_RESIDUAL_SHARE);
     // A network's spare units need some decay even without noise.
     return Choice.of(
-        rounded(Math.max(isAdam && isNetwork ? MIN_ADAM_DECAY : 0, decay * noise)),
+        rounded(Math.max(isAdam && isNetwork ? minOfAdam : 0, decay * noise)),
         "for "
             + table.samples()
             + " independent training rows with "
             + table.features()
             + " features"
             + (noise < 1 ? " and a nearly linear target" : ""));
+  }
+
+  /** Returns the floor of AdamW's decay, which fades out where a table is too large to overfit. */
+  private static double minAdamDecay(Inputs in, DataPreview.Table table) {
+    double share =
+        in.get(READING) >= ReadingVersion.V5.number() ? Math.min(1, FULL_FLOOR_ROWS / table.samples()) : 1;
+    return MIN_ADAM_DECAY * share * share;
   }
 
   private static double sgdDecay(boolean isNetwork, long samples) {

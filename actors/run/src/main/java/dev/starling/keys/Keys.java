@@ -57,12 +57,25 @@ public final class Keys {
           .auto(
               "2000",
               "under anchored-gossip or primal-gossip with natural clocks and gossip.capacity = law, the run ends when the n learners"
-                  + " together have made n × 2000; else 2000 each, 1000 among sites, or what the budget of DP-SGD bears");
+                  + " together have made n × run.mean-updates; else that many each, 1000 among sites, or what the budget of DP-SGD bears");
+
+  public static final Key<Double> EPOCHS =
+      number("run.epochs", "0", "[0, 1000000]")
+          .help(
+              "Passes over the training set, by all learners together; 0 for the default length: 20 passes over a large table, else 2000 updates per learner.",
+              "A number for run.updates or run.mean-updates takes precedence.");
+
+  public static final Key<Long> MEAN_UPDATES =
+      longInteger("run.mean-updates", "auto", "[1, inf)")
+          .help("Mean updates per learner of a run with run.updates = auto.")
+          .auto(
+              "2000",
+              "what run.epochs asks for; else 2000, or 20 epochs if that is more and the run has natural clocks and a table or primal-gossip");
 
   public static final Key<Double> SECONDS =
       number("run.seconds", "0", RUN_SECONDS)
           .help(
-              "Time limit of the run in seconds; 0 for none. Given as --seconds without --updates, it"
+              "Time limit of the run in seconds; 0 for none. Given as --seconds without --updates or --epochs, it"
                   + " is the only limit.",
               "The run ends at this limit or at run.updates, whichever comes first.");
 
@@ -351,9 +364,9 @@ public final class Keys {
               "0",
               "0.1 for adam (0.01 with anchored-gossip on non-IID partitions), else 0; for a linear model or an mlp on a table, it follows the number of rows; always 0 for dl4j:FILE, which declares its own",
               "For a table of n training rows and d features, adam takes (20 d + 50)/n for mlp and 3 d/n for"
-                  + " a linear model, from 0.1 to 10; sgd and momentum take 6/n for mlp and 1/n for a linear"
+                  + " a linear model, at most 10 and at least m = 0.1 × min(1, (50,000/n)²); sgd and momentum take 6/n for mlp and 1/n for a linear"
                   + " model, at most 0.1. If a linear fit leaves a share u < 0.1 of the variance of a regression"
-                  + " target, the decay is 10 u times that, but an mlp with adam keeps 0.1. For a linear model on"
+                  + " target, the decay is 10 u times that, but an mlp with adam keeps m. For a linear model on"
                   + " sparse rows of mean squared norm q, sgd and momentum take q/(10 n). These formulas do not"
                   + " apply with run.from or data.placement = local");
 
@@ -946,7 +959,7 @@ public final class Keys {
           .help(
               "Whether to compute the baselines: local-only training and centralised SGD on"
                   + " the same data.",
-              "They cost about twice the run's own compute, and are cached.");
+              "They cost about twice the run's own compute, and are cached. Unless run.updates is set to a number above 0, they make at most 2000 updates per learner, or 32,000 in all if that is more.");
 
   public static final Key<String> BASELINES_CACHE =
       text("bounds.cache", "")

@@ -244,6 +244,26 @@ public final class RunAssembly {
     return curvePart;
   }
 
+  /** Returns the size of the training set. */
+  public long trainingRows() {
+    return data.train().size();
+  }
+
+  /** Returns the share of an epoch that one learner's update is; NaN with local data or DP-SGD. */
+  public double epochsPerUpdate() {
+    if (description.data().placement().isLocal() || privacyPlans.isPresent()) {
+      return Double.NaN;
+    }
+    double batch = Math.min(meanSamples, (double) description.steps().batch() / description.stages());
+    return batch * description.steps().perUpdate() / trainingRows();
+  }
+
+  /** Returns the run with a limit of updates, at which its learning-rate schedule then ends. */
+  public RunAssembly limitedTo(long updates) {
+    return new RunAssembly(
+        description.withLimits(new RunDescription.Limits(updates, 0, 0, 0)), share, from, tasks, privacyPlans);
+  }
+
   public Partitions partitions() {
     return partitions;
   }

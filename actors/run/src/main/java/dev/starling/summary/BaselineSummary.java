@@ -12,9 +12,10 @@ import java.util.function.ToDoubleFunction;
  * @param isolated local-only training with the same learners, seeds and batches
  * @param measure {@code accuracy} or {@code loss}; null means the same measure as the run itself
  * @param validation null in the summaries of earlier versions
+ * @param shortenedTo see {@link Baselines#shortenedTo}
  */
 public record BaselineSummary(
-    Double centralised, Spread isolated, String measure, Validation validation) {
+    Double centralised, Spread isolated, String measure, Validation validation, Long shortenedTo) {
 
   /** Scores of the baselines on the validation set, to compare with the learning curves. */
   public record Validation(Double centralised, Spread isolated) {
@@ -31,7 +32,7 @@ public record BaselineSummary(
 
   /** Creates baselines without validation scores. */
   public BaselineSummary(Double centralised, Spread isolated, String measure) {
-    this(centralised, isolated, measure, null);
+    this(centralised, isolated, measure, null, null);
   }
 
   /** Returns accuracies if the baselines have them, otherwise losses; null without baselines. */
@@ -52,13 +53,17 @@ public record BaselineSummary(
                 bounds.isolated().stream()
                     .map(BaselineScore::validation)
                     .mapToDouble(figure)
-                    .toArray()));
+.toArray())).after(bounds.shortenedTo());
+  }
+
+  private BaselineSummary after(Long updates) {
+    return new BaselineSummary(centralised, isolated, measure, validation, updates);
   }
 
   /** Returns a copy with the scores on the validation set. */
   public BaselineSummary withValidation(Double ofCentralised, Spread ofIsolated) {
     return new BaselineSummary(
-        centralised, isolated, measure, new Validation(ofCentralised, ofIsolated));
+        centralised, isolated, measure, new Validation(ofCentralised, ofIsolated), shortenedTo);
   }
 
   public static BaselineSummary of(boolean accuracy, Double centralised, Spread isolated) {

@@ -14,6 +14,7 @@ import dev.starling.run.RunDescription;
  * @param lateMsP99 the 99th percentile of {@code lateMs}
  * @param lateMs lateness of updates; null with the natural clock and in virtual time
  * @param slowest the learner with the fewest updates while all were training; null if unknown
+ * @param epochs passes over the training set by all learners together; null if unknown
  */
 public record UpdateSummary(
     long total,
@@ -21,11 +22,22 @@ public record UpdateSummary(
     Double configuredRate,
     Double lateMsP99,
     LatenessMillis lateMs,
-    LaggingLearner slowest) {
+    LaggingLearner slowest, Double epochs) {
+  /** Creates a summary without epochs. */
+  public UpdateSummary(long total, Double rate, Double configuredRate, Double lateMsP99, LatenessMillis lateMs, LaggingLearner slowest) {
+    this(total, rate, configuredRate, lateMsP99, lateMs, slowest, null);
+  }
+
   public UpdateSummary {
     rate = Finite.orNull(rate);
     configuredRate = Finite.orNull(configuredRate);
     lateMsP99 = Finite.orNull(lateMsP99);
+    epochs = Finite.orNull(epochs);
+  }
+
+  /** Returns a copy with the epochs that follow from those of one learner's update. */
+  public UpdateSummary withEpochs(double perUpdate) {
+    return new UpdateSummary(total, rate, configuredRate, lateMsP99, lateMs, slowest, total * perUpdate);
   }
 
   static UpdateSummary of(RunMeasurements measured) {

@@ -43,6 +43,7 @@ public enum TrainKeyOption {
   SEED(Group.TRAINED, Keys.SEED, "N"),
 
   UPDATES(Group.LENGTH, Keys.UPDATES, "N"),
+  EPOCHS(Group.LENGTH, Keys.EPOCHS, "N"),
   SECONDS(Group.LENGTH, Keys.SECONDS, "S"),
   UNTIL(Group.LENGTH, Keys.UNTIL, "accuracy:A"),
   PATIENCE(Group.LENGTH, Keys.PATIENCE, "N"),
@@ -183,7 +184,15 @@ public enum TrainKeyOption {
     if (given.containsKey(STALENESS_TARGET)) {
       implied.put("gossip.capacity", "law");
     }
-    if (given.containsKey(SECONDS) && !given.containsKey(UPDATES)) {
+    if (given.containsKey(EPOCHS) && given.containsKey(UPDATES)) {
+      throw new IllegalArgumentException(
+          "--epochs and --updates are mutually exclusive: both set the length of the run");
+    }
+    if (given.containsKey(EPOCHS) || sets.stream().anyMatch(set -> keyOf(set).equals(EPOCHS.key()))) {
+      // The configuration of an earlier run states these.
+      implied.put(UPDATES.key(), Key.AUTO);
+      implied.put(Keys.MEAN_UPDATES.name(), Key.AUTO);
+    } else if (given.containsKey(SECONDS) && !given.containsKey(UPDATES)) {
       implied.put(UPDATES.key(), "0");
     }
     sets.forEach(set -> implied.remove(keyOf(set)));

@@ -123,7 +123,7 @@ public final class RunEvaluator {
     RunSummaryBuilder builder =
         measured.toBuilder()
             .metrics(metrics)
-            .fit(fit)
+            .fit(fit).updates(measured.updates().withEpochs(assembly.epochsPerUpdate()))
             .privacy(PrivacySummary.of(assembly, outcome.measured().host().isRealTime()))
             .sites(sites.summaries(baselines))
             .target(target.isEmpty() ? null : target);

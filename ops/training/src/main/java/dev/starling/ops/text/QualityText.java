@@ -104,6 +104,9 @@ final class QualityText {
           "%s  baseline: the same learners, no gossip",
           accuracy ? shares(bounds.isolated()) : "loss " + compacts(bounds.isolated()));
     }
+    if (bounds.shortenedTo() != null) {
+      lines.add("", "the baselines were cut to %s updates per learner; with --updates they are as long as the run", NumberFormats.count(bounds.shortenedTo()));
+    }
   }
 
   private static String compacts(Spread spread) {

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  * ProblemText} formats the diagnosed problems. Not thread-safe.
  */
 public final class SummaryText {
+  /** After fewer epochs, a model has hardly seen a row twice, and rarely has converged. */
+  private static final int MIN_EPOCHS = 2;
+
   private final SummaryLines lines = new SummaryLines();
 
   private SummaryText() {}
@@ -174,6 +177,12 @@ public final class SummaryText {
         updates.configuredRate() == null
             ? ""
             : " (configured " + figure(updates.configuredRate()) + ")");
+    if (updates.epochs() != null) {
+      add("epochs", "%s passes over the training set", NumberFormats.compact(updates.epochs()));
+      if (updates.epochs() < MIN_EPOCHS && List.of("updates", "seconds").contains(summary.run().exit())) {
+        add("", "the run was probably too short: try --epochs 20");
+      }
+    }
     if (updates.lateMs() != null) {
       lines.detail("", "%s", late(updates.lateMs()));
     }

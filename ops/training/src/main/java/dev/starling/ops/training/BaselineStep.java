@@ -29,6 +29,8 @@ final class BaselineStep {
   private static final String WHAT = "training the centralised and local-only baselines";
   private static final long LINE_NANOS = 5_000_000_000L;
   private static final int PERCENT = 100;
+  private static final long MIN_LIMIT_PER_LEARNER = 2000;
+  private static final long LIMIT_IN_ALL = 32_000;
 
   private final TrainRequest request;
   private final Console console;
@@ -50,7 +52,7 @@ final class BaselineStep {
     Thread waiting = Thread.currentThread();
     interruption.answerWith(waiting::interrupt);
     try {
-      return findOrCompute(assembly, outcome);
+      return withinLimit(assembly, outcome);
     } catch (InterruptedException enough) {
       return null;
     } finally {
@@ -61,9 +63,20 @@ final class BaselineStep {
     }
   }
 
-  private Baselines findOrCompute(RunAssembly assembly, Outcome outcome)
-      throws InterruptedException {
+  /** Shortens the baselines of a long run, which would take twice its processor time on one machine. */
+  private Baselines withinLimit(RunAssembly assembly, Outcome outcome) throws InterruptedException {
     long[] updates = budgets(outcome.measured());
+    long limit = Math.max(MIN_LIMIT_PER_LEARNER, LIMIT_IN_ALL / updates.length);
+    if (request.config().statesUpdates() || Arrays.stream(updates).sum() <= limit * updates.length) {
+      return findOrCompute(assembly, outcome, updates);
+    }
+    Arrays.fill(updates, limit);
+    Baselines shortened = findOrCompute(assembly.limitedTo(limit), outcome, updates);
+    return new Baselines(shortened.centralised(), shortened.isolated(), limit);
+  }
+
+  private Baselines findOrCompute(RunAssembly assembly, Outcome outcome, long[] updates)
+      throws InterruptedException {
     // A model whose code may change between runs has no cache key.
     Optional<BaselineKey> key = BaselineKey.of(assembly, updates, outcome.measured().seconds());
     BaselineCache cache =

@@ -74,6 +74,7 @@ final class FollowedRun implements AutoCloseable {
       throws InterruptedException {
     interruption.answerWith(() -> place.endRun(run.id()));
     rows.onCluster(place::status);
+view.countEpochs(assembly.epochsPerUpdate());
     RunResult result =
         follower.follow(
             progress -> {

@@ -23,6 +23,7 @@ final class LiveView {
   private double elapsedSeconds;
   private double nextPlainSeconds;
   private double nextPlainShare;
+  private double epochsPerUpdate = Double.NaN;
   private boolean drawn;
 
   /**
@@ -35,6 +36,18 @@ final class LiveView {
     line = verbose ? new LiveLine(run) : new PlainLine(run);
   }
 
+  /** Adds the epochs to the line; NaN leaves them out. */
+  void countEpochs(double perUpdate) {
+    epochsPerUpdate = perUpdate;
+  }
+
+  private String render(RunProgress progress, int width) {
+    String text = line.render(progress, width);
+    double epochs = epochsPerUpdate * progress.updatesTotal();
+    String longer = text + "  epoch " + NumberFormats.fixed(epochs, 1);
+    return Double.isNaN(epochs) || longer.length() > width ? text : longer;
+  }
+
   void show(RunProgress progress) {
     if (quiet) {
       return;
@@ -42,11 +55,11 @@ final class LiveView {
     elapsedSeconds = progress.elapsedSeconds();
     if (console.isTerminal()) {
       // The last column stays free: writing there would wrap the line.
-      console.people().print(CLEAR_LINE + line.render(progress, console.width() - 1));
+      console.people().print(CLEAR_LINE + render(progress, console.width() - 1));
       console.people().flush();
       drawn = true;
     } else if (progress.elapsedSeconds() >= nextPlainSeconds) {
-      console.people().println(line.render(progress, PLAIN_WIDTH));
+      console.people().println(render(progress, PLAIN_WIDTH));
       nextPlainSeconds = progress.elapsedSeconds() + PLAIN_SECONDS;
     }
   }

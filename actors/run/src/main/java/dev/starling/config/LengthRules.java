@@ -1,0 +1,72 @@
+package dev.starling.config;
+
+import dev.starling.algorithm.Setting;
+import java.util.Optional;
+import dev.starling.data.ReadingVersion;
+import java.util.Locale;
+import static dev.starling.keys.Keys.MEAN_UPDATES;
+import static dev.starling.keys.Keys.UPDATES;
+import static dev.starling.keys.Keys.EPOCHS;
+import static dev.starling.keys.Keys.LEARNERS;
+import static dev.starling.keys.Keys.BATCH;
+import static dev.starling.keys.Keys.TAU;
+import static dev.starling.keys.Keys.READING;
+import static dev.starling.keys.Keys.PLACEMENT;
+import static dev.starling.keys.Keys.DP_EPSILON;
+import static dev.starling.keys.Keys.CLOCK;
+import static dev.starling.keys.Keys.STAGES;
+
+import dev.starling.config.Resolver.Inputs;
+import dev.starling.config.Rule.Choice;
+/**
+ * Converts epochs to updates. The result has a key of its own, so that a stored run knows its length without its data.
+ */
+final class LengthRules {
+  static final Rule<Long> RULE =
+      Rule.of(MEAN_UPDATES, LengthRules::meanUpdates)
+          .reads(UPDATES, EPOCHS, LEARNERS, BATCH, TAU, READING)
+          .reads(PrimalRules.KEYS);
+
+  private static final long MIN_DEFAULT_UPDATES = 2000;
+  private static final int DEFAULT_EPOCHS = 20;
+
+  private LengthRules() {}
+
+  private static Choice<Long> meanUpdates(Inputs in) {
+    double epochs = in.get(EPOCHS);
+    boolean knowsRows = in.is(PLACEMENT, "shared") && in.get(DP_EPSILON) == 0;
+    if (epochs > 0 && !knowsRows) {
+      throw new IllegalArgumentException(
+          "run.epochs cannot be used with sites, data.placement = local or DP-SGD; set --updates");
+    }
+    if (!knowsRows || in.stated(UPDATES).isPresent()) {
+      return null;
+    }
+    if (epochs > 0) {
+      return ofEpochs(in, epochs).orElse(null);
+    }
+    boolean followsData =
+        in.get(READING) >= ReadingVersion.V5.number()
+            && in.is(CLOCK, "natural")
+            && (in.data().isTable() || PrimalRules.applies(in));
+    return followsData
+        ? ofEpochs(in, DEFAULT_EPOCHS)
+            .filter(choice -> choice.value() > MIN_DEFAULT_UPDATES)
+            .orElse(Choice.of(MIN_DEFAULT_UPDATES, "the shortest default, which is 20 epochs or more"))
+        : null;
+  }
+
+  /** Returns empty if the data are unreadable, which the run reports. */
+  private static Optional<Choice<Long>> ofEpochs(Inputs in, double epochs) {
+    double replicas = (double) in.get(LEARNERS) / in.get(STAGES);
+    return in.data()
+        .trainingRows()
+        .map(
+            rows -> {
+              double rowsPerUpdate = Math.min(rows, replicas * in.get(BATCH)) * in.get(TAU);
+              return Choice.of(
+                  (long) Math.ceil(epochs * rows / rowsPerUpdate),
+                  String.format(Locale.ROOT, "%s epochs of %,d training rows", Setting.format(epochs), rows));
+            });
+  }
+}
