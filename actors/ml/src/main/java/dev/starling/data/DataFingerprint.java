@@ -49,9 +49,12 @@ public final class DataFingerprint {
     if (part.isSparse()) {
       hash = part.sparseRows().hashed(hash);
     } else {
-      for (float value : part.featureArray()) {
+      float[] features = new float[part.features()];
+      for (int row = 0; row < part.size(); row++) {
+        part.copyRow(row, features);
+        for (float value : features) {
         hash = Fnv.add(hash, Float.floatToRawIntBits(value));
-      }
+      }}
     }
     for (int row = 0; row < part.size(); row++) {
       hash = Fnv.add(hash, Float.floatToRawIntBits(part.target(row)));

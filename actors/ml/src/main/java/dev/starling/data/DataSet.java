@@ -3,8 +3,7 @@ package dev.starling.data;
 /**
  * An in-memory data set: one row of float32 features and one target per sample.
  *
- * <p>Features are row-major in a single array, so that a mini-batch is gathered with one copy per
- * row, or else are {@link SparseRows}. A data set is never modified after construction; its arrays
+ * <p>Features are row-major in a single array, in a {@link RowLayout}, or else are {@link SparseRows}. A data set is never modified after construction; its arrays
  * are exposed without a copy because all learners of a node share them. Any number of threads may
  * read it.
  */
@@ -19,6 +18,7 @@ public final class DataSet {
   private final String name;
   private final int features;
   private final int classes;
+  private final RowLayout layout;
   private final float[] featureArray;
   private final SparseRows sparseRows;
   private final float[] targets;
@@ -35,11 +35,25 @@ public final class DataSet {
    *     the message counts rows and columns from 1
    */
   public DataSet(String name, int features, int classes, float[] featureArray, float[] targets) {
-    requireShape(name, features, classes, featureArray.length, targets);
-    requireFinite(name, features, featureArray);
+    this(name, RowLayout.plain(features), classes, featureArray, targets, featureArray.length);
+  }
+
+  /**
+   * Creates a data set from stored rows, under the same conditions.
+   *
+   * @param stored row-major in {@code layout}; may have room for more rows than there are targets
+   */
+  public DataSet(String name, RowLayout layout, int classes, float[] stored, float[] targets) {
+    this(name, layout, classes, stored, targets, (long) Math.min(targets.length, stored.length / layout.values()) * layout.features());
+  }
+
+  private DataSet(String name, RowLayout layout, int classes, float[] featureArray, float[] targets, long featureCount) {
+    requireShape(name, layout.features(), classes, featureCount, targets);
+    requireFinite(name, layout, featureArray);
     requireTargets(name, classes, targets);
     this.name = name;
-    this.features = features;
+    this.layout = layout;
+features = layout.features();
     this.classes = classes;
     this.featureArray = featureArray;
     sparseRows = null;
@@ -54,6 +68,7 @@ public final class DataSet {
     requireTargets(name, classes, targets);
     this.name = name;
     features = rows.width();
+layout = RowLayout.plain(features);
     this.classes = classes;
     featureArray = null;
     sparseRows = rows;
@@ -64,6 +79,7 @@ public final class DataSet {
   private DataSet(DataSet samples, float[] weights) {
     name = samples.name;
     features = samples.features;
+layout = samples.layout;
     classes = samples.classes;
     featureArray = samples.featureArray;
     sparseRows = samples.sparseRows;
@@ -120,7 +136,7 @@ public final class DataSet {
   }
 
   /**
-   * Returns the shared feature array, which must not be modified. Sample i occupies [i·features,
+   * Returns all features, which must not be modified; a copy if categories have to be expanded. Sample i occupies [i·features,
    * (i+1)·features).
    *
    * @throws IllegalStateException if the data set {@link #isSparse}
@@ -129,7 +145,30 @@ public final class DataSet {
     if (featureArray == null) {
       throw new IllegalStateException(name + " is sparse and has no dense feature array");
     }
+    if (featureArray.length == (long) size() * features && layout.isPlain()) {
+      return featureArray;
+    }
+    float[] all = new float[Math.multiplyExact(size(), features)];
+    float[] expanded = new float[features];
+    for (int row = 0; row < size(); row++) {
+      copyRow(row, expanded);
+      System.arraycopy(expanded, 0, all, row * features, features);
+    }
+    return all;
+  }
+
+  public RowLayout layout() {
+    return layout;
+  }
+
+  /** Returns the shared rows in their {@link #layout}, which must not be modified; null if sparse. */
+  public float[] storedRows() {
     return featureArray;
+  }
+
+  /** Fills {@code to} with the features of one sample of a dense data set. */
+  public void copyRow(int row, float[] to) {
+    layout.expand(featureArray, row * layout.values(), to);
   }
 
   public boolean isSparse() {
@@ -143,7 +182,15 @@ public final class DataSet {
 
   /** Returns one feature of one sample, however the features are stored. */
   public float feature(int row, int column) {
-    return isSparse() ? sparseRows.get(row, column) : featureArray[row * features + column];
+    if (isSparse()) {
+      return sparseRows.get(row, column);
+    }
+    int value = layout.valueOf(column);
+    float stored = featureArray[row * layout.values() + value];
+    if (layout.isOneHot(value)) {
+      return stored == column ? 1 : 0;
+    }
+    return stored;
   }
 
   /** Prefetches the start of a sample into the CPU cache. The return value is meaningless. */
@@ -151,8 +198,8 @@ public final class DataSet {
     if (isSparse()) {
       return sparseRows.start(row) + (long) Float.floatToRawIntBits(targets[row]);
     }
-    int first = row * features;
-    int last = first + Math.min(features, MAX_PREFETCHED) - 1;
+    int first = row * layout.values();
+    int last = first + Math.min(layout.values(), MAX_PREFETCHED) - 1;
     float sum = targets[row] + featureArray[last];
     for (int i = first; i < last; i += PER_CACHE_LINE) {
       sum += featureArray[i];
@@ -174,14 +221,15 @@ public final class DataSet {
     DataSet chosen =
         isSparse()
             ? new DataSet(newName, classes, sparseRows.subset(rows), chosenTargets)
-            : new DataSet(newName, features, classes, featuresOf(rows), chosenTargets);
+            : new DataSet(newName, layout, classes, featuresOf(rows), chosenTargets);
     return chosen.withWeights(weightsOf(rows));
   }
 
   private float[] featuresOf(int[] rows) {
-    float[] chosen = new float[Math.multiplyExact(rows.length, features)];
+    int width = layout.values();
+float[] chosen = new float[Math.multiplyExact(rows.length, width)];
     for (int i = 0; i < rows.length; i++) {
-      System.arraycopy(featureArray, rows[i] * features, chosen, i * features, features);
+      System.arraycopy(featureArray, rows[i] * width, chosen, i * width, width);
     }
     return chosen;
   }
@@ -222,10 +270,10 @@ public final class DataSet {
     }
   }
 
-  private static void requireFinite(String name, int features, float[] values) {
+  private static void requireFinite(String name, RowLayout layout, float[] values) {
     for (int i = 0; i < values.length; i++) {
       if (!Float.isFinite(values[i])) {
-        throw notFinite(name, values[i], i / features, i % features);
+        throw notFinite(name, values[i], i / layout.values(), layout.firstFeature(i % layout.values()));
       }
     }
   }

@@ -110,13 +110,13 @@ public final class Batch implements AutoCloseable {
   /** Appends {@code count} consecutive samples of {@code data}. */
   public void addRange(DataSet data, int first, int count) {
     requireRoom(data, count);
-    if (data.isSparse()) {
+    if (data.isSparse() || !data.layout().isPlain()) {
       for (int i = 0; i < count; i++) {
         add(data, first + i);
       }
       return;
     }
-    denseMatrix().copyFrom(rows * width, data.featureArray(), first * width, count * width);
+    denseMatrix().copyFrom(rows * width, data.storedRows(), first * width, count * width);
     for (int i = 0; i < count; i++) {
       sampleWeights[rows] = data.weight(first + i);
       targets[rows++] = data.target(first + i);

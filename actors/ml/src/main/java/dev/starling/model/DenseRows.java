@@ -1,5 +1,6 @@
 package dev.starling.model;
 
+import dev.starling.data.RowLayout;
 import dev.starling.data.DataSet;
 import dev.starling.data.SparseRows;
 import dev.starling.params.Kernels;
@@ -15,8 +16,23 @@ public final class DenseRows {
   public static void copy(DataSet data, int row, ParameterVector to, int offset) {
     if (data.isSparse()) {
       copy(data.sparseRows(), row, to, offset);
+    } else if (data.layout().isPlain()) {
+      to.copyFrom(offset, data.storedRows(), row * data.features(), data.features());
     } else {
-      to.copyFrom(offset, data.featureArray(), row * data.features(), data.features());
+      expand(data, row, to, offset);
+    }
+  }
+
+  private static void expand(DataSet data, int row, ParameterVector to, int offset) {
+    RowLayout layout = data.layout();
+    Kernels.clear(to, offset, layout.features());
+    for (int value = 0; value < layout.values(); value++) {
+      float stored = data.storedRows()[row * layout.values() + value];
+      if (!layout.isOneHot(value)) {
+        to.set(offset + layout.firstFeature(value), stored);
+      } else if (stored >= 0) {
+        to.set(offset + (int) stored, 1);
+      }
     }
   }
 

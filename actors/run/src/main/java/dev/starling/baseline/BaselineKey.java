@@ -84,7 +84,7 @@ public record BaselineKey(String hex) {
     if (part.isSparse()) {
       all.add(part.sparseRows().hashed(Fnv.OFFSET_BASIS));
     } else {
-      all.add(part.featureArray());
+      all.add(part.storedRows());
     }
     for (int row = 0; row < part.size(); row++) {
       all.add(Float.floatToRawIntBits(part.target(row)));

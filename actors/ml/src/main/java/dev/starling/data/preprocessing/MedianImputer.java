@@ -1,5 +1,6 @@
 package dev.starling.data.preprocessing;
 
+import dev.starling.data.RowLayout;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
@@ -33,17 +34,17 @@ public final class MedianImputer {
   }
 
   /** Returns {@code schema} with the medians as imputation values. */
-  public DataSchema fit(DataSchema schema) {
-    return schema.imputed(medians(schema));
+  public DataSchema fit(DataSchema schema, RowLayout layout) {
+    return schema.imputed(medians(schema, layout));
   }
 
   /** Returns each feature's median over the selected splits, in the column's original unit. */
-  private double[] medians(DataSchema schema) {
+  private double[] medians(DataSchema schema, RowLayout layout) {
     double[] medians = new double[schema.features()];
     int at = 0;
     for (FeatureColumn column : schema.columns()) {
       if (!column.isCategorical()) {
-        medians[at] = unscaleAndRound(column.scales().get(0), median(at, medians.length));
+        medians[at] = unscaleAndRound(column.scales().get(0), median(layout.valueOf(at), layout.values()));
       }
       at += column.features();
     }
@@ -89,13 +90,13 @@ public final class MedianImputer {
    *
    * @param parts scaled, row-major features of each split; NaN for a missing value
    */
-  public static void impute(float[][] parts, DataSchema schema) {
-    int width = schema.features();
+  public static void impute(float[][] parts, DataSchema schema, RowLayout layout) {
+    int width = layout.values();
     float[] imputedValues = new float[width];
     int at = 0;
     for (FeatureColumn column : schema.columns()) {
       for (Scale scale : column.scales()) {
-        imputedValues[at++] = scale.apply(column.imputedValue());
+        imputedValues[layout.valueOf(at++)] = scale.apply(column.imputedValue());
       }
     }
     for (float[] part : parts) {

@@ -90,7 +90,8 @@ public final class RobustScaling {
                     listed < names.size() ? " and %,d more".formatted(names.size() - listed) : ""));
   }
 
-  private static int[] numericFeatures(DataSchema schema) {
+  /** Returns the first feature of each column that is not categorical. */
+public static int[] numericFeatures(DataSchema schema) {
     int[] features = new int[schema.columns().size()];
     int count = 0;
     int at = 0;

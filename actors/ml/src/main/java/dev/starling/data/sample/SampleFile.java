@@ -1,5 +1,6 @@
 package dev.starling.data.sample;
 
+import dev.starling.data.RowLayout;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import java.util.List;
@@ -16,6 +17,11 @@ public interface SampleFile {
 
   /** Returns the unfitted schema: columns and target, without scales or imputation values. */
   DataSchema schema();
+
+  /** Returns the form in which dense samples are stored under the fitted schema. */
+  default RowLayout layout(DataSchema fitted) {
+    return RowLayout.plain(fitted.features());
+  }
 
   /** Returns whether columns with outliers or heavy tails are to be compressed before scaling. */
   default boolean hasRobustScaling() {

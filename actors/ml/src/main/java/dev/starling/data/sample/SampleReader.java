@@ -1,5 +1,6 @@
 package dev.starling.data.sample;
 
+import dev.starling.data.RowLayout;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -148,7 +149,7 @@ public final class SampleReader {
     SampleReader reader = new SampleReader(file, partOf, parts, ALL, true);
     reader.fill(schema);
     if (reader.sparse == null) {
-      MedianImputer.impute(reader.features, schema);
+      MedianImputer.impute(reader.features, schema, file.layout(schema));
     }
     return reader;
   }
@@ -185,8 +186,7 @@ public final class SampleReader {
     }
     return new DataSet(
         file.name() + suffix,
-        schema.features(),
-        schema.target().classes().size(),
+file.layout(schema), schema.target().classes().size(),
         features[part],
         targets[part]);
   }
@@ -207,9 +207,10 @@ public final class SampleReader {
     Moments[] moments = new Moments[plain.features()];
     Arrays.setAll(moments, i -> new Moments());
     Moments ofTargets = new Moments();
+int[] numeric = RobustScaling.numericFeatures(plain);
     forEachFitted(
         (values, target) -> {
-          for (int i = 0; i < moments.length; i++) {
+          for (int i : numeric) {
             moments[i].add(values[i]);
           }
           ofTargets.add(target);
@@ -256,8 +257,8 @@ public final class SampleReader {
     if (sparse != null) {
       return measured;
     }
-    DataSchema imputed = new MedianImputer(features, sizes, this::isFitted).fit(measured);
-    MedianImputer.impute(features, imputed);
+    DataSchema imputed = new MedianImputer(features, sizes, this::isFitted).fit(measured, file.layout(measured));
+    MedianImputer.impute(features, imputed, file.layout(imputed));
     return imputed;
   }
 
@@ -266,7 +267,8 @@ public final class SampleReader {
       sparseFeatures = sparse.read(schema, sizes, targets);
       return;
     }
-    int width = schema.features();
+    RowLayout layout = file.layout(schema);
+int width = layout.values();
     allocate(width);
     Scale[] scales = schema.scales().toArray(Scale[]::new);
     Scale ofTarget = schema.target().scale();
@@ -276,10 +278,7 @@ public final class SampleReader {
         (values, target) -> {
           int part = partOf[row[0]++];
           int at = next[part]++;
-          float[] to = features[part];
-          for (int i = 0; i < width; i++) {
-            to[at * width + i] = Double.isNaN(values[i]) ? Float.NaN : scales[i].apply(values[i]);
-          }
+          layout.store(values, scales, features[part], at * width);
           targets[part][at] = ofTarget.apply(target);
         });
   }

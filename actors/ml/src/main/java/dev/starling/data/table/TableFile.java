@@ -189,7 +189,7 @@ public final class TableFile implements AutoCloseable {
                             && match.encoders().stream().anyMatch(each -> each.isMissing(row)));
                 samples[0] += isDropped ? 0 : 1;
               },
-              rows -> samples[0] * (schema.features() + 1));
+              rows -> samples[0] * (schema.columns().size() + 1));
     }
     return TableSamples.like(table, match.encoders(), target, schema);
   }

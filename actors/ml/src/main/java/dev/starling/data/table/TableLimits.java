@@ -1,5 +1,7 @@
 package dev.starling.data.table;
 
+import dev.starling.data.DataSchema;
+import dev.starling.data.RowLayout;
 import dev.starling.data.HeapFullException;
 
 /** Refuses a table that cannot fit the Java heap, before the memory is allocated. Stateless. */
@@ -77,7 +79,12 @@ final class TableLimits {
     return (long) (Math.max(1, (double) expectedRows / rows) * values * Float.BYTES);
   }
 
-  /** Checks the dense float32 samples of a table. */
+  /** Checks the samples of a table, whose categories are compact. */
+  static void requireSamples(String file, long samples, DataSchema schema) {
+    requireSamples(file, samples, RowLayout.compact(schema).values());
+  }
+
+  /** Checks dense float32 samples. */
   static void requireSamples(String file, long samples, int features) {
     HeapFullException.requireArrays(
         samples * (features + 1L) * Float.BYTES,

@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import dev.starling.data.RowLayout;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.ShareableText;
@@ -44,7 +45,7 @@ final class TableSamples implements SampleFile {
     this.labels = labels;
     this.schema = schema;
     forEachSample((row, target) -> size = Math.incrementExact(size));
-    TableLimits.requireSamples(name(), size, schema.features());
+    TableLimits.requireSamples(name(), size, schema);
   }
 
   /** Returns the samples of a table under an existing {@code schema}. */
@@ -74,6 +75,11 @@ final class TableSamples implements SampleFile {
   @Override
   public DataSchema schema() {
     return schema;
+  }
+
+  @Override
+  public RowLayout layout(DataSchema fitted) {
+    return RowLayout.compact(fitted);
   }
 
   @Override
