@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import java.util.concurrent.CancellationException;
 
 /**
  * The Akka actor of one learner. It takes a slot on its lane (worker thread) when a run starts, and
@@ -60,6 +61,8 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
       return onStop();
     } else if (message instanceof LearnerMessage.Start asked) {
       return onStart(asked);
+    } else if (message instanceof Loaded loaded) {
+      return onLoaded(loaded);
     } else if (message instanceof Found found) {
       return onFound(found);
     } else if (message instanceof HandedOver handed) {
@@ -72,7 +75,7 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
     if (!lane.isPrepared(next.runId()) || handingOver) {
       return this;
     }
-    // A known run without a slot means that the state lookup is still in progress.
+    // A known run without a slot means that the rows or the state are still being read.
     boolean isKnown = start != null && start.runId().equals(next.runId());
     if (isKnown && slot != null && slot.isTaken()) {
       // Later events go to the most recent requester.
@@ -81,16 +84,39 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
     } else if (!isKnown || slot != null) {
       leaveSlot();
       start = next;
-      if (next.returns()) {
-        getContext()
-            .pipeToSelf(
-                lane.find(next.runId(), learner),
-                (state, fault) -> new Found(next, fault == null ? state : StartingState.NEXT_PUSH));
-      } else {
-        takeSlot(StartingState.NEW);
-      }
+      lane.loadRows(learner)
+          .ifPresentOrElse(
+              rows -> getContext().pipeToSelf(rows, (any, fault) -> new Loaded(next, fault)),
+              () -> findState(next));
     }
     return this;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // As in onFound.
+  private Behavior<LearnerMessage> onLoaded(Loaded loaded) {
+    if (loaded.start() != start) {
+      return this;
+    }
+    if (!lane.isPrepared(start.runId()) || loaded.fault() instanceof CancellationException) {
+      start = null;
+    } else if (loaded.fault() != null) {
+      report(loaded.fault());
+      return Behaviors.stopped();
+    } else {
+      findState(start);
+    }
+    return this;
+  }
+
+  private void findState(LearnerMessage.Start asked) {
+    if (asked.returns()) {
+      getContext()
+          .pipeToSelf(
+              lane.find(asked.runId(), learner),
+              (state, fault) -> new Found(asked, fault == null ? state : StartingState.NEXT_PUSH));
+    } else {
+      takeSlot(StartingState.NEW);
+    }
   }
 
   // Compare by identity: only the latest lookup counts, not an earlier one with an equal request.
@@ -163,6 +189,9 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
 
   private Behavior<LearnerMessage> onEnd() {
     leaveSlot();
+    if (start != null) {
+      lane.releaseRows(start.runId(), learner);
+    }
     return this;
   }
 
@@ -180,6 +209,8 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
 
   /** Messages that the actor sends to itself; they never leave the lane. */
   sealed interface Own extends LearnerMessage, NoSerializationVerificationNeeded {}
+
+  private record Loaded(LearnerMessage.Start start, Throwable fault) implements Own {}
 
   private record Found(LearnerMessage.Start start, StartingState state) implements Own {}
 

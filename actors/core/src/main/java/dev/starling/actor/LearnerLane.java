@@ -1,6 +1,7 @@
 package dev.starling.actor;
 
 import akka.actor.typed.ActorRef;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -14,6 +15,17 @@ public interface LearnerLane {
 
   /** Whether the run is prepared on this node, so that {@link #learnerSlot} will succeed. */
   boolean isPrepared(String runId);
+
+  /**
+   * Starts to load a learner's training rows, without blocking.
+   *
+   * @return empty if the node holds all rows of the prepared run; else a stage that completes on
+   *     any thread, with a {@link java.util.concurrent.CancellationException} if the run is stopped
+   */
+  Optional<CompletionStage<?>> loadRows(int learner);
+
+  /** Frees the rows that {@link #loadRows} has loaded for a run. */
+  void releaseRows(String runId, int learner);
 
   /**
    * Looks up the state from which a restarting learner of the prepared run can resume. Does not

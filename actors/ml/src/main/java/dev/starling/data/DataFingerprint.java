@@ -53,8 +53,9 @@ public final class DataFingerprint {
       for (int row = 0; row < part.size(); row++) {
         part.copyRow(row, features);
         for (float value : features) {
-        hash = Fnv.add(hash, Float.floatToRawIntBits(value));
-      }}
+          hash = Fnv.add(hash, Float.floatToRawIntBits(value));
+        }
+      }
     }
     for (int row = 0; row < part.size(); row++) {
       hash = Fnv.add(hash, Float.floatToRawIntBits(part.target(row)));

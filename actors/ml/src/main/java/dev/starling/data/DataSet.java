@@ -3,9 +3,9 @@ package dev.starling.data;
 /**
  * An in-memory data set: one row of float32 features and one target per sample.
  *
- * <p>Features are row-major in a single array, in a {@link RowLayout}, or else are {@link SparseRows}. A data set is never modified after construction; its arrays
- * are exposed without a copy because all learners of a node share them. Any number of threads may
- * read it.
+ * <p>Features are row-major in a single array, in a {@link RowLayout}, or else are {@link
+ * SparseRows}. A data set is never modified after construction; its arrays are exposed without a
+ * copy because all learners of a node share them. Any number of threads may read it.
  */
 public final class DataSet {
   private static final int PER_CACHE_LINE = 16;
@@ -44,16 +44,28 @@ public final class DataSet {
    * @param stored row-major in {@code layout}; may have room for more rows than there are targets
    */
   public DataSet(String name, RowLayout layout, int classes, float[] stored, float[] targets) {
-    this(name, layout, classes, stored, targets, (long) Math.min(targets.length, stored.length / layout.values()) * layout.features());
+    this(
+        name,
+        layout,
+        classes,
+        stored,
+        targets,
+        (long) Math.min(targets.length, stored.length / layout.values()) * layout.features());
   }
 
-  private DataSet(String name, RowLayout layout, int classes, float[] featureArray, float[] targets, long featureCount) {
+  private DataSet(
+      String name,
+      RowLayout layout,
+      int classes,
+      float[] featureArray,
+      float[] targets,
+      long featureCount) {
     requireShape(name, layout.features(), classes, featureCount, targets);
     requireFinite(name, layout, featureArray);
     requireTargets(name, classes, targets);
     this.name = name;
     this.layout = layout;
-features = layout.features();
+    features = layout.features();
     this.classes = classes;
     this.featureArray = featureArray;
     sparseRows = null;
@@ -68,7 +80,7 @@ features = layout.features();
     requireTargets(name, classes, targets);
     this.name = name;
     features = rows.width();
-layout = RowLayout.plain(features);
+    layout = RowLayout.plain(features);
     this.classes = classes;
     featureArray = null;
     sparseRows = rows;
@@ -79,7 +91,7 @@ layout = RowLayout.plain(features);
   private DataSet(DataSet samples, float[] weights) {
     name = samples.name;
     features = samples.features;
-layout = samples.layout;
+    layout = samples.layout;
     classes = samples.classes;
     featureArray = samples.featureArray;
     sparseRows = samples.sparseRows;
@@ -136,8 +148,8 @@ layout = samples.layout;
   }
 
   /**
-   * Returns all features, which must not be modified; a copy if categories have to be expanded. Sample i occupies [i·features,
-   * (i+1)·features).
+   * Returns all features, which must not be modified; a copy if categories have to be expanded.
+   * Sample i occupies [i·features, (i+1)·features).
    *
    * @throws IllegalStateException if the data set {@link #isSparse}
    */
@@ -161,7 +173,9 @@ layout = samples.layout;
     return layout;
   }
 
-  /** Returns the shared rows in their {@link #layout}, which must not be modified; null if sparse. */
+  /**
+   * Returns the shared rows in their {@link #layout}, which must not be modified; null if sparse.
+   */
   public float[] storedRows() {
     return featureArray;
   }
@@ -227,7 +241,7 @@ layout = samples.layout;
 
   private float[] featuresOf(int[] rows) {
     int width = layout.values();
-float[] chosen = new float[Math.multiplyExact(rows.length, width)];
+    float[] chosen = new float[Math.multiplyExact(rows.length, width)];
     for (int i = 0; i < rows.length; i++) {
       System.arraycopy(featureArray, rows[i] * width, chosen, i * width, width);
     }
@@ -273,7 +287,8 @@ float[] chosen = new float[Math.multiplyExact(rows.length, width)];
   private static void requireFinite(String name, RowLayout layout, float[] values) {
     for (int i = 0; i < values.length; i++) {
       if (!Float.isFinite(values[i])) {
-        throw notFinite(name, values[i], i / layout.values(), layout.firstFeature(i % layout.values()));
+        throw notFinite(
+            name, values[i], i / layout.values(), layout.firstFeature(i % layout.values()));
       }
     }
   }

@@ -42,6 +42,33 @@ public final class HeapFullException extends DataException {
         roundedMegabytes(heapFor(bytes)));
   }
 
+  /**
+   * Returns the error of a node that cannot hold the rows of {@code hosted} of a run's learners.
+   */
+  public static HeapFullException ofShare(int hosted, int learners, long bytes) {
+    String format =
+        "the rows of %d of the %d learners take %,d MB on one node, more than its Java heap allows: add nodes, or increase the heap with "
+            + REMEDY
+            + "%dm";
+    long megabytes = 1 + bytes / MEGABYTE;
+    long heap = roundedMegabytes(heapFor(bytes));
+    return ShareableText.attach(
+        new HeapFullException(format.formatted(hosted, learners, megabytes, heap), null),
+        format,
+        hosted,
+        learners,
+        megabytes,
+        heap);
+  }
+
+  /** Returns this error with a constant hint after both of its texts. */
+  public HeapFullException withHint(String hint) {
+    HeapFullException hinted =
+        new HeapFullException(getMessage() + "; " + hint, (OutOfMemoryError) getCause());
+    return ShareableText.attach(
+        hinted, ShareableText.of(this).orElseThrow().replace("%", "%%") + "; " + hint);
+  }
+
   /** Returns whether small objects of this total size fit the heap without constant collection. */
   public static boolean fits(long bytes) {
     return bytes <= Runtime.getRuntime().maxMemory() / 4 * 3;

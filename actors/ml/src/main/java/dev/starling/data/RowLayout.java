@@ -1,11 +1,16 @@
 package dev.starling.data;
 
 import java.util.Arrays;
+
 /**
- * The stored form of a dense row. A numeric feature takes one value. A one-hot column takes one value too: the index of the feature that is 1, or −1 if there is none. Immutable.
+ * The stored form of a dense row. A numeric feature takes one value. A one-hot column takes one
+ * value too: the index of the feature that is 1, or −1 if there is none. Immutable.
  */
 public final class RowLayout {
-  /** Stored value i stands for the features from {@code starts[i]} to before {@code starts[i + 1]}; null if each is one feature. */
+  /**
+   * Stored value i stands for the features from {@code starts[i]} to before {@code starts[i + 1]};
+   * null if each is one feature.
+   */
   private final int[] starts;
 
   private final int features;
@@ -26,7 +31,8 @@ public final class RowLayout {
     int[] starts = new int[features + 1];
     int values = 0;
     for (FeatureColumn column : schema.columns()) {
-      boolean isOneHot = column.isCategorical() && column.scales().stream().allMatch(Scale.NONE::equals);
+      boolean isOneHot =
+          column.isCategorical() && column.scales().stream().allMatch(Scale.NONE::equals);
       int width = isOneHot ? column.features() : 1;
       for (int covered = 0; covered < column.features(); covered += width) {
         starts[values + 1] = starts[values] + width;
@@ -65,14 +71,18 @@ public final class RowLayout {
     return found >= 0 ? found : -found - 2;
   }
 
-  /** Scales a row's features and stores them from {@code offset} on. NaN, a missing value, stays NaN. */
+  /**
+   * Scales a row's features and stores them from {@code offset} on. NaN, a missing value, stays
+   * NaN.
+   */
   public void store(double[] row, Scale[] scales, float[] stored, int offset) {
     for (int value = 0; value < values(); value++) {
       int first = firstFeature(value);
       if (isOneHot(value)) {
         stored[offset + value] = hotFeature(row, first, starts[value + 1]);
       } else {
-        stored[offset + value] = Double.isNaN(row[first]) ? Float.NaN : scales[first].apply(row[first]);
+        stored[offset + value] =
+            Double.isNaN(row[first]) ? Float.NaN : scales[first].apply(row[first]);
       }
     }
   }

@@ -1,7 +1,7 @@
 package dev.starling.model;
 
-import dev.starling.data.RowLayout;
 import dev.starling.data.DataSet;
+import dev.starling.data.RowLayout;
 import dev.starling.data.SparseRows;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;

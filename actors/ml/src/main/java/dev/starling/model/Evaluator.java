@@ -42,7 +42,8 @@ public final class Evaluator {
     return -1;
   }
 
-  private static double lossOf(Model model, Batch batch, float[] outputs) {
+  /** Returns the sum of the losses of a batch. */
+  public static double lossOf(Model model, Batch batch, float[] outputs) {
     double sum = 0;
     for (int row = 0; row < batch.rows(); row++) {
       sum +=
@@ -67,7 +68,7 @@ public final class Evaluator {
     return 0.5 * error * error;
   }
 
-  private static int countCorrect(Batch batch, float[] outputs, int width) {
+  public static int countCorrect(Batch batch, float[] outputs, int width) {
     int correct = 0;
     for (int row = 0; row < batch.rows(); row++) {
       correct += predicts(outputs, row, width, batch.label(row)) ? 1 : 0;

@@ -1,6 +1,5 @@
 package dev.starling.config;
 
-import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.ATOMIC;
 import static dev.starling.keys.Keys.BETWEEN_MACHINES;
@@ -14,6 +13,7 @@ import static dev.starling.keys.Keys.FEEDBACK;
 import static dev.starling.keys.Keys.LEAD;
 import static dev.starling.keys.Keys.LEARNERS;
 import static dev.starling.keys.Keys.MAX_STALENESS;
+import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.MIXING;
 import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
 import static dev.starling.keys.Keys.PLACEMENT;

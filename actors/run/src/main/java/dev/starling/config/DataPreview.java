@@ -7,12 +7,16 @@ import dev.starling.data.SparseRows;
 import dev.starling.data.Target;
 import dev.starling.data.sample.NearDuplicates;
 import dev.starling.data.sample.ResidualVariance;
+import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.source.DataSources;
+import dev.starling.data.source.ShardedTable;
+import dev.starling.data.table.TableScan;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.model.Model;
 import dev.starling.model.Models;
+import dev.starling.run.shard.TableWorkers;
 import dev.starling.saved.SavedModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +49,11 @@ final class DataPreview {
 
   private final Settings settings;
   private boolean isRead;
+
+  /** Only a sample if the table is sharded. */
   private DataSplit data;
+
+  private int trainingRows;
 
   DataPreview(Settings settings) {
     this.settings = settings;
@@ -66,19 +74,19 @@ final class DataPreview {
 
   /** Returns the size of the training set; empty if the data are unreadable. */
   Optional<Integer> trainingRows() {
-    return data().map(split -> split.train().size());
+    return data().map(split -> trainingRows);
   }
 
   /** Returns empty unless the data are a dense table. */
   Optional<Table> table() {
     return isTable()
-        ? data().filter(split -> !split.train().isSparse()).map(DataPreview::table)
+        ? data().filter(split -> !split.train().isSparse()).map(this::table)
         : Optional.empty();
   }
 
-  private static Table table(DataSplit split) {
+  private Table table(DataSplit split) {
     return new Table(
-        split.train().size() / NearDuplicates.clusterRows(split.train(), split.schema()),
+        trainingRows / NearDuplicates.clusterRows(split.train(), split.schema()),
         split.schema().columns().stream()
             .mapToInt(column -> Math.min(column.features(), MAX_COUNTED_PER_COLUMN))
             .sum(),
@@ -132,11 +140,21 @@ final class DataPreview {
   private Optional<DataSplit> data() {
     if (!isRead) {
       isRead = true;
-      data =
-          readable(() -> DataSources.preview(TableKeys.source(settings), settings.get(Keys.SEED)))
-              .orElse(null);
+      data = readable(() -> read(TableKeys.source(settings), settings.get(Keys.SEED))).orElse(null);
     }
     return Optional.ofNullable(data);
+  }
+
+  private DataSplit read(String source, long seed) {
+    if (ShardedTable.isSharded(source)) {
+      TableScan.Summary summary = TableWorkers.NONE.survey(source, seed);
+      trainingRows =
+          (int) Math.min(Integer.MAX_VALUE, summary.rowsOfSets().get(StratifiedHoldOut.TRAIN));
+      return summary.sample();
+    }
+    DataSplit whole = DataSources.preview(source, seed);
+    trainingRows = whole.train().size();
+    return whole;
   }
 
   private <T> T required(Key<String> key, Supplier<T> reader) {

@@ -88,7 +88,8 @@ final class LearnerRules {
       Hardware hardware, RunDescription run, int rows, int parameters) {
     int lanes = hardware.lanes();
     Choice<Integer> choice =
-        keepsLearnerForJoiner(hardware, run.limits())
+        // A further learner would give one node twice the rows of a sharded table.
+        keepsLearnerForJoiner(hardware, run.limits()) && !run.data().isSharded()
             ? Choice.of(lanes + 1, "one per core, and one for a node that joins")
             : Choice.of(lanes, "one per core");
     choice = atMost(choice, NodeCapacity.MAX_SPREAD_LEARNERS, "the largest default");

@@ -1,25 +1,27 @@
 package dev.starling.config;
 
-import dev.starling.algorithm.Setting;
-import java.util.Optional;
-import dev.starling.data.ReadingVersion;
-import java.util.Locale;
-import static dev.starling.keys.Keys.MEAN_UPDATES;
-import static dev.starling.keys.Keys.UPDATES;
+import static dev.starling.keys.Keys.BATCH;
+import static dev.starling.keys.Keys.CLOCK;
+import static dev.starling.keys.Keys.DP_EPSILON;
 import static dev.starling.keys.Keys.EPOCHS;
 import static dev.starling.keys.Keys.LEARNERS;
-import static dev.starling.keys.Keys.BATCH;
-import static dev.starling.keys.Keys.TAU;
-import static dev.starling.keys.Keys.READING;
+import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.PLACEMENT;
-import static dev.starling.keys.Keys.DP_EPSILON;
-import static dev.starling.keys.Keys.CLOCK;
+import static dev.starling.keys.Keys.READING;
 import static dev.starling.keys.Keys.STAGES;
+import static dev.starling.keys.Keys.TAU;
+import static dev.starling.keys.Keys.UPDATES;
 
+import dev.starling.algorithm.Setting;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
+import dev.starling.data.ReadingVersion;
+import java.util.Locale;
+import java.util.Optional;
+
 /**
- * Converts epochs to updates. The result has a key of its own, so that a stored run knows its length without its data.
+ * Converts epochs to updates. The result has a key of its own, so that a stored run knows its
+ * length without its data.
  */
 final class LengthRules {
   static final Rule<Long> RULE =
@@ -52,7 +54,8 @@ final class LengthRules {
     return followsData
         ? ofEpochs(in, DEFAULT_EPOCHS)
             .filter(choice -> choice.value() > MIN_DEFAULT_UPDATES)
-            .orElse(Choice.of(MIN_DEFAULT_UPDATES, "the shortest default, which is 20 epochs or more"))
+            .orElse(
+                Choice.of(MIN_DEFAULT_UPDATES, "the shortest default, which is 20 epochs or more"))
         : null;
   }
 
@@ -66,7 +69,8 @@ final class LengthRules {
               double rowsPerUpdate = Math.min(rows, replicas * in.get(BATCH)) * in.get(TAU);
               return Choice.of(
                   (long) Math.ceil(epochs * rows / rowsPerUpdate),
-                  String.format(Locale.ROOT, "%s epochs of %,d training rows", Setting.format(epochs), rows));
+                  String.format(
+                      Locale.ROOT, "%s epochs of %,d training rows", Setting.format(epochs), rows));
             });
   }
 }

@@ -66,6 +66,10 @@ final class Resolver {
         .ifPresent(choice -> choices.put(Keys.LEARNERS, Optional.of(choice)));
   }
 
+  Settings given() {
+    return given;
+  }
+
   boolean isAtSites() {
     return sites.isPresent();
   }

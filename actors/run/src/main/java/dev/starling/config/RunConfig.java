@@ -47,6 +47,7 @@ public final class RunConfig {
    */
   private RunConfig(List<Config> layers, Resolver resolver, List<DerivedValue> recorded) {
     this.layers = List.copyOf(layers);
+    Sharding.requirePossible(resolver.given());
     Settings resolved = resolver.settings();
     algorithm = new AlgorithmKeys(resolved, layers);
     settings = resolved.with(AlgorithmKeys.NAME, algorithm.spec().name());

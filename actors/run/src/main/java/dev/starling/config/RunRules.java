@@ -1,6 +1,5 @@
 package dev.starling.config;
 
-import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.BATCH;
 import static dev.starling.keys.Keys.CAPACITY;
@@ -10,6 +9,7 @@ import static dev.starling.keys.Keys.DP_EPSILON;
 import static dev.starling.keys.Keys.EVALUATION;
 import static dev.starling.keys.Keys.FROM;
 import static dev.starling.keys.Keys.LEARNERS;
+import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.MIXING;
 import static dev.starling.keys.Keys.MODEL;
 import static dev.starling.keys.Keys.PLACEMENT;
@@ -42,7 +42,8 @@ final class RunRules {
 
   static final List<Rule<?>> RULES =
       List.of(
-          LearnerRules.RULE, LengthRules.RULE,
+          LearnerRules.RULE,
+          LengthRules.RULE,
           Rule.of(SPLIT, RunRules::split).reads(SOURCE, PLACEMENT, STAGES),
           // The template of `starling config` states the default model.
           Rule.of(MODEL, RunRules::model)
@@ -50,7 +51,8 @@ final class RunRules {
               .alsoFor(MODEL.defaultText()),
           // The option --seconds sets no limit of updates, which DP-SGD needs.
           Rule.of(UPDATES, RunRules::updates)
-              .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES, MEAN_UPDATES).alsoFor("0"),
+              .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES, MEAN_UPDATES)
+              .alsoFor("0"),
           Rule.of(BATCH, RunRules::batch).reads(DP_EPSILON),
           Rule.of(CLOCK, RunRules::clock),
           Rule.of(EVALUATION, RunRules::evaluation),
@@ -59,8 +61,6 @@ final class RunRules {
               .reads(SOURCE, READING, MODEL, FROM)
               .reads(LEARNERS)
               .reads(PrimalRules.KEYS));
-
-  
 
   private static final long SITE_UPDATES = 1000;
   private static final int SITE_EPOCHS = 10;
@@ -113,7 +113,8 @@ final class RunRules {
     return missing.isEmpty()
         ? Choice.of(in.get(MEAN_UPDATES), "the mean over the learners, so slower ones make fewer")
             .keptAuto()
-        : Choice.of(in.get(MEAN_UPDATES), "for each learner, since a shared limit needs " + missing);
+        : Choice.of(
+            in.get(MEAN_UPDATES), "for each learner, since a shared limit needs " + missing);
   }
 
   /** Returns what learners would need to run at their own speeds; empty if they lack nothing. */

@@ -199,7 +199,13 @@ final class StepRules {
           sparse(in)
               .filter(rows -> !isAdam)
               .map(StepRules::sparseDecay)
-              .or(() -> in.data().table().map(table -> tableDecay(table, isAdam, isNetwork, minAdamDecay(in, table))));
+              .or(
+                  () ->
+                      in.data()
+                          .table()
+                          .map(
+                              table ->
+                                  tableDecay(table, isAdam, isNetwork, minAdamDecay(in, table))));
       if (fitted.isPresent()) {
         return fitted.get();
       }
@@ -244,7 +250,9 @@ final class StepRules {
   /** Returns the floor of AdamW's decay, which fades out where a table is too large to overfit. */
   private static double minAdamDecay(Inputs in, DataPreview.Table table) {
     double share =
-        in.get(READING) >= ReadingVersion.V5.number() ? Math.min(1, FULL_FLOOR_ROWS / table.samples()) : 1;
+        in.get(READING) >= ReadingVersion.V5.number()
+            ? Math.min(1, FULL_FLOOR_ROWS / table.samples())
+            : 1;
     return MIN_ADAM_DECAY * share * share;
   }
 

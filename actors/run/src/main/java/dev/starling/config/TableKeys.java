@@ -3,6 +3,7 @@ package dev.starling.config;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSources;
+import dev.starling.data.source.ShardedTable;
 import dev.starling.keys.Keys;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +52,7 @@ final class TableKeys {
         && settings.checked(SOURCE, () -> DataSources.hasParts(source))) {
       options.put(DataSources.PARTS, "clients");
     }
+    options.put(ShardedTable.OPTION, settings.get(Keys.SHARDED).equals("on") ? "yes" : "");
     int reading = settings.get(Keys.READING);
     if (reading != ReadingVersion.LATEST.number() && DataSources.isTable(source)) {
       options.put(ReadingVersion.OPTION, Integer.toString(reading));

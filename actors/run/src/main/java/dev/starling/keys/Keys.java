@@ -290,6 +290,15 @@ public final class Keys {
                   + " which every node reads, defines the classes, features and scaling. The"
                   + " submitter can recover rows from the models.");
 
+  public static final Key<String> SHARDED =
+      choice("data.sharded", "auto", "on", "off")
+          .help(
+              "Whether the nodes share the reading of a table, and each holds only the rows of its learners.",
+              "Requires the split iid. A sharded run has no baselines.")
+          .auto(
+              "off",
+              "on for a table of 25 million cells or more under train --cluster and local, if the other options allow it");
+
   // steps
 
   public static final Key<Integer> TAU =

@@ -1,6 +1,8 @@
 package dev.starling.run;
 
 import dev.starling.data.DataSet;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * Balanced class weights, as in scikit-learn: w_k = n / (K n_k) for n samples of K classes, n_k of
@@ -28,17 +30,26 @@ final class ClassWeights {
       throw new IllegalArgumentException(
           "data.class-weights = balanced applies only to built-in models; a custom model must weight its samples with Batch.weight");
     }
-    return balanced(samples);
+    // A rare class may be absent from the sample of a sharded table.
+    List<Long> ofTable = run.data().plan().rowsOfClasses();
+    return ofTable.isEmpty()
+        ? balanced(samples)
+        : balanced(ofTable.stream().mapToLong(Long::longValue).toArray());
   }
 
   static float[] balanced(DataSet samples) {
-    int[] counts = new int[samples.classes()];
+    long[] counts = new long[samples.classes()];
     for (int row = 0; row < samples.size(); row++) {
       counts[(int) samples.target(row)]++;
     }
+    return balanced(counts);
+  }
+
+  private static float[] balanced(long[] counts) {
+    long samples = Arrays.stream(counts).sum();
     float[] weights = new float[counts.length];
     for (int i = 0; i < weights.length; i++) {
-      weights[i] = counts[i] == 0 ? 1 : (float) samples.size() / counts.length / counts[i];
+      weights[i] = counts[i] == 0 ? 1 : (float) samples / counts.length / counts[i];
     }
     return weights;
   }

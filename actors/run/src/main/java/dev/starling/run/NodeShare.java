@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.HeapFullException;
 import dev.starling.data.ShareableText;
 import dev.starling.data.partition.Partitioner;
 import dev.starling.data.partition.Partitioners;
@@ -12,7 +13,12 @@ import dev.starling.data.preprocessing.RobustScaling;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.OwnData;
+import dev.starling.data.source.ShardedTable;
+import dev.starling.data.table.TableScan;
 import dev.starling.model.Models;
+import dev.starling.run.shard.LearnerRows;
+import dev.starling.run.shard.TablePlan;
+import dev.starling.run.shard.TableWorkers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +30,17 @@ import java.util.Optional;
  *
  * @param partitions the partitions of the learners that this node can host
  * @param meanSamples mean partition size over the whole run; 0 if unknown on this node
+ * @param shards the training rows of a sharded table, of which {@code data} is only a sample
  */
-record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
+record NodeShare(
+    DataSplit data,
+    Partitions partitions,
+    double meanSamples,
+    TablePlan plan,
+    Optional<LearnerRows> shards) {
+  NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
+    this(data, partitions, meanSamples, TablePlan.NONE, Optional.empty());
+  }
 
   /**
    * Reads and partitions the data that {@code node} needs.
@@ -33,9 +48,38 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
    * @param known the schema with which to preprocess the data; empty to infer one
    */
   static NodeShare of(RunDescription run, NodeData node, Optional<DataSchema> known) {
-    return run.data().placement().isLocal()
-        ? ofLocal(run, node, known)
-        : ofShared(run, node, known);
+    if (run.data().isSharded()) {
+      return RunInput.DATA.open(run, () -> ofSharded(run, node));
+    }
+    if (run.data().placement().isLocal()) {
+      return ofLocal(run, node, known);
+    }
+    try {
+      return ofShared(run, node, known);
+    } catch (HeapFullException full) {
+      throw full.withHint(
+          "every machine holds all rows, unless a table with the split iid is sharded over a cluster (data.sharded)");
+    }
+  }
+
+  private static NodeShare ofSharded(RunDescription run, NodeData node) {
+    ShardedTable table =
+        ShardedTable.open(run.data().source(), run.seed(), node.folder().orElse(null));
+    TablePlan plan = run.data().plan();
+    DataSplit sample;
+    if (plan.equals(TablePlan.NONE)) {
+      TableScan.Summary summary = TableWorkers.NONE.survey(run.data().source(), run.seed());
+      plan = TablePlan.of(table, summary);
+      sample = summary.sample();
+    } else {
+      sample = table.requireDigest(plan.digest()).scan().readSample(plan.schema());
+    }
+    return new NodeShare(
+        sample,
+        Partitions.none(sample.train()),
+        (double) plan.trainingRows() / run.learners(),
+        plan,
+        Optional.of(new LearnerRows(table.scan(), plan, run.learners())));
   }
 
   /** Reads the data with the scaling that the run's model brings, or else with their own. */

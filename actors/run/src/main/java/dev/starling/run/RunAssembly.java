@@ -6,6 +6,7 @@ import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.LoadProgress;
 import dev.starling.data.ShareableText;
 import dev.starling.data.partition.Partitions;
 import dev.starling.learning.Learner;
@@ -29,6 +30,7 @@ import dev.starling.privacy.DpSgdTask;
 import dev.starling.privacy.NoiseSource;
 import dev.starling.privacy.StepAccount;
 import dev.starling.random.RandomStream;
+import dev.starling.run.shard.LearnerRows;
 import dev.starling.saved.SavedModel;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
@@ -192,7 +194,11 @@ public final class RunAssembly {
             + StartingModel.fingerprint(from)
             + RunInput.MODEL.open(description, () -> modelFingerprint(description.model()));
     requireSame(description.data().fingerprint(), fingerprint, node);
-    return new RunAssembly(description.withDataFingerprint(fingerprint), share, from);
+    return new RunAssembly(
+        description.withData(
+            description.data().withFingerprint(fingerprint).withPlan(share.plan())),
+        share,
+        from);
   }
 
   private static Optional<DataSchema> schemaOf(Optional<SavedModel> from) {
@@ -246,7 +252,12 @@ public final class RunAssembly {
 
   /** Returns the size of the training set. */
   public long trainingRows() {
-    return data.train().size();
+    return shards().isPresent() ? share.plan().trainingRows() : data.train().size();
+  }
+
+  /** Returns the training rows of a sharded table, of which {@link #data} is only a sample. */
+  public Optional<LearnerRows> shards() {
+    return share.shards();
   }
 
   /** Returns the share of an epoch that one learner's update is; NaN with local data or DP-SGD. */
@@ -254,14 +265,21 @@ public final class RunAssembly {
     if (description.data().placement().isLocal() || privacyPlans.isPresent()) {
       return Double.NaN;
     }
-    double batch = Math.min(meanSamples, (double) description.steps().batch() / description.stages());
+    double batch =
+        Math.min(meanSamples, (double) description.steps().batch() / description.stages());
     return batch * description.steps().perUpdate() / trainingRows();
   }
 
   /** Returns the run with a limit of updates, at which its learning-rate schedule then ends. */
   public RunAssembly limitedTo(long updates) {
     return new RunAssembly(
-        description.withLimits(new RunDescription.Limits(updates, 0, 0, 0)), share, from, tasks, privacyPlans);
+        description
+            .withChurn(new ChurnPlan(List.of(), 0))
+            .withLimits(new RunDescription.Limits(updates, 0, 0, 0)),
+        share,
+        from,
+        tasks,
+        privacyPlans);
   }
 
   public Partitions partitions() {
@@ -363,6 +381,9 @@ public final class RunAssembly {
    */
   public Learner newSimulatedLearner(
       int id, int incarnation, Workspace workspace, Map<Integer, StepAccount> accounts) {
+    if (shards().isPresent()) {
+      throw new IllegalArgumentException("a simulation holds all rows: set data.sharded = off");
+    }
     LocalTask task =
         privacyPlans.isPresent()
             ? privateTask(
@@ -393,6 +414,11 @@ public final class RunAssembly {
   }
 
   private LocalTask plainTask(int id, int incarnation, Workspace workspace) {
+    if (shards().isPresent()) {
+      // A node has loaded the rows by now; a replay waits for them here.
+      DataSet own = shards().get().load(id, new LoadProgress()).join();
+      return task(own, IntStream.range(0, own.size()).toArray(), workspace);
+    }
     return description.isStaged()
         ? stage(id, incarnation, workspace)
         : task(partitions.rows(id), workspace);
@@ -470,8 +496,12 @@ public final class RunAssembly {
   }
 
   private PartitionTask task(int[] rows, Workspace workspace) {
+    return task(data.train(), rows, workspace);
+  }
+
+  private PartitionTask task(DataSet train, int[] rows, Workspace workspace) {
     return new PartitionTask(
-        data.train(),
+        train,
         rows,
         workspace.model(),
         workspace.gradient(),

@@ -4,6 +4,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.data.Fnv;
+import dev.starling.data.source.ShardedTable;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.keys.Keys;
@@ -15,6 +16,7 @@ import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
+import dev.starling.run.shard.TablePlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
@@ -168,6 +170,7 @@ public record RunDescription(
    * @param areClassesBalanced whether the loss uses balanced class weights
    * @param fingerprint of the data that all nodes read ({@link dev.starling.data.DataFingerprint});
    *     "" until they have been read
+   * @param plan {@link TablePlan#NONE} unless the data are a sharded table that has been surveyed
    */
   @RecordBuilder
   public record Data(
@@ -175,7 +178,8 @@ public record RunDescription(
       String split,
       DataPlacement placement,
       boolean areClassesBalanced,
-      String fingerprint)
+      String fingerprint,
+      TablePlan plan)
       implements RunDescriptionDataBuilder.With {
     /** The source of a run among sites, each of which trains on its own table. */
     public static final String SITES = "csv:sites:";
@@ -183,6 +187,21 @@ public record RunDescription(
     public Data {
       Check.text("data.source", source);
       Check.text("data.split", split);
+    }
+
+    /** Creates a value without a plan. */
+    public Data(
+        String source,
+        String split,
+        DataPlacement placement,
+        boolean areClassesBalanced,
+        String fingerprint) {
+      this(source, split, placement, areClassesBalanced, fingerprint, TablePlan.NONE);
+    }
+
+    /** Returns whether each node holds only the rows of its learners. */
+    public boolean isSharded() {
+      return ShardedTable.isSharded(source);
     }
 
     /** Returns whether the run is among sites. */

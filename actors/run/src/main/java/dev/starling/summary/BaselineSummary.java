@@ -53,7 +53,8 @@ public record BaselineSummary(
                 bounds.isolated().stream()
                     .map(BaselineScore::validation)
                     .mapToDouble(figure)
-.toArray())).after(bounds.shortenedTo());
+                    .toArray()))
+        .after(bounds.shortenedTo());
   }
 
   private BaselineSummary after(Long updates) {

@@ -22,9 +22,16 @@ public record UpdateSummary(
     Double configuredRate,
     Double lateMsP99,
     LatenessMillis lateMs,
-    LaggingLearner slowest, Double epochs) {
+    LaggingLearner slowest,
+    Double epochs) {
   /** Creates a summary without epochs. */
-  public UpdateSummary(long total, Double rate, Double configuredRate, Double lateMsP99, LatenessMillis lateMs, LaggingLearner slowest) {
+  public UpdateSummary(
+      long total,
+      Double rate,
+      Double configuredRate,
+      Double lateMsP99,
+      LatenessMillis lateMs,
+      LaggingLearner slowest) {
     this(total, rate, configuredRate, lateMsP99, lateMs, slowest, null);
   }
 
@@ -37,7 +44,8 @@ public record UpdateSummary(
 
   /** Returns a copy with the epochs that follow from those of one learner's update. */
   public UpdateSummary withEpochs(double perUpdate) {
-    return new UpdateSummary(total, rate, configuredRate, lateMsP99, lateMs, slowest, total * perUpdate);
+    return new UpdateSummary(
+        total, rate, configuredRate, lateMsP99, lateMs, slowest, total * perUpdate);
   }
 
   static UpdateSummary of(RunMeasurements measured) {

@@ -28,6 +28,7 @@ import dev.starling.measure.LinkPart;
 import dev.starling.measure.LinkTable;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TableWorkers;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -40,6 +41,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A client of a long-running cluster that does not join it: submits, follows and ends runs, and
@@ -160,6 +162,14 @@ public final class ClusterClient implements AutoCloseable {
    */
   public ClusterStatus status() {
     return ask(gate, CoordinatorMessage.GetStatus::new);
+  }
+
+  /** Returns the nodes at these control addresses as readers of a sharded table. */
+  public TableWorkers tableWorkers(Stream<String> addresses) {
+    return new TableWorkers(
+        addresses
+            .<TableWorkers.Node>map(address -> new RemoteTableReader(system, address))
+            .toList());
   }
 
   /** Informs the contact node of another node of its cluster. */

@@ -143,6 +143,8 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
         .onMessage(
             CoordinatorMessage.SitesNamed.class,
             m -> during(m.runId(), c -> c.run().nameSites(m.sites())))
+        .onMessage(
+            CoordinatorMessage.NodeLoading.class, m -> during(m.runId(), c -> c.onNodeLoading(m)))
         .onMessage(CoordinatorMessage.Resumed.class, m -> during(m.runId(), c -> c.onResumed(m)))
         .onMessage(CoordinatorMessage.Scoring.class, m -> during(m.runId(), c -> c.onScoring(m)))
         .onMessage(CoordinatorMessage.Scored.class, m -> during(m.runId(), c -> c.onScored(m)))

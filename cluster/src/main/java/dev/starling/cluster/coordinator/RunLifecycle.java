@@ -170,6 +170,14 @@ final class RunLifecycle {
     }
   }
 
+  /** Restarts the timeout of the phase, so that a live node may read for as long as it needs. */
+  void onNodeLoading(CoordinatorMessage.NodeLoading loading) {
+    if (run.hasNotBegun()) {
+      timers.limit(run.phase());
+    }
+    run.tell(new RunEvent.Loading(loading.node(), loading.share()));
+  }
+
   void onNodePrepared(CoordinatorMessage.NodePrepared prepared) {
     run.node(prepared.reporter())
         .ifPresent(

@@ -20,6 +20,7 @@ import dev.starling.timeline.Timeline;
 import dev.starling.timeline.Track;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -203,6 +204,20 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   public boolean isPrepared(String runId) {
     PreparedRun known = prepared;
     return known != null && known.description().id().equals(runId);
+  }
+
+  @Override
+  public Optional<CompletionStage<?>> loadRows(int learner) {
+    PreparedRun known = prepared;
+    return known.assembly().shards().map(rows -> rows.load(learner, known.loading()));
+  }
+
+  @Override
+  public void releaseRows(String runId, int learner) {
+    PreparedRun known = prepared;
+    if (known.description().id().equals(runId)) {
+      known.assembly().shards().ifPresent(rows -> rows.release(learner));
+    }
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.starling.cluster.frames.InjectedFaults;
 import dev.starling.cluster.frames.VersionLimits;
 import dev.starling.cluster.seal.RunSeal;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.data.LoadProgress;
 import dev.starling.measure.LinkLog;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.run.InputLogs;
@@ -27,6 +28,7 @@ public final class PreparedRun {
   private static final double NANOS = 1e9;
 
   private final RunAssembly assembly;
+  private final LoadProgress loading = new LoadProgress();
   private final long key;
   private final InputLogs inputLogs;
   private final LinkLog links;
@@ -66,6 +68,11 @@ public final class PreparedRun {
 
   public RunDescription description() {
     return assembly.description();
+  }
+
+  /** Returns the observer under which learners load their rows. */
+  public LoadProgress loading() {
+    return loading;
   }
 
   public RunAssembly assembly() {

@@ -68,6 +68,8 @@ import dev.starling.run.DataPlacement;
 import dev.starling.run.NodeCapacity;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TablePlan;
+import dev.starling.run.shard.TableTask;
 import dev.starling.summary.NodeArrival;
 import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.TransportSummary;
@@ -91,6 +93,18 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registerEvents(registry);
     registerStaleness(registry);
     registerProbes(registry);
+    registerTables(registry);
+  }
+
+  private static void registerTables(Registry registry) {
+    registry
+        .record(640, TablePlan.class)
+        .record(641, TableTask.class)
+        .record(642, TableMessage.Execute.class)
+        .record(643, TableMessage.Working.class)
+        .record(644, TableMessage.Result.class)
+        .record(645, CoordinatorMessage.NodeLoading.class)
+        .record(646, RunEvent.Loading.class);
   }
 
   private static void registerProbes(Registry registry) {

@@ -69,6 +69,9 @@ public interface CoordinatorMessage extends ControlMessage {
       List<StageLoad> loads)
       implements CoordinatorMessage {}
 
+  /** Reports periodically that a node is alive and reading data; see {@link RunEvent.Loading}. */
+  record NodeLoading(String runId, String node, double share) implements CoordinatorMessage {}
+
   /** Returns a node's stored backup to a new coordinator. */
   record Recalled(ActorRef<ReporterMessage> reporter, ReporterMessage.Remember kept)
       implements CoordinatorMessage {}

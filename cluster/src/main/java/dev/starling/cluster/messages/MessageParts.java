@@ -44,6 +44,11 @@ public final class MessageParts {
     return new MessageParts(message -> serialization.serialize(message).get());
   }
 
+  /** Sends a message that may be large in any run. */
+  public <M extends ControlMessage> void tell(ActorRef<M> receiver, M message) {
+    tell(receiver, message, Integer.MAX_VALUE);
+  }
+
   /** Sends a message that belongs to a run of {@code learners} learners. */
   public <M extends ControlMessage> void tell(ActorRef<M> receiver, M message, int learners) {
     tell(List.of(receiver), message, learners);

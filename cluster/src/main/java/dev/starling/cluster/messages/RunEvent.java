@@ -41,6 +41,13 @@ public sealed interface RunEvent extends ControlMessage {
   /** The run continues, and another client receives its events. */
   record Superseded(String runId) implements RunEvent {}
 
+  /**
+   * A node is reading data.
+   *
+   * @param share the completed fraction of its current pass; 0 if unknown
+   */
+  record Loading(String node, double share) implements RunEvent {}
+
   /** All learners have their slots and the clocks have started. */
   record Begun(int nodes, int learners) implements RunEvent {}
 

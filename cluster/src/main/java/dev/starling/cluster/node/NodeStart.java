@@ -34,10 +34,12 @@ import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.membership.PortAnswer;
 import dev.starling.cluster.membership.SplitHealer;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.TableMessage;
 import dev.starling.cluster.placement.LearnerPlacement;
 import dev.starling.cluster.probe.ProbeResponder;
 import dev.starling.cluster.reporter.NodeContext;
 import dev.starling.cluster.reporter.NodeReporter;
+import dev.starling.cluster.reporter.TableReader;
 import dev.starling.run.InputLogs;
 import dev.starling.run.NodeCapacity;
 import dev.starling.run.NodeData;
@@ -160,6 +162,7 @@ final class NodeStart {
                   () -> cluster.manager().tell(Leave.create(cluster.selfMember().address())),
                   () -> NodeEnd.endAtOnce(system, CoordinatedShutdown.clusterLeavingReason()));
           context.spawn(NodeReporter.create(parts), "node-reporter");
+          context.spawn(TableReader.create(system, settings.data()), TableMessage.READER);
           ActorRef<CoordinatorMessage> singleton =
               ClusterSingleton.get(system)
                   .init(

@@ -17,7 +17,7 @@ final class ErrorLine {
     return unwrapped(fault) instanceof DataException;
   }
 
-  private static Throwable unwrapped(Throwable fault) {
+  static Throwable unwrapped(Throwable fault) {
     Throwable cause = fault;
     while (cause instanceof CompletionException && cause.getCause() != null) {
       cause = cause.getCause();

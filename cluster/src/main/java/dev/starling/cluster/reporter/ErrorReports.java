@@ -42,7 +42,7 @@ public final class ErrorReports {
   /** Returns the line to send about a learner that has thrown {@code fault}. */
   String ofLearner(String runId, int learner, Throwable fault) {
     if (!redacts) {
-      return fault.toString();
+      return ErrorLine.isOfData(fault) ? ErrorLine.of(fault) : fault.toString();
     }
     String shared =
         fault instanceof OutOfMemoryError

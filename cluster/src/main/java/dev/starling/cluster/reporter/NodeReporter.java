@@ -24,6 +24,7 @@ import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.WholeMessages;
+import dev.starling.data.LoadProgress;
 import dev.starling.measure.NodeMemory;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -31,9 +32,11 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
@@ -48,6 +51,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private static final Duration CONNECT_CHECK = Duration.ofMillis(10);
   private static final Duration TELL_LINKS = Duration.ofSeconds(1);
+  private static final Duration TELL_LOADING = Duration.ofSeconds(3);
   private static final Duration CHECK_LINKS = Duration.ofMillis(250);
   private static final Duration TELL_PROGRESS = Duration.ofMillis(250);
   private static final double NANOS = 1e9;
@@ -65,6 +69,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private ActorRef<CoordinatorMessage> coordinator;
   private ReporterMessage.Remember kept = ReporterMessage.Remember.NOTHING;
   private RunDescription asked;
+  private LoadProgress loading = new LoadProgress();
   private PreparedRun run;
   private Readiness readiness;
 
@@ -141,6 +146,9 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     }
     asked = prepare.run();
     tasks.reset(asked.id());
+    loading.cancel();
+    loading = new LoadProgress();
+    tasks.every(TELL_LOADING, this::tellLoading);
     end = null;
     connections = 0;
     run = null;
@@ -158,23 +166,34 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
             errors,
             log);
     tasks.whenDone(
-        CompletableFuture.supplyAsync(
+        load(
             () ->
                 new PreparedRun(
                     RunAssembly.open(prepare.run(), node.data()),
                     prepare.secret(),
                     node.inputLogs(),
-                    listener),
-            blocking),
+                    listener)),
         this::onOpened);
     return this;
+  }
+
+  private <T> CompletableFuture<T> load(Supplier<T> reader) {
+    LoadProgress progress = loading;
+    return CompletableFuture.supplyAsync(() -> progress.during(reader), blocking);
+  }
+
+  private void tellLoading() {
+    if (loading.isActive()) {
+      coordinator.tell(
+          new CoordinatorMessage.NodeLoading(tasks.runId(), node.name(), loading.share()));
+    }
   }
 
   /** Counts the node's local samples, from which the coordinator assigns learners. */
   private void countOwn() {
     RunDescription counted = asked;
     tasks.whenDone(
-        CompletableFuture.supplyAsync(() -> RunAssembly.countOwn(counted, node.data()), blocking),
+        load(() -> RunAssembly.countOwn(counted, node.data())),
         samples ->
             coordinator.tell(
                 new CoordinatorMessage.NodeHolds(
@@ -183,6 +202,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private void onOpened(PreparedRun opened) {
     run = opened;
+    loading = opened.loading();
     readiness = null;
     accumulator = exchange.prepare(run, node.name());
     learners = new LiveLearners(run.liveAtFirst());
@@ -377,6 +397,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   }
 
   private void stop() {
+    loading.cancel();
     if (end != null) {
       tellCoordinator(end);
     }
@@ -462,6 +483,9 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   }
 
   private void giveUp(Throwable fault) {
+    if (ErrorLine.unwrapped(fault) instanceof CancellationException) {
+      return;
+    }
     String cause = errors.ofNode(tasks.runId(), fault);
     coordinator.tell(
         new CoordinatorMessage.NodeFailed(

@@ -24,7 +24,7 @@ class EvaluationBudgetTest {
   void shouldAllowAQuickEvaluationWithEveryReport() {
     for (int report = 1; report <= 100; report++) {
       assertThat(budget.allows(START_NS + report * REPORT_NS)).isTrue();
-      budget.onEvaluated(report * 12 * MS);
+      budget.onEvaluated(report * 12L * MS);
     }
   }
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -242,6 +243,11 @@ public final class ParquetFile {
    * @throws DataException if one of them is damaged
    */
   public void forEachRow(int fromGroup, int toGroup, Sink sink) {
+    forEachRow(fromGroup, toGroup, row -> true, sink);
+  }
+
+  /** Like {@link #forEachRow(int, int, Sink)}, but skips the rows whose position is not wanted. */
+  public void forEachRow(int fromGroup, int toGroup, LongPredicate wanted, Sink sink) {
     List<Function<ColumnReader, String>> texts =
         columns.stream().map(column -> CellText.of(column.getPrimitiveType())).toList();
     long row = Arrays.stream(rowsOfGroups, 0, fromGroup).sum();
@@ -251,7 +257,11 @@ public final class ParquetFile {
         try (PageReadStore pages = decode(() -> reader.readRowGroup(group))) {
           List<ColumnReader> readers = decode(() -> readers(pages, reader.getFileMetaData()));
           for (long i = 0; i < pages.getRowCount(); i++) {
-            sink.accept(++row, decode(() -> nextRow(readers, texts)));
+            if (wanted.test(++row)) {
+              sink.accept(row, decode(() -> nextRow(readers, texts)));
+            } else {
+              skipRow(readers);
+            }
           }
         }
       }
@@ -274,6 +284,20 @@ public final class ParquetFile {
             schema,
             file.getCreatedBy());
     return columns.stream().map(store::getColumnReader).toList();
+  }
+
+  private void skipRow(List<ColumnReader> readers) {
+    try {
+      for (int column = 0; column < readers.size(); column++) {
+        ColumnReader reader = readers.get(column);
+        if (reader.getCurrentDefinitionLevel() == columns.get(column).getMaxDefinitionLevel()) {
+          reader.skip();
+        }
+        reader.consume();
+      }
+    } catch (RuntimeException error) {
+      throw damaged(error);
+    }
   }
 
   private List<String> nextRow(

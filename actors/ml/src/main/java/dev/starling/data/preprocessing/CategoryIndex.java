@@ -1,5 +1,9 @@
 package dev.starling.data.preprocessing;
 
+import dev.starling.data.BinaryText;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +39,10 @@ public final class CategoryIndex {
 
   /** Counts an occurrence of a category in {@code line}. */
   public void add(char[] text, int from, int to, long line) {
+    add(text, from, to, line, 1);
+  }
+
+  private void add(char[] text, int from, int to, long line, long occurrences) {
     int slot = slotOf(text, from, to);
     int index = slots[slot];
     if (index == NOWHERE) {
@@ -48,7 +56,7 @@ public final class CategoryIndex {
       grow(index);
       lines[index] = line;
     }
-    counts[index]++;
+    counts[index] += occurrences;
   }
 
   /** Returns the index of a category, or −1 if it is absent. */
@@ -132,5 +140,24 @@ public final class CategoryIndex {
       }
     }
     return true;
+  }
+
+  public void write(DataOutput out) throws IOException {
+    out.writeBoolean(overflowed);
+    out.writeInt(size());
+    for (int index = 0; index < size(); index++) {
+      BinaryText.write(out, category(index));
+      out.writeLong(lines[index]);
+      out.writeLong(counts[index]);
+    }
+  }
+
+  /** Adds the statistics of later rows, as {@link #write} has written them. */
+  public void merge(DataInputStream in) throws IOException {
+    overflowed |= in.readBoolean();
+    for (int left = in.readInt(); left > 0; left--) {
+      char[] category = BinaryText.read(in).toCharArray();
+      add(category, 0, category.length, in.readLong(), in.readLong());
+    }
   }
 }

@@ -1,8 +1,8 @@
 package dev.starling.data.preprocessing;
 
-import dev.starling.data.RowLayout;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -44,7 +44,8 @@ public final class MedianImputer {
     int at = 0;
     for (FeatureColumn column : schema.columns()) {
       if (!column.isCategorical()) {
-        medians[at] = unscaleAndRound(column.scales().get(0), median(layout.valueOf(at), layout.values()));
+        medians[at] =
+            unscaleAndRound(column.scales().get(0), median(layout.valueOf(at), layout.values()));
       }
       at += column.features();
     }

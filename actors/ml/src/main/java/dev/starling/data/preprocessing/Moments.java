@@ -1,6 +1,9 @@
 package dev.starling.data.preprocessing;
 
 import dev.starling.data.Scale;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
 
 /**
  * Online mean and standard deviation (Welford, "Note on a method for calculating corrected sums of
@@ -63,5 +66,16 @@ public final class Moments {
   public Scale scale() {
     double deviation = count == 0 ? 0 : Math.sqrt(squares / count);
     return new Scale(mean, deviation <= ROUNDING * Math.abs(mean) ? 0 : deviation);
+  }
+
+  public void write(DataOutput out) throws IOException {
+    out.writeLong(count);
+    out.writeDouble(mean);
+    out.writeDouble(squares);
+  }
+
+  /** Adds the statistics of later rows, as {@link #write} has written them. */
+  public void merge(DataInputStream in) throws IOException {
+    add(new Moments(in.readLong(), in.readDouble(), in.readDouble()));
   }
 }

@@ -91,7 +91,7 @@ public final class RobustScaling {
   }
 
   /** Returns the first feature of each column that is not categorical. */
-public static int[] numericFeatures(DataSchema schema) {
+  public static int[] numericFeatures(DataSchema schema) {
     int[] features = new int[schema.columns().size()];
     int count = 0;
     int at = 0;

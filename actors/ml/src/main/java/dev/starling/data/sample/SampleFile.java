@@ -1,8 +1,8 @@
 package dev.starling.data.sample;
 
-import dev.starling.data.RowLayout;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.RowLayout;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;

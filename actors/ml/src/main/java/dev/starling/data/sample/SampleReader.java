@@ -1,12 +1,12 @@
 package dev.starling.data.sample;
 
-import dev.starling.data.RowLayout;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.HeapFullException;
+import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SparseRows;
@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ObjDoubleConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -88,6 +89,17 @@ public final class SampleReader {
 
     SampleReader reader = new SampleReader(file, partOf, 3, 0, isScaled);
     return reader.parts(reader.read(reader.measured()), validation, test, notes);
+  }
+
+  /**
+   * Fits a schema on a sample of the training set.
+   *
+   * @param exact replaces the means and deviations of the sample by those of all training rows
+   */
+  public static DataSchema fit(
+      SampleFile sample, boolean isScaled, UnaryOperator<DataSchema> exact) {
+    SampleReader reader = new SampleReader(sample, new byte[sample.size()], 1, ALL, isScaled);
+    return reader.read(reader.measured(exact));
   }
 
   private DataSplit parts(
@@ -186,7 +198,8 @@ public final class SampleReader {
     }
     return new DataSet(
         file.name() + suffix,
-file.layout(schema), schema.target().classes().size(),
+        file.layout(schema),
+        schema.target().classes().size(),
         features[part],
         targets[part]);
   }
@@ -197,6 +210,10 @@ file.layout(schema), schema.target().classes().size(),
 
   /** Returns the schema with fitted scales. */
   private DataSchema measured() {
+    return measured(UnaryOperator.identity());
+  }
+
+  private DataSchema measured(UnaryOperator<DataSchema> exact) {
     DataSchema plain = file.schema();
     if (!isScaled) {
       return plain;
@@ -207,7 +224,7 @@ file.layout(schema), schema.target().classes().size(),
     Moments[] moments = new Moments[plain.features()];
     Arrays.setAll(moments, i -> new Moments());
     Moments ofTargets = new Moments();
-int[] numeric = RobustScaling.numericFeatures(plain);
+    int[] numeric = RobustScaling.numericFeatures(plain);
     forEachFitted(
         (values, target) -> {
           for (int i : numeric) {
@@ -216,8 +233,10 @@ int[] numeric = RobustScaling.numericFeatures(plain);
           ofTargets.add(target);
         });
     DataSchema standardized =
-        plain.scaled(
-            scales(plain, moments), plain.target().isNumber() ? ofTargets.scale() : Scale.NONE);
+        exact.apply(
+            plain.scaled(
+                scales(plain, moments),
+                plain.target().isNumber() ? ofTargets.scale() : Scale.NONE));
     int rows = fittedPart == ALL ? partOf.length : sizes[fittedPart];
     return file.hasRobustScaling()
         ? RobustScaling.fit(standardized, rows, this::forEachFitted)
@@ -257,7 +276,8 @@ int[] numeric = RobustScaling.numericFeatures(plain);
     if (sparse != null) {
       return measured;
     }
-    DataSchema imputed = new MedianImputer(features, sizes, this::isFitted).fit(measured, file.layout(measured));
+    DataSchema imputed =
+        new MedianImputer(features, sizes, this::isFitted).fit(measured, file.layout(measured));
     MedianImputer.impute(features, imputed, file.layout(imputed));
     return imputed;
   }
@@ -268,7 +288,7 @@ int[] numeric = RobustScaling.numericFeatures(plain);
       return;
     }
     RowLayout layout = file.layout(schema);
-int width = layout.values();
+    int width = layout.values();
     allocate(width);
     Scale[] scales = schema.scales().toArray(Scale[]::new);
     Scale ofTarget = schema.target().scale();

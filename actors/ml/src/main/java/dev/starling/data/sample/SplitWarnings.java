@@ -113,13 +113,16 @@ public final class SplitWarnings {
 
   /** Returns a numeric column's first feature, or the index of a categorical column's category. */
   private static double[] values(DataSet set, int[] rows, int first, FeatureColumn column) {
-    
+
     double[] values = new double[rows.length];
     for (int i = 0; i < rows.length; i++) {
       int row = rows[i];
       int largest = 0;
       for (int feature = 1; feature < column.features(); feature++) {
-        largest = set.feature(row, first + feature) > set.feature(row, first + largest) ? feature : largest;
+        largest =
+            set.feature(row, first + feature) > set.feature(row, first + largest)
+                ? feature
+                : largest;
       }
       values[i] = column.isCategorical() ? (double) largest : set.feature(row, first);
     }

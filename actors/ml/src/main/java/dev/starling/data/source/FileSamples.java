@@ -210,7 +210,7 @@ final class FileSamples {
     }
   }
 
-  private static void requireKnownOptions(SourceSpec source) {
+  static void requireKnownOptions(SourceSpec source) {
     Set<String> known = new TreeSet<>(isTable(source) ? TableFile.OPTIONS : LibsvmSamples.OPTIONS);
     known.add(Scaling.OPTION);
     known.add(ReadingVersion.OPTION);

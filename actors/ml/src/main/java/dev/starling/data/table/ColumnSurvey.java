@@ -1,9 +1,13 @@
 package dev.starling.data.table;
 
+import dev.starling.data.BinaryText;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
 
 /** Statistics of one column for type inference, collected in the first pass over a table. */
 final class ColumnSurvey {
@@ -76,7 +80,7 @@ final class ColumnSurvey {
     distinctNumbers += texts.size() - distinct;
     leadingZeros += to - from > 2 && text[from] == '0' && value >= 1 ? 1 : 0;
     whole &= value == Math.rint(value);
-    counting &= rows == 1 ? value == 0 || value == 1 : value == previous + 1;
+    counting &= rows == 1 || value == previous + 1;
     previous = value;
   }
 
@@ -156,7 +160,8 @@ final class ColumnSurvey {
 
   /** Returns whether the column is a row index: 0, 1, 2 … or 1, 2, 3 … */
   boolean isRowIndex() {
-    return counting && rows > 2;
+    double first = previous - (rows - 1);
+    return counting && rows > 2 && (first == 0 || first == 1);
   }
 
   boolean holdsWholeNumbers() {
@@ -182,5 +187,49 @@ final class ColumnSurvey {
 
   long firstTextLine() {
     return firstTextLine;
+  }
+
+  void write(DataOutput out) throws IOException {
+    out.writeLong(rows);
+    out.writeDouble(previous);
+    out.writeBoolean(counting);
+    out.writeBoolean(whole);
+    out.writeLong(missingValues);
+    out.writeLong(missingNumbers);
+    out.writeLong(wordsForMissing);
+    out.writeLong(numeric);
+    out.writeLong(leadingZeros);
+    out.writeLong(booleans);
+    out.writeLong(distinctNumbers);
+    BinaryText.write(out, firstText);
+    out.writeLong(firstTextLine);
+    texts.write(out);
+    times.write(out);
+  }
+
+  /** Adds the statistics of later rows, as {@link #write} has written them. */
+  void merge(DataInputStream in) throws IOException {
+    long added = in.readLong();
+    double last = in.readDouble();
+    counting &= in.readBoolean() && (rows == 0 || added == 0 || last == previous + added);
+    previous = added == 0 ? previous : last;
+    rows += added;
+    whole &= in.readBoolean();
+    missingValues += in.readLong();
+    missingNumbers += in.readLong();
+    wordsForMissing += in.readLong();
+    numeric += in.readLong();
+    leadingZeros += in.readLong();
+    booleans += in.readLong();
+    // A lower bound, because the other rows may have the same numbers.
+    distinctNumbers = Math.max(distinctNumbers, in.readLong());
+    String text = BinaryText.read(in);
+    long line = in.readLong();
+    if (firstText.isEmpty()) {
+      firstText = text;
+      firstTextLine = line;
+    }
+    texts.merge(in);
+    times.merge(in);
   }
 }

@@ -118,4 +118,15 @@ final class Labels {
   static String nameOf(double label) {
     return BigDecimal.valueOf(label).stripTrailingZeros().toPlainString();
   }
+
+  /** Returns the rows of each class, if the labels were inferred from a survey. */
+  long[] counts() {
+    long[] counts = new long[classes.size()];
+    for (int spelling = 0; spelling < classOf.length; spelling++) {
+      if (classOf[spelling] != NONE) {
+        counts[classOf[spelling]] += texts.count(spelling);
+      }
+    }
+    return counts;
+  }
 }

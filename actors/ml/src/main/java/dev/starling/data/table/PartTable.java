@@ -17,6 +17,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,7 +31,11 @@ import java.util.stream.Stream;
 public final class PartTable extends TableInput {
   private static final Pattern ROW = Pattern.compile("\\b(row|line) (\\d{1,18})\\b(?! of )");
 
+  /** The lines of a part that is read on its own start at a multiple of this. */
+  private static final long LINES_PER_PART = 1L << 36;
+
   private final PartFolder folder;
+  private final List<PartFolder.Part> parts;
   private final Function<Path, TextFile> asText;
   private final List<String> notes = new ArrayList<>();
   private final Map<PartFolder.Part, TableInput> inputs = new LinkedHashMap<>();
@@ -56,6 +61,10 @@ public final class PartTable extends TableInput {
     notes.add("the folder is read as one table; part files: %,d".formatted(folder.parts().size()));
     for (PartFolder.Part part : folder.checkedParts(notes)) {
       inputs.put(part, folder.reading(part, () -> TableInput.of(part.path(), asText)));
+    }
+    parts = List.copyOf(inputs.keySet());
+    for (int slice = 0; slice < parts.size(); slice++) {
+      starts.put(slice * LINES_PER_PART, parts.get(slice).path());
     }
     largest = Collections.max(inputs.keySet(), PartFolder.BY_SIZE);
   }
@@ -146,10 +155,22 @@ public final class PartTable extends TableInput {
   @Override
   void forEachRow(TableFormat format, Consumer<Row> action, Consumer<Row> repeatedHeaders) {
     long lines = 0;
-    for (PartFolder.Part part : inputs.keySet()) {
+    for (PartFolder.Part part : parts) {
       starts.put(lines, part.path());
-      lines = folder.reading(part, new Pass(part, lines, action)::read);
+      Pass pass = new Pass(part, lines, action);
+      lines = folder.reading(part, () -> pass.read(line -> true));
     }
+  }
+
+  @Override
+  int slices() {
+    return parts.size();
+  }
+
+  @Override
+  void forEachRow(TableFormat format, int slice, LongPredicate wanted, Consumer<Row> action) {
+    PartFolder.Part part = parts.get(slice);
+    folder.reading(part, () -> new Pass(part, slice * LINES_PER_PART, action).read(wanted));
   }
 
   /** One pass over one part. */
@@ -171,13 +192,18 @@ public final class PartTable extends TableInput {
     }
 
     /** Returns the number of the last line among all parts. */
-    long read() {
+    long read(LongPredicate wanted) {
       if (!isDelimited(own) || !own.hasHeader()) {
         places = placesOf(own.hasHeader() ? own.names() : columns);
       }
-      inputs
-          .get(part)
-          .forEachRow(isDelimited(own) ? own.withHeaderAsRow() : own, this::accept, header -> {});
+      TableInput input = inputs.get(part);
+      for (int slice = 0; slice < input.slices(); slice++) {
+        input.forEachRow(
+            isDelimited(own) ? own.withHeaderAsRow() : own,
+            slice,
+            line -> places == null || wanted.test(linesBefore + line),
+            this::accept);
+      }
       return Math.max(linesBefore, joined.line());
     }
 
@@ -248,7 +274,7 @@ public final class PartTable extends TableInput {
       starts.put(lines, part.path());
       lines += folder.reading(part, () -> countLines(part.path()));
     }
-    List<Path> files = List.copyOf(starts.values());
+    List<Path> files = List.copyOf(starts.headMap(LINES_PER_PART).values());
     return asText.apply(largest.path()).from(name(), () -> new JoinedLines(files));
   }
 

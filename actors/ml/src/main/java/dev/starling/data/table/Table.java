@@ -1,6 +1,7 @@
 package dev.starling.data.table;
 
 import dev.starling.data.HeapFullException;
+import dev.starling.data.LoadProgress;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.NumberText;
 import java.io.IOException;
@@ -60,6 +61,7 @@ record Table(
             observer.accept(row);
             buffer.add(row);
             if (++rows[0] % rowsPerCheck == 0) {
+              LoadProgress.report(rows[0], file.expectedRows());
               long values = minValues.applyAsLong(rows[0]);
               TableLimits.requireFirstRows(file.name(), file.expectedRows(), rows[0], values);
               if (!TableLimits.isLikelyToFit(file.expectedRows(), rows[0], values)) {

@@ -55,6 +55,18 @@ public final class TableFile implements AutoCloseable {
     requireColumns(format);
     int target = TableColumns.target(format, options, file.name());
     TableSurvey survey = survey(format, spec, target);
+    TableSamples samples = infer(table, survey, spec, notes);
+    noteMissingValues(
+        table, survey, samples.encoders(), survey.column(target).rows() - samples.size(), notes);
+    return samples;
+  }
+
+  /** Infers the features and classes from a survey, which may cover more rows than the table. */
+  static TableSamples infer(Table table, TableSurvey survey, SourceSpec spec, List<String> notes) {
+    TableInput file = table.file();
+    TableFormat format = table.format();
+    TableOptions options = TableOptions.of(spec);
+    int target = TableColumns.target(format, options, file.name());
     notes.addAll(table.notes());
     if (options.target().isEmpty()) {
       notes.add(
@@ -80,9 +92,7 @@ public final class TableFile implements AutoCloseable {
     List<ColumnEncoder> encoders = TableColumns.features(table, survey, options, target, notes);
     DataSchema schema =
         TableSamples.unscaled(encoders, Target.ofClasses(format.nameOf(target), labels.classes()));
-    TableSamples samples = new TableSamples(table, encoders, target, labels, schema);
-    noteMissingValues(survey, encoders, options, rows - samples.size(), notes);
-    return samples;
+    return new TableSamples(table, encoders, target, labels, schema);
   }
 
   /** Surveys the table while its text is parsed, and again if that survey has included totals. */
@@ -116,12 +126,13 @@ public final class TableFile implements AutoCloseable {
     }
   }
 
-  private void noteMissingValues(
+  static void noteMissingValues(
+      Table table,
       TableSurvey survey,
       List<ColumnEncoder> encoders,
-      TableOptions options,
       long droppedRows,
       List<String> notes) {
+    TableOptions options = table.options();
     if (droppedRows > 0) {
       notes.add(
           "%,d %s dropped because of a missing target%s"

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 
 /** The stored rows of a table, as text or in another form. Used by one thread. */
 public abstract class TableInput {
@@ -70,6 +71,27 @@ public abstract class TableInput {
 
   /** Passes on the rows below the header, in the format that {@link #format} has returned. */
   abstract void forEachRow(TableFormat format, Consumer<Row> action, Consumer<Row> repeatedHeaders);
+
+  /** Returns the number of pieces that can be read independently: part files or row groups. */
+  int slices() {
+    return 1;
+  }
+
+  /**
+   * Passes on some rows of one slice. Several threads may call this at once, after {@link #format}.
+   *
+   * @param wanted tests each row's line, which does not depend on the slices that have been read
+   */
+  void forEachRow(TableFormat format, int slice, LongPredicate wanted, Consumer<Row> action) {
+    forEachRow(
+        format,
+        row -> {
+          if (wanted.test(row.line())) {
+            action.accept(row);
+          }
+        },
+        header -> {});
+  }
 
   private static final class Text extends TableInput {
     private final TextFile head;
@@ -151,6 +173,18 @@ public abstract class TableInput {
     void forEachRow(TableFormat format, Consumer<Row> action, Consumer<Row> repeatedHeaders) {
       Row row = new Row();
       file.forEachRow(0, file.rowGroups(), (line, cells) -> action.accept(row.set(line, cells)));
+    }
+
+    @Override
+    int slices() {
+      return file.rowGroups();
+    }
+
+    @Override
+    void forEachRow(TableFormat format, int slice, LongPredicate wanted, Consumer<Row> action) {
+      Row row = new Row();
+      file.forEachRow(
+          slice, slice + 1, wanted, (line, cells) -> action.accept(row.set(line, cells)));
     }
   }
 }

@@ -1,8 +1,8 @@
 package dev.starling.data.table;
 
 import dev.starling.data.DataSchema;
-import dev.starling.data.RowLayout;
 import dev.starling.data.HeapFullException;
+import dev.starling.data.RowLayout;
 
 /** Refuses a table that cannot fit the Java heap, before the memory is allocated. Stateless. */
 final class TableLimits {

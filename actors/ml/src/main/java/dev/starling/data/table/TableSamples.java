@@ -1,8 +1,8 @@
 package dev.starling.data.table;
 
-import dev.starling.data.RowLayout;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.RowLayout;
 import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import dev.starling.data.sample.SampleFile;
@@ -60,6 +60,14 @@ final class TableSamples implements SampleFile {
   /** Returns the unfitted schema, without scales or imputation values. */
   static DataSchema unscaled(List<ColumnEncoder> encoders, Target target) {
     return new DataSchema(encoders.stream().map(ColumnEncoder::unfitted).toList(), target);
+  }
+
+  List<ColumnEncoder> encoders() {
+    return encoders;
+  }
+
+  Labels labels() {
+    return labels;
   }
 
   @Override

@@ -2,6 +2,9 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -130,5 +133,18 @@ final class TableSurvey {
 
   ColumnSurvey column(int column) {
     return columns.get(column);
+  }
+
+  void write(DataOutput out) throws IOException {
+    for (ColumnSurvey column : columns) {
+      column.write(out);
+    }
+  }
+
+  /** Adds the statistics of later rows, as {@link #write} has written them. */
+  void merge(DataInputStream in) throws IOException {
+    for (ColumnSurvey column : columns) {
+      column.merge(in);
+    }
   }
 }

@@ -5,6 +5,9 @@ import dev.starling.data.DateOrder;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.text.TimeText;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.Optional;
 
 /** Decides whether a column holds dates or timestamps, and in which {@link DateOrder}. */
@@ -79,5 +82,22 @@ final class TimeColumnGuess {
               .formatted(file, column, unambiguous.firstOther()));
     }
     return Optional.of(chosen);
+  }
+
+  void write(DataOutput out) throws IOException {
+    out.writeLong(cells);
+    out.writeBoolean(isGivenUp);
+    unambiguous.write(out);
+    dayFirst.write(out);
+    monthFirst.write(out);
+  }
+
+  /** Adds the statistics of later rows, as {@link #write} has written them. */
+  void merge(DataInputStream in) throws IOException {
+    cells += in.readLong();
+    isGivenUp |= in.readBoolean();
+    unambiguous.merge(in);
+    dayFirst.merge(in);
+    monthFirst.merge(in);
   }
 }

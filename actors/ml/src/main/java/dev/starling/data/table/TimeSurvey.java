@@ -1,7 +1,11 @@
 package dev.starling.data.table;
 
+import dev.starling.data.BinaryText;
 import dev.starling.data.DateOrder;
 import dev.starling.data.TimeFeatures;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -111,4 +115,26 @@ final class TimeSurvey {
   }
 
   private record Cycle(String name, double seconds, int harmonics) {}
+
+  void write(DataOutput out) throws IOException {
+    for (BitSet phases : List.of(hours, weekdays, daysOfMonth, months)) {
+      out.writeLong(phases.isEmpty() ? 0 : phases.toLongArray()[0]);
+    }
+    out.writeDouble(earliest);
+    out.writeDouble(latest);
+    out.writeLong(times);
+    BinaryText.write(out, firstOther);
+    out.writeLong(firstOtherLine);
+  }
+
+  /** Adds the statistics of later rows, as {@link #write} has written them. */
+  void merge(DataInputStream in) throws IOException {
+    for (BitSet phases : List.of(hours, weekdays, daysOfMonth, months)) {
+      phases.or(BitSet.valueOf(new long[] {in.readLong()}));
+    }
+    earliest = Math.min(earliest, in.readDouble());
+    latest = Math.max(latest, in.readDouble());
+    times += in.readLong();
+    add(BinaryText.read(in), Double.NaN, in.readLong());
+  }
 }

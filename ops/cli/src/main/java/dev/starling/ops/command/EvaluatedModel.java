@@ -9,6 +9,7 @@ import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
+import dev.starling.data.source.ShardedTable;
 import dev.starling.model.Models;
 import dev.starling.ops.options.TrainKeyOption;
 import dev.starling.ops.results.TrainedData;
@@ -98,10 +99,19 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     if (run.data().placement().isLocal()) {
       return new EvaluatedModel(model, heldOut(run, wanted.partOrTest(), known));
     }
-    DataSplit split = DataSources.like(own, run.seed(), null, known);
+    Optional<ShardedTable> sharded =
+        run.data().isSharded()
+            ? Optional.of(ShardedTable.open(own, run.seed(), null))
+            : Optional.empty();
+    DataSplit split =
+        sharded
+            .map(table -> table.scan().readSample(known))
+            .orElseGet(() -> DataSources.like(own, run.seed(), null, known));
     return new EvaluatedModel(
         model,
-        wanted.partOrTest().of(split),
+        sharded
+            .map(table -> table.readSet(wanted.partOrTest().set(), known))
+            .orElseGet(() -> wanted.partOrTest().of(split)),
         // No warning with an explicit seed: that user knows it draws a different split.
         wanted.seed() == null
             ? TrainedData.change(config.get().resolveSibling(VERSIONS), split).stream().toList()

@@ -13,6 +13,7 @@ import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
 import dev.starling.ops.web.RunPage;
+import dev.starling.run.shard.TableWorkers;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -64,7 +65,7 @@ public final class LocalCommand implements Callable<Integer> {
     if (jvms < 1 || jvms > MAX_JVMS) {
       throw new IllegalArgumentException("--jvms must lie in [1, " + MAX_JVMS + "], was " + jvms);
     }
-    TrainRequest asked = options.request(console);
+    TrainRequest asked = options.requestForNodes(console, TableWorkers.NONE::survey);
     RunConfig config = asked.config();
     config.requireRealTime();
     config.requireSharedData();

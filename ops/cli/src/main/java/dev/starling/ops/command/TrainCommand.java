@@ -6,6 +6,7 @@ import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.joining.SiteFoundException;
+import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.site.Credentials;
@@ -176,7 +177,10 @@ public final class TrainCommand implements Callable<Integer> {
         return options.isDryRun() ? dryRunForCluster(abandoned.get()) : follow(abandoned.get());
       }
     }
-    TrainRequest request = options.request(console);
+    TrainRequest request =
+        standing == null
+            ? options.request(console)
+            : options.requestForNodes(console, this::surveyOnNodes);
     request.config().requireRealTime();
     if (standing == null) {
       request.config().requireSharedData();
@@ -194,6 +198,25 @@ public final class TrainCommand implements Callable<Integer> {
     try (ClusterClient cluster = reach(request.config())) {
       TrainRequest fitted = request.on(() -> RemoteTrainer.hardware(cluster));
       return train(fitted, new RemoteTrainer(fitted, () -> cluster, console, interruption));
+    }
+  }
+
+  private void surveyOnNodes(String source, long seed) {
+    try (ClusterClient cluster = reach(options.ownConfig())) {
+      ClusterStatus status = cluster.status();
+      // Reading would take processor time and memory from a run in progress.
+      if (status.runId().isEmpty()) {
+        cluster
+            .tableWorkers(
+                status.nodes().stream()
+                    .filter(ClusterStatus.NodeStatus::isReachable)
+                    .map(ClusterStatus.NodeStatus::address))
+            .survey(source, seed);
+      }
+    } catch (NodeException unreachable) {
+      if (!options.isDryRun()) {
+        throw unreachable;
+      }
     }
   }
 

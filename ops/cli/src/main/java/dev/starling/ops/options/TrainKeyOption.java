@@ -188,7 +188,8 @@ public enum TrainKeyOption {
       throw new IllegalArgumentException(
           "--epochs and --updates are mutually exclusive: both set the length of the run");
     }
-    if (given.containsKey(EPOCHS) || sets.stream().anyMatch(set -> keyOf(set).equals(EPOCHS.key()))) {
+    if (given.containsKey(EPOCHS)
+        || sets.stream().anyMatch(set -> keyOf(set).equals(EPOCHS.key()))) {
       // The configuration of an earlier run states these.
       implied.put(UPDATES.key(), Key.AUTO);
       implied.put(Keys.MEAN_UPDATES.name(), Key.AUTO);

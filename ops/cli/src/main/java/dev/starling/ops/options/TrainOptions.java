@@ -1,6 +1,7 @@
 package dev.starling.ops.options;
 
 import dev.starling.config.RunConfig;
+import dev.starling.config.Sharding;
 import dev.starling.config.SiteConfig;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.resume.DetachedRun;
@@ -12,6 +13,7 @@ import dev.starling.ops.sites.SiteSelection;
 import dev.starling.ops.sites.SitesOutput;
 import dev.starling.ops.sites.SitesRequest;
 import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.terminal.ShellWord;
 import dev.starling.run.RunDescription;
@@ -20,6 +22,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ObjLongConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemEpochClock;
@@ -100,7 +104,30 @@ public final class TrainOptions {
    * @throws IllegalArgumentException if an option is invalid; the message is one line
    */
   public TrainRequest request(Console console) {
-    return resumed == null ? newRun(console) : goingOn(StoppedRun.find(resumed));
+    return resumed == null
+        ? newRun(console, overrides -> overrides)
+        : goingOn(StoppedRun.find(resumed));
+  }
+
+  /**
+   * Like {@link #request}, for a run on several nodes, which shard a large table.
+   *
+   * @param survey see {@link Sharding#forNodes}
+   */
+  public TrainRequest requestForNodes(Console console, ObjLongConsumer<String> survey) {
+    return resumed == null
+        ? newRun(
+            console, overrides -> Sharding.forNodes(Optional.ofNullable(file), overrides, survey))
+        : request(console);
+  }
+
+  /** Returns the keys that concern this machine, such as its certificates. Reads no data. */
+  public RunConfig ownConfig() {
+    return new SiteConfig(
+            Optional.ofNullable(file),
+            TrainKeyOption.overrides(
+                sets, TrainKeyOption.given(spec.commandLine().getParseResult())))
+        .own();
   }
 
   /**
@@ -150,12 +177,20 @@ public final class TrainOptions {
     return dryRun;
   }
 
-  private TrainRequest newRun(Console console) {
+  private TrainRequest newRun(Console console, UnaryOperator<List<String>> completion) {
     Map<TrainKeyOption, String> given = TrainKeyOption.given(spec.commandLine().getParseResult());
     RunConfig config;
     RunDescription run;
     try {
-      config = RunConfig.load(Optional.ofNullable(file), TrainKeyOption.overrides(sets, given));
+      config =
+          LoadingLines.during(
+              console,
+              quiet,
+              "reading the data",
+              () ->
+                  RunConfig.load(
+                      Optional.ofNullable(file),
+                      completion.apply(TrainKeyOption.overrides(sets, given))));
       run = config.describe();
       run = run.withId(RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), run.seed()));
     } catch (IllegalArgumentException fault) {

@@ -16,7 +16,7 @@ class LanBenchmarkTest {
 
   @Test
   @Tag("system")
-@Tag("concurrent")
+  @Tag("concurrent")
   void shouldBringEveryContenderToALowAccuracy() {
     assumeTrue(isPermitted(), "needs root and iproute2");
     Pace pace = new Pace(1, 0, LIMIT_SECONDS, true);

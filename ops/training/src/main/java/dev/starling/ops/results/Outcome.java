@@ -6,6 +6,7 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.measure.LinkTable;
 import dev.starling.measure.RunProgress;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TestPredictions;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.summary.RunMeasurements;
 import dev.starling.summary.UnlistedEvents;
@@ -23,7 +24,19 @@ import java.util.stream.Collectors;
  *     cover them
  */
 public record Outcome(
-    RunMeasurements measured, Optional<RunHashes> hashes, Optional<DrawHashes> draws) {
+    RunMeasurements measured,
+    Optional<RunHashes> hashes,
+    Optional<DrawHashes> draws,
+    Optional<TestPredictions> predictions) {
+  private Outcome(
+      RunMeasurements measured, Optional<RunHashes> hashes, Optional<DrawHashes> draws) {
+    this(measured, hashes, draws, Optional.empty());
+  }
+
+  /** Returns a copy with the saved model's predictions for the test set of a sharded table. */
+  public Outcome with(TestPredictions ofSavedModel) {
+    return new Outcome(measured, hashes, draws, Optional.of(ofSavedModel));
+  }
 
   /** Returns the outcome of a simulation. */
   public static Outcome of(VirtualOutcome simulated) {

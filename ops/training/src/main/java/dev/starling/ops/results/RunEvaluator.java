@@ -6,10 +6,13 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.model.Batch;
 import dev.starling.model.ModelSpec;
 import dev.starling.model.Models;
+import dev.starling.params.ParameterVector;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TestPredictions;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
 import dev.starling.summary.ClassesSummary;
@@ -37,11 +40,12 @@ import java.util.function.DoubleUnaryOperator;
  */
 public final class RunEvaluator {
   private static final int MAX_SEEN = 2_000;
+  private static final int BATCH_ROWS = 256;
 
   private final RunAssembly assembly;
   private final RunDescription run;
   private final ModelSpec kind;
-  private final EvaluationSet evaluationSet;
+  private EvaluationSet evaluationSet;
   private final String data;
   private Optional<Path> model = Optional.empty();
   private final Optional<DataSet> train;
@@ -80,12 +84,28 @@ public final class RunEvaluator {
     if (isOfThisRun && Files.isRegularFile(directory.model())) {
       model = Optional.of(directory.model());
       float[] theta = NpyFile.read(directory.model());
-      ModelScore test = evaluationSet.evaluate(kind, theta);
+      ModelScore test =
+          outcome
+              .predictions()
+              .map(this::adopt)
+              .orElseGet(() -> evaluationSet.evaluate(kind, theta));
       classes = test.classes();
       metrics = test.metrics();
       sites.evaluate(directory, outcome);
       fit = train.map(part -> FitSummary.of(seen(part).evaluate(kind, theta), test)).orElse(null);
       silentLinks = diagnoseLinks(outcome.measured(), theta);
+    }
+  }
+
+  /**
+   * Replaces the sample of a sharded table's test set by the predictions for all of it, and scores
+   * them.
+   */
+  private ModelScore adopt(TestPredictions predictions) {
+    evaluationSet = new EvaluationSet(predictions.rows(), evaluationSet.target());
+    try (ParameterVector none = ParameterVector.allocate(0);
+        Batch batch = Batch.allocate(BATCH_ROWS, predictions.rows().features())) {
+      return evaluationSet.evaluate(predictions.identity(), none, batch);
     }
   }
 
@@ -123,7 +143,8 @@ public final class RunEvaluator {
     RunSummaryBuilder builder =
         measured.toBuilder()
             .metrics(metrics)
-            .fit(fit).updates(measured.updates().withEpochs(assembly.epochsPerUpdate()))
+            .fit(fit)
+            .updates(measured.updates().withEpochs(assembly.epochsPerUpdate()))
             .privacy(PrivacySummary.of(assembly, outcome.measured().host().isRealTime()))
             .sites(sites.summaries(baselines))
             .target(target.isEmpty() ? null : target);

@@ -26,6 +26,12 @@ public record Split(String text, String shown, SplitTable table, List<String> no
     if (assembly.description().data().placement().isLocal()) {
       return new Split(UNKNOWN, UNKNOWN, null, assembly.data().notes());
     }
+    if (assembly.shards().isPresent()) {
+      String line =
+          "the table is sharded: a node holds about %,d random rows for each of its learners, and there are no baselines"
+              .formatted(assembly.trainingRows() / assembly.description().learners());
+      return new Split(line, line, null, assembly.data().notes());
+    }
     Partitions partitions = assembly.partitions();
     Target target = assembly.data().schema().target();
     return new Split(

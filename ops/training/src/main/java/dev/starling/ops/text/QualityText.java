@@ -105,7 +105,10 @@ final class QualityText {
           accuracy ? shares(bounds.isolated()) : "loss " + compacts(bounds.isolated()));
     }
     if (bounds.shortenedTo() != null) {
-      lines.add("", "the baselines were cut to %s updates per learner; with --updates they are as long as the run", NumberFormats.count(bounds.shortenedTo()));
+      lines.add(
+          "",
+          "the baselines were cut to %s updates per learner; with --updates they are as long as the run",
+          NumberFormats.count(bounds.shortenedTo()));
     }
   }
 

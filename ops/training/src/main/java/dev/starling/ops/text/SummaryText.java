@@ -179,7 +179,8 @@ public final class SummaryText {
             : " (configured " + figure(updates.configuredRate()) + ")");
     if (updates.epochs() != null) {
       add("epochs", "%s passes over the training set", NumberFormats.compact(updates.epochs()));
-      if (updates.epochs() < MIN_EPOCHS && List.of("updates", "seconds").contains(summary.run().exit())) {
+      if (updates.epochs() < MIN_EPOCHS
+          && List.of("updates", "seconds").contains(summary.run().exit())) {
         add("", "the run was probably too short: try --epochs 20");
       }
     }

@@ -21,9 +21,9 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Computes a run's centralised and local-only baselines, with as many updates as each learner made,
- * and shows progress. Skipped if the data stay on their nodes, since no process has them all, or if
- * the model is split into stages, since it may not fit one machine. The user can cancel with Ctrl-C
- * or on the live page. Not thread-safe.
+ * and shows progress. Skipped if the data stay on their nodes or are sharded, since no process has
+ * them all, or if the model is split into stages, since it may not fit one machine. The user can
+ * cancel with Ctrl-C or on the live page. Not thread-safe.
  */
 final class BaselineStep {
   private static final String WHAT = "training the centralised and local-only baselines";
@@ -45,7 +45,10 @@ final class BaselineStep {
 
   /** Returns the baselines; null if they are impossible, disabled or cancelled. */
   Baselines run(RunAssembly assembly, Outcome outcome, Interruption interruption) {
-    boolean canBe = !request.run().data().placement().isLocal() && !request.run().isStaged();
+    boolean canBe =
+        !request.run().data().placement().isLocal()
+            && !request.run().isStaged()
+            && assembly.shards().isEmpty();
     if (!canBe || !request.config().baselinesEnabled() || interruption.isRequested()) {
       return null;
     }
@@ -63,11 +66,14 @@ final class BaselineStep {
     }
   }
 
-  /** Shortens the baselines of a long run, which would take twice its processor time on one machine. */
+  /**
+   * Shortens the baselines of a long run, which would take twice its processor time on one machine.
+   */
   private Baselines withinLimit(RunAssembly assembly, Outcome outcome) throws InterruptedException {
     long[] updates = budgets(outcome.measured());
     long limit = Math.max(MIN_LIMIT_PER_LEARNER, LIMIT_IN_ALL / updates.length);
-    if (request.config().statesUpdates() || Arrays.stream(updates).sum() <= limit * updates.length) {
+    if (request.config().statesUpdates()
+        || Arrays.stream(updates).sum() <= limit * updates.length) {
       return findOrCompute(assembly, outcome, updates);
     }
     Arrays.fill(updates, limit);

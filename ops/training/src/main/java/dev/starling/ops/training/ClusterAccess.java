@@ -5,6 +5,7 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LinkTable;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TableWorkers;
 import java.util.function.Consumer;
 
 /**
@@ -27,4 +28,9 @@ interface ClusterAccess {
 
   /** Passes each learner's model to {@code models}. Call after the run has finished. */
   void readModels(RunResult result, LearnerModels models);
+
+  /** Returns the other machines that can read a sharded table after the run. */
+  default TableWorkers tableWorkers(RunResult result) {
+    return TableWorkers.NONE;
+  }
 }

@@ -2,6 +2,8 @@ package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.data.DataException;
+import dev.starling.measure.LinkTable;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
@@ -9,10 +11,14 @@ import dev.starling.ops.process.ProcessMemory;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TableWorkers;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.NpyFile;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -74,7 +80,16 @@ final class FollowedRun implements AutoCloseable {
       throws InterruptedException {
     interruption.answerWith(() -> place.endRun(run.id()));
     rows.onCluster(place::status);
-view.countEpochs(assembly.epochsPerUpdate());
+    follower.onLoading(
+        node -> {
+          String line =
+              LoadingLines.line("node " + node.node() + " is reading the data", node.share());
+          view.showLoading(line);
+          if (interruption.isRequested()) {
+            place.endRun(run.id());
+          }
+        });
+    view.countEpochs(assembly.epochsPerUpdate());
     RunResult result =
         follower.follow(
             progress -> {
@@ -105,11 +120,20 @@ view.countEpochs(assembly.epochsPerUpdate());
       scored = new StagedScores(assembly, directory).in(result);
     }
     rows.accept(lastRow(scored));
-    finished.accept(Outcome.of(run, scored, place.readLinks(run, result)));
+    LinkTable links = place.readLinks(run, result);
+    finished.accept(Outcome.of(run, scored, links));
     if (!run.isStaged()) {
       place.readModels(result, models);
     }
-    models.finish(scored.validation(), request.average());
+    Optional<Integer> saved = models.finish(scored.validation(), request.average());
+    if (assembly.shards().isPresent()) {
+      saved
+          .flatMap(
+              learner -> scoreAllRows(assembly, learner, directory, place.tableWorkers(result)))
+          .ifPresent(
+              all ->
+                  finished.accept(Outcome.of(run, all.in(result), links).with(all.predictions())));
+    }
     BitSet missing = models.missing(run.learners());
     if (!missing.isEmpty()) {
       console
@@ -119,6 +143,27 @@ view.countEpochs(assembly.epochsPerUpdate());
                   + missing
                   + ": they were offline when training stopped"
                   + (request.isAbandoned() ? ", or have left their nodes since" : ""));
+    }
+  }
+
+  /** Returns empty after a failure, which must not cost the run its other results. */
+  private Optional<ShardedScores> scoreAllRows(
+      RunAssembly assembly, int learner, RunDirectory directory, TableWorkers workers) {
+    view.end();
+    float[] theta = NpyFile.read(directory.model());
+    try {
+      return Optional.of(
+          LoadingLines.during(
+              console,
+              request.quiet(),
+              "scoring the test set",
+              () -> ShardedScores.of(assembly.description(), learner, theta, workers)));
+    } catch (DataException error) {
+      console
+          .people()
+          .println(
+              "starling: warning: the test scores are those of a sample: " + error.getMessage());
+      return Optional.empty();
     }
   }
 

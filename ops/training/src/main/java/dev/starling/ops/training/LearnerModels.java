@@ -63,8 +63,9 @@ final class LearnerModels {
    *
    * @param scores all learners' scores on the validation set
    * @param average whether to also write the mean of all models, to a separate file
+   * @return the learner whose model it is; empty if all have diverged
    */
-  void finish(List<LearnerScore> scores, boolean average) {
+  Optional<Integer> finish(List<LearnerScore> scores, boolean average) {
     if (fault != null) {
       throw fault;
     }
@@ -83,6 +84,7 @@ final class LearnerModels {
     if (average && !healthy.isEmpty()) {
       directory.writeModel(directory.root().resolve(AVERAGE), mean(healthy));
     }
+    return median(validation);
   }
 
   /** Joins the stages of each replica into a whole model; an incomplete replica stays in parts. */

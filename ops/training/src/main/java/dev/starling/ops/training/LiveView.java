@@ -83,6 +83,15 @@ final class LiveView {
     }
   }
 
+  /** Shows that a node is reading data. */
+  void showLoading(String text) {
+    if (console.isTerminal()) {
+      show(text, 0);
+    } else if (!quiet) {
+      console.people().println(text);
+    }
+  }
+
   /** Prints a membership event as a permanent line. */
   void tell(RunEvent.MembershipChange event) {
     if (quiet) {

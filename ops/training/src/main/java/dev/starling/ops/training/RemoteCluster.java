@@ -1,11 +1,13 @@
 package dev.starling.ops.training;
 
+import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LinkTable;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TableWorkers;
 import java.util.function.Consumer;
 
 /** Access to a long-running cluster through a client. */
@@ -33,5 +35,11 @@ record RemoteCluster(ClusterClient client) implements ClusterAccess {
   @Override
   public void readModels(RunResult result, LearnerModels models) {
     client.readModels(result, models::keep);
+  }
+
+  @Override
+  public TableWorkers tableWorkers(RunResult result) {
+    return client.tableWorkers(
+        result.nodes().stream().map(node -> NodeAddress.text(node.path().address())));
   }
 }

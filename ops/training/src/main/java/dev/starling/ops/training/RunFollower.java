@@ -32,6 +32,7 @@ public final class RunFollower {
   private final AtomicReference<Throwable> fault = new AtomicReference<>();
   private final long startTimeoutSeconds;
   private final long timeoutSeconds;
+  private Consumer<RunEvent.Loading> loading = any -> {};
 
   RunFollower(long startTimeoutSeconds, long timeoutSeconds) {
     this.startTimeoutSeconds = startTimeoutSeconds;
@@ -42,6 +43,11 @@ public final class RunFollower {
   public static RunFollower withReportInterval(double evaluationSeconds) {
     long missed = (long) Math.ceil(EVALUATIONS_MISSED * evaluationSeconds);
     return new RunFollower(START_TIMEOUT_SECONDS, Math.max(TIMEOUT_SECONDS, missed));
+  }
+
+  /** Sets the callback of {@link #follow} for nodes that are reading data. */
+  void onLoading(Consumer<RunEvent.Loading> callback) {
+    loading = callback;
   }
 
   /** Enqueues an event of the run. */
@@ -80,6 +86,8 @@ public final class RunFollower {
       } else if (event instanceof RunEvent.Begun) {
         waitSeconds = timeoutSeconds;
         hasBegun = true;
+      } else if (event instanceof RunEvent.Loading node) {
+        loading.accept(node);
       } else if (event instanceof RunEvent.Progressed step) {
         progress.accept(step.progress());
       } else if (event instanceof RunEvent.MembershipChange change) {

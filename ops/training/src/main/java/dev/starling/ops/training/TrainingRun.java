@@ -20,6 +20,7 @@ import dev.starling.ops.results.Split;
 import dev.starling.ops.resume.EarlierRun;
 import dev.starling.ops.resume.ResumeNote;
 import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
@@ -108,7 +109,8 @@ public final class TrainingRun {
   }
 
   private ExitCode openAndExecute() throws InterruptedException {
-    RunAssembly assembly = open();
+    RunAssembly assembly =
+        LoadingLines.during(console, request.quiet(), "reading the data", this::open);
     if (request.dryRun()) {
       DryRun.print(request.config().derived(), request.json(), console);
       return ExitCode.OK;
@@ -290,11 +292,13 @@ public final class TrainingRun {
                   run.data().source(),
                   NumberFormats.learners(run.learners()),
                   run.learners() == 1 ? "has" : "share",
-                  assembly.data().train().size(),
+                  assembly.trainingRows(),
                   NumberFormats.features(assembly.data().train().features()),
                   run.data().split(),
                   assembly.data().validation().size(),
-                  assembly.data().test().size()));
+                  assembly.shards().isPresent()
+                      ? assembly.description().data().plan().testRows()
+                      : assembly.data().test().size()));
     }
     assembly.data().notes().forEach(note -> say("  " + note));
     run.privacy()

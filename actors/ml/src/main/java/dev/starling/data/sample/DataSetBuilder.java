@@ -1,0 +1,72 @@
+package dev.starling.data.sample;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.HeapFullException;
+import dev.starling.data.RowLayout;
+import dev.starling.data.Scale;
+import dev.starling.data.ShareableText;
+import dev.starling.data.preprocessing.MedianImputer;
+import java.util.Arrays;
+
+/** Collects the rows of a table under a fitted schema, in one pass. Used by one thread. */
+public final class DataSetBuilder implements SampleFile.Sink {
+  private final String name;
+  private final DataSchema schema;
+  private final RowLayout layout;
+  private final Scale[] scales;
+  private float[] stored = {};
+  private float[] targets = {};
+  private int size;
+
+  /**
+   * @param expectedRows the mean of a binomial count; room for five standard deviations more is
+   *     reserved
+   */
+  public DataSetBuilder(String name, DataSchema schema, double expectedRows) {
+    this.name = name;
+    this.schema = schema;
+    layout = RowLayout.compact(schema);
+    scales = schema.scales().toArray(Scale[]::new);
+    reserve((long) (expectedRows + 5 * Math.sqrt(expectedRows)));
+  }
+
+  private void reserve(long rows) {
+    if (rows * layout.values() > Integer.MAX_VALUE - 8) {
+      String reason = "one set of rows would exceed 2^31 values; use more learners or fewer rows";
+      throw ShareableText.attach(new DataException(name + ": " + reason), reason);
+    }
+    try {
+      stored = Arrays.copyOf(stored, (int) rows * layout.values());
+      targets = Arrays.copyOf(targets, (int) rows);
+    } catch (OutOfMemoryError full) {
+      throw HeapFullException.of(name, rows * (layout.values() + 1) * Float.BYTES, full);
+    }
+  }
+
+  @Override
+  public void accept(double[] features, double target) {
+    if (size == targets.length) {
+      reserve(size + size / 2L + 1);
+    }
+    layout.store(features, scales, stored, size * layout.values());
+    targets[size++] = schema.target().scale().apply(target);
+  }
+
+  public int size() {
+    return size;
+  }
+
+  /** Starts anew in the same memory, which invalidates the data set that was built from it. */
+  public void clear() {
+    size = 0;
+  }
+
+  /** Imputes the missing values, and returns the rows without copying them. */
+  public DataSet build() {
+    MedianImputer.impute(new float[][] {stored}, schema, layout);
+    return new DataSet(
+        name, layout, schema.target().classes().size(), stored, Arrays.copyOf(targets, size));
+  }
+}

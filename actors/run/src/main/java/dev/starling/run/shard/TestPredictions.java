@@ -1,0 +1,180 @@
+package dev.starling.run.shard;
+
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.sample.DataSetBuilder;
+import dev.starling.data.sample.SampleFile;
+import dev.starling.data.sample.StratifiedHoldOut;
+import dev.starling.data.table.TableScan;
+import dev.starling.model.Batch;
+import dev.starling.model.Evaluation;
+import dev.starling.model.Evaluator;
+import dev.starling.model.Model;
+import dev.starling.model.Models;
+import dev.starling.params.ParameterVector;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.FloatBuffer;
+import java.util.List;
+
+/**
+ * One model's outputs for the test rows of a sharded table, which no machine holds.
+ *
+ * @param total the loss and accuracy over all test rows
+ * @param rows the outputs as features, with the targets; every k-th row if there would be more than
+ *     5 million values
+ */
+public record TestPredictions(Evaluation total, DataSet rows, boolean classifies) {
+  private static final long MAX_VALUES = 5_000_000;
+  private static final int BATCH_ROWS = 256;
+
+  /**
+   * A chunk's result starts with its rows, their total loss, and the number predicted correctly.
+   */
+  private static final int HEADER_BYTES = 3 * Double.BYTES;
+
+  /** Has each test row scored once, by one of the workers. */
+  public static TestPredictions collect(TableTask task, TableWorkers workers) {
+    List<ByteBuffer> chunks = workers.execute(task).stream().map(ByteBuffer::wrap).toList();
+    DataSchema schema = task.plan().schema();
+    try (Model model = create(task, schema)) {
+      int width = model.outputs();
+      int kept =
+          chunks.stream()
+              .mapToInt(chunk -> (chunk.limit() - HEADER_BYTES) / Float.BYTES / (width + 1))
+              .sum();
+      FloatBuffer outputs = FloatBuffer.allocate(kept * width);
+      FloatBuffer targets = FloatBuffer.allocate(kept);
+      double samples = 0;
+      double loss = 0;
+      double correct = 0;
+      for (ByteBuffer chunk : chunks) {
+        samples += chunk.getDouble();
+        loss += chunk.getDouble();
+        correct += chunk.getDouble();
+        while (chunk.hasRemaining()) {
+          targets.put(chunk.getFloat());
+          for (int output = 0; output < width; output++) {
+            outputs.put(chunk.getFloat());
+          }
+        }
+      }
+      return new TestPredictions(
+          new Evaluation(loss / samples, correct / samples, (int) samples),
+          new DataSet(
+              "the predictions",
+              width,
+              schema.target().classes().size(),
+              outputs.array(),
+              targets.array()),
+          model.classifies());
+    }
+  }
+
+  private static Model create(TableTask task, DataSchema schema) {
+    return Models.parse(task.model())
+        .create(schema.features(), schema.target().classes().size(), BATCH_ROWS);
+  }
+
+  static byte[] ofChunk(TableTask task, TableScan scan, int chunk) {
+    DataSchema schema = task.plan().schema();
+    try (Model model = create(task, schema);
+        ParameterVector theta = ParameterVector.allocate(model.parameters());
+        Batch batch = Batch.allocate(BATCH_ROWS, schema.features())) {
+      theta.copyFrom(task.theta());
+      long stride = 1 + task.plan().testRows() * (model.outputs() + 1) / MAX_VALUES;
+      Scorer scorer =
+          new Scorer(
+              model, theta, batch, new DataSetBuilder(scan.name(), schema, BATCH_ROWS), stride);
+      scan.read(
+          chunk,
+          schema,
+          line -> scan.lottery().setOf(line) == StratifiedHoldOut.TEST ? scorer : null);
+      return scorer.finish();
+    }
+  }
+
+  /**
+   * Returns the identity function as a model without parameters, with which {@link #rows} can be
+   * evaluated.
+   */
+  public Model identity() {
+    return new Identity(rows.features(), classifies);
+  }
+
+  private record Identity(int outputs, boolean classifies) implements Model {
+    @Override
+    public int parameters() {
+      return 0;
+    }
+
+    @Override
+    public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
+      throw new UnsupportedOperationException("stored predictions cannot be trained");
+    }
+
+    @Override
+    public void predict(ParameterVector theta, Batch batch, float[] to) {
+      batch.features().copyTo(0, to, 0, batch.rows() * outputs);
+    }
+  }
+
+  /** Scores streamed rows one batch at a time. */
+  private static final class Scorer implements SampleFile.Sink {
+    private final Model model;
+    private final ParameterVector theta;
+    private final Batch batch;
+    private final DataSetBuilder pending;
+    private final long stride;
+    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    private long samples;
+    private double loss;
+    private double correct;
+
+    Scorer(Model model, ParameterVector theta, Batch batch, DataSetBuilder pending, long stride) {
+      this.model = model;
+      this.theta = theta;
+      this.batch = batch;
+      this.pending = pending;
+      this.stride = stride;
+    }
+
+    @Override
+    public void accept(double[] features, double target) {
+      if (pending.size() == BATCH_ROWS) {
+        scorePending();
+      }
+      pending.accept(features, target);
+    }
+
+    private void scorePending() {
+      int width = model.outputs();
+      float[] outputs = new float[BATCH_ROWS * width];
+      batch.clear();
+      batch.addRange(pending.build(), 0, pending.size());
+      pending.clear();
+      model.predict(theta, batch, outputs);
+      loss += Evaluator.lossOf(model, batch, outputs);
+      correct += model.classifies() ? Evaluator.countCorrect(batch, outputs, width) : Double.NaN;
+      ByteBuffer entry = ByteBuffer.allocate((width + 1) * Float.BYTES);
+      for (int row = 0; row < batch.rows(); row++) {
+        if (samples++ % stride == 0) {
+          entry.asFloatBuffer().put(batch.target(row)).put(outputs, row * width, width);
+          kept.writeBytes(entry.array());
+        }
+      }
+    }
+
+    byte[] finish() {
+      if (pending.size() > 0) {
+        scorePending();
+      }
+      return ByteBuffer.allocate(HEADER_BYTES + kept.size())
+          .putDouble((double) samples)
+          .putDouble(loss)
+          .putDouble(correct)
+          .put(kept.toByteArray())
+          .array();
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.starling.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LengthRulesTest {
+  @TempDir private static Path folder;
+
+  /** Has 140,000 training rows. */
+  private static String large;
+
+  @BeforeAll
+  static void writeTable() throws IOException {
+    large =
+        "data.source="
+            + Files.writeString(folder.resolve("t.csv"), "x,y\n" + "1,a\n2,b\n".repeat(100_000));
+  }
+
+  private static RunConfig load(String... keys) {
+    return RunConfig.load(Optional.empty(), List.of(keys));
+  }
+
+  private static long updates(String... keys) {
+    return load(keys).describe().limits().updates();
+  }
+
+  @Test
+  void shouldShareTwentyEpochsAmongTheLearnersDownTo2000UpdatesEach() {
+    assertThat(updates(large, "run.learners=1")).isEqualTo(20 * 140_000 / 32);
+    assertThat(updates(large, "run.learners=4")).isEqualTo(20 * 140_000 / 32 / 4);
+    assertThat(updates(large, "run.learners=64")).isEqualTo(2000);
+  }
+
+  @Test
+  void shouldConvertStatedEpochsWithTheBatchSizeAndTau() {
+    assertThat(updates(large, "run.epochs=0.5", "run.learners=2", "steps.batch=100", "steps.tau=5"))
+        .isEqualTo(70);
+  }
+
+  @Test
+  void shouldLowerTheWeightDecayOnlyForNewRuns() {
+    assertThat(load(large).text("steps.weight-decay")).isEqualTo("0.013");
+    assertThat(load(large, "data.reading=4").text("steps.weight-decay")).isEqualTo("0.1");
+    assertThat(updates(large, "data.reading=4")).isEqualTo(2000);
+  }
+
+  @Test
+  void shouldKnowTheLengthOfAStoredRunWhoseDataAreGone() throws IOException {
+    RunConfig first = load(large);
+    Path stored =
+        Files.writeString(folder.resolve("run.conf"), first.render().replace("t.csv", "gone.csv"));
+
+    assertThat(RunConfig.load(Optional.of(stored), List.of()).describe().limits())
+        .isEqualTo(first.describe().limits());
+  }
+
+  @Test
+  void shouldRefuseEpochsIfOnlyTheNodesKnowTheRows() {
+    assertThatThrownBy(() -> load("run.epochs=3", "data.placement=local"))
+        .hasMessageContaining("set --updates");
+  }
+}

@@ -1,0 +1,87 @@
+package dev.starling.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.random.RandomStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LargeTableTest {
+  private static final long SEED = 3;
+
+  @TempDir private Path folder;
+  private Path parts;
+
+  /** The 80,000 rows have more test rows than the sample of a sharded table. */
+  @BeforeEach
+  void writeParts() throws IOException {
+    parts = Files.createDirectory(folder.resolve("parts"));
+    RandomStream random = RandomStream.named(SEED, "table", 0);
+    for (int part = 0; part < 4; part++) {
+      StringBuilder text = new StringBuilder("x,shop,y\n");
+      for (int row = 0; row < 20_000; row++) {
+        int x = random.nextInt(100);
+        text.append(
+            x + ",s" + part + (x + random.nextInt(10) > 20 * (part + 1) ? ",yes\n" : ",no\n"));
+      }
+      Files.writeString(parts.resolve("part-0000" + part + ".csv"), text);
+    }
+  }
+
+  private String run(String command) {
+    String options =
+        " --model logistic --learners 2 --set output.report=false --seed %d --data %s --out %s"
+            .formatted(SEED, parts, folder.resolve("run"));
+    Capture run = Capture.of((command + options).split(" "));
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    return run.out();
+  }
+
+  private JsonNode summary() throws IOException {
+    return new ObjectMapper().readTree(Files.readString(folder.resolve("run/summary.json")));
+  }
+
+  @Test
+  void shouldTrainTwentyEpochsAndShortenTheBaselines() throws IOException {
+    assertThat(run("simulate"))
+        .contains("baselines were cut to 16,000 updates")
+        .doesNotContain("too short");
+    assertThat(summary().at("/updates/epochs").asDouble()).isBetween(20.0, 21.0);
+  }
+
+  @Test
+  void shouldSayThatARunWasTooShort() {
+    assertThat(run("simulate --epochs 0.5"))
+        .contains("too short: try --epochs 20")
+        .doesNotContain("were cut");
+  }
+
+  @Test
+  @Tag("system")
+  @Tag("concurrent")
+  void shouldScoreAShardedRunAsEvaluateDoes() throws IOException {
+    assertThat(run("local --set data.sharded=on")).contains("the table is sharded");
+
+    Capture evaluated =
+        Capture.of("evaluate", folder.resolve("run").toString(), "--format", "json");
+
+    JsonNode again = new ObjectMapper().readTree(evaluated.out());
+    assertThat(evaluated.err()).doesNotContain("changed");
+    assertThat(summary().at("/fit/testSamples").asInt())
+        .isEqualTo(again.get("samples").asInt())
+        .isBetween(15_500, 16_500);
+    // The noise of the target allows 97.5 %.
+    assertThat(summary().at("/fit/test").asDouble())
+        .as("seed %d", SEED)
+        .isEqualTo(again.get("accuracy").asDouble())
+        .isGreaterThan(0.96);
+  }
+}
