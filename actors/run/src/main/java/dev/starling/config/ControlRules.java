@@ -124,7 +124,7 @@ final class ControlRules {
 
   /** Returns the longest update that the run's length allows, from 1 to {@code limit}. */
   private static int longestOfRun(Settings settings, int limit) {
-    long updates = settings.unlessAuto(UPDATES).orElse(settings.get(MEAN_UPDATES));
+    long updates = settings.unlessAuto(UPDATES).orElseGet(() -> settings.get(MEAN_UPDATES));
     return updates == 0 ? limit : (int) Math.max(1, Math.min(limit, updates / MIN_LONG_UPDATES));
   }
 

@@ -32,6 +32,8 @@ final class LengthRules {
   private static final long MIN_DEFAULT_UPDATES = 2000;
   private static final int DEFAULT_EPOCHS = 20;
 
+  private static final Choice<Long> FIXED = Choice.of(MIN_DEFAULT_UPDATES, "the default length");
+
   private LengthRules() {}
 
   private static Choice<Long> meanUpdates(Inputs in) {
@@ -41,14 +43,14 @@ final class LengthRules {
       throw new IllegalArgumentException(
           "run.epochs cannot be used with sites, data.placement = local or DP-SGD; set --updates");
     }
-    if (!knowsRows || in.stated(UPDATES).isPresent()) {
+    if (in.sites().isPresent() || in.get(DP_EPSILON) > 0 || in.stated(UPDATES).isPresent()) {
       return null;
     }
     if (epochs > 0) {
-      return ofEpochs(in, epochs).orElse(null);
+      return ofEpochs(in, epochs).orElse(FIXED);
     }
     boolean followsData =
-        in.get(READING) >= ReadingVersion.V5.number()
+knowsRows && in.get(READING) >= ReadingVersion.V5.number()
             && in.is(CLOCK, "natural")
             && (in.data().isTable() || PrimalRules.applies(in));
     return followsData
@@ -56,7 +58,7 @@ final class LengthRules {
             .filter(choice -> choice.value() > MIN_DEFAULT_UPDATES)
             .orElse(
                 Choice.of(MIN_DEFAULT_UPDATES, "the shortest default, which is 20 epochs or more"))
-        : null;
+        : FIXED;
   }
 
   /** Returns empty if the data are unreadable, which the run reports. */

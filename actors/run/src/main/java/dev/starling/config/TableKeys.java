@@ -52,7 +52,7 @@ final class TableKeys {
         && settings.checked(SOURCE, () -> DataSources.hasParts(source))) {
       options.put(DataSources.PARTS, "clients");
     }
-    options.put(ShardedTable.OPTION, settings.get(Keys.SHARDED).equals("on") ? "yes" : "");
+    options.put(ShardedTable.OPTION, settings.text(Keys.SHARDED.name()).equals("on") ? "yes" : "");
     int reading = settings.get(Keys.READING);
     if (reading != ReadingVersion.LATEST.number() && DataSources.isTable(source)) {
       options.put(ReadingVersion.OPTION, Integer.toString(reading));
