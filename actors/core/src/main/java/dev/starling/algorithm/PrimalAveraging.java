@@ -54,6 +54,12 @@ public final class PrimalAveraging implements AutoCloseable {
   /** Most steps in a block; the end of a block takes a pass over four vectors. */
   static final int BLOCK_STEPS = 8;
 
+  /**
+   * The known mean jumps with each exchange. If t jumped too, z would be little more than one y,
+   * whose noise the gain has multiplied.
+   */
+  private static final double CATCH_UP_PER_BLOCK = 0.25;
+
   private static final double GAIN_GROWTH = 4;
   private static final double MOMENTUM_LAGS = 3;
   private static final double LAG_PER_STEP = 0.5;
@@ -84,7 +90,7 @@ public final class PrimalAveraging implements AutoCloseable {
   /** The mean steps per learner at the start of the block; NaN in the first block. */
   private double startMeanSteps = Double.NaN;
 
-  /** t minus this learner's own steps; at least 0. */
+  /** The steps by which t trails the mean; negative while the peers' steps are not known yet. */
   private double behindSteps;
 
   /**
@@ -163,10 +169,12 @@ public final class PrimalAveraging implements AutoCloseable {
    * @param rateShare η/η₀, from 0 to 1
    */
   public void endBlock(ParameterVector y, double meanSteps, int learners, double rateShare) {
-    double elapsedSteps =
+    double meanIncrease =
         Double.isNaN(startMeanSteps) ? pendingSteps : Math.max(0, meanSteps - startMeanSteps);
-    elapsedSteps = Math.max(elapsedSteps, pendingSteps - behindSteps);
-    behindSteps += elapsedSteps - pendingSteps;
+    behindSteps = Math.max(-lagSteps(), behindSteps + meanIncrease - pendingSteps);
+    double caughtUpSteps = CATCH_UP_PER_BLOCK * Math.max(0, behindSteps);
+    behindSteps -= caughtUpSteps;
+    double elapsedSteps = pendingSteps + caughtUpSteps;
     float blockGain = (float) (gain / rateFactor);
     startMeanSteps = meanSteps;
     pendingSteps = 0;

@@ -85,4 +85,25 @@ class PrimalAveragingTest {
     assertThat(y.get(LAST)).isEqualTo(2);
     assertThat(primal.model().get(LAST)).isEqualTo(2f * 64 / 128);
   }
+
+  @Test
+  void shouldAdvanceEvenlyIfEqualPeersAreHeardOfRarely() {
+    try (PrimalAveraging rule = new PrimalAveraging(AlgorithmSettings.GOSSIP, 1, 0, new int[0]);
+        ParameterVector y = ParameterVector.allocate(1)) {
+      rule.resetTo(y);
+      for (int steps = 1; steps <= 960; steps++) {
+        rule.countStep();
+        if (steps % 8 == 0) {
+          float before = rule.model().get(0);
+          y.set(0, before + 1);
+          int ofPeers = steps - steps % 96;
+          rule.endBlock(y, (steps + 2.0 * ofPeers) / 3, 3, 1);
+          if (steps > 480) {
+            // A block of 8 steps, with L = 3 × 32.
+            assertThat(rule.model().get(0) - before).isCloseTo(8f / 96, within(0.01f));
+          }
+        }
+      }
+    }
+  }
 }
