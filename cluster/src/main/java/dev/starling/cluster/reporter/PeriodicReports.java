@@ -7,6 +7,7 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.ScoredModels;
+import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -22,6 +23,7 @@ final class PeriodicReports {
   private final NodeAccumulator accumulator;
   private final Consumer<CoordinatorMessage> coordinator;
   private final EvaluationBudget budget;
+  private long intervals;
   private boolean scoring;
   private boolean isOver;
 
@@ -42,12 +44,26 @@ final class PeriodicReports {
   /** Evaluates and reports; call once per interval. */
   void next() {
     boolean isLimited = run.description().measuring().limitsEvaluation();
+    RunDescription.Limits limits = run.description().limits();
+    boolean stopsByScores = limits.untilAccuracy() > 0 || limits.patience() > 0;
+    if (isLimited && !stopsByScores && !isDue(++intervals)) {
+      return;
+    }
     if (scoring || (isLimited && !budget.allows(node.clock().nanoTime()))) {
       tasks.whenDone(node.onEachLane(Lane::snapshot), this::report);
       return;
     }
     scoring = true;
     tasks.whenDone(node.score(run.assembly().curvePart(), () -> {}), this::onScores);
+  }
+
+  /**
+   * Thins out the reports as the curves flatten: all of the first 4 intervals, every second up to
+   * 16, then every fourth. Each report costs a new node milliseconds in code that is not compiled
+   * yet.
+   */
+  private static boolean isDue(long interval) {
+    return interval <= 4 || interval % (interval <= 16 ? 2 : 4) == 0;
   }
 
   /** Discards the answers that are still outstanding when the clocks stop. */
