@@ -159,7 +159,10 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
   }
 
   private Behavior<LearnerMessage> onStep() {
-    if (slot != null) {
+    if (slot != null && !slot.isTaken() && !handingOver) {
+      slot = null;
+      start = null;
+    } else if (slot != null) {
       try {
         slot.step();
       } catch (RuntimeException | Error fault) {

@@ -28,7 +28,14 @@ class PrimalAveragingTest {
     y.set(STATISTIC, 1);
     primal.resetTo(y);
     primal.endBlock(y, 0, 4, 1);
+    step(1000);
     primal.endBlock(y, 1000, 4, 1);
+  }
+
+  private void step(int times) {
+    for (int step = 0; step < times; step++) {
+      primal.countStep();
+    }
   }
 
   @AfterEach
@@ -40,6 +47,7 @@ class PrimalAveragingTest {
   @Test
   void shouldMoveTheGossipedModelByTheGainTimesAStepOfOneLearner() {
     primal.point().set(LAST, (float) primal.rateFactor());
+    step(8);
     primal.endBlock(y, 1008, 4, 1);
 
     assertThat(y.get(LAST)).isEqualTo(4);
@@ -80,7 +88,8 @@ class PrimalAveragingTest {
     primal.point().set(LAST, 100);
     y.set(LAST, 2);
     primal.discardBlock();
-    primal.endBlock(y, 1064, 4, 1);
+    // One block makes up for a quarter of the 256 missed steps.
+    primal.endBlock(y, 1256, 4, 1);
 
     assertThat(y.get(LAST)).isEqualTo(2);
     assertThat(primal.model().get(LAST)).isEqualTo(2f * 64 / 128);

@@ -2,6 +2,7 @@ package dev.starling.config;
 
 import dev.starling.data.DataException;
 import dev.starling.data.source.ShardedTable;
+import dev.starling.data.table.TableScan;
 import dev.starling.keys.Keys;
 import dev.starling.run.shard.TableWorkers;
 import java.nio.file.Path;
@@ -32,7 +33,11 @@ public final class Sharding {
     if (!applies(given)) {
       return overrides;
     }
-    survey.accept(TableKeys.source(given), given.get(Keys.SEED));
+    try {
+      survey.accept(TableKeys.source(given), given.get(Keys.SEED));
+    } catch (TableScan.TotalsException needsAllRows) {
+      return overrides;
+    }
     return Stream.concat(overrides.stream(), Stream.of(Keys.SHARDED.name() + "=on")).toList();
   }
 

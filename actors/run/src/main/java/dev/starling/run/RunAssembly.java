@@ -191,6 +191,9 @@ public final class RunAssembly {
             : NodeShare.scaledForModel(description, node);
     String fingerprint =
         DataFingerprint.of(share.data(), !description.data().placement().isLocal())
+            + (share.shards().isPresent()
+                ? ", files %08x".formatted(share.plan().digest().hashCode())
+                : "")
             + StartingModel.fingerprint(from)
             + RunInput.MODEL.open(description, () -> modelFingerprint(description.model()));
     requireSame(description.data().fingerprint(), fingerprint, node);

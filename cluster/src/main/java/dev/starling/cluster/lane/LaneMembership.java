@@ -35,8 +35,8 @@ final class LaneMembership {
   }
 
   void dismissAll() {
-    slots.forEach(LearnerSlot::leave);
-    List.copyOf(absent.values()).forEach(LearnerSlot::leave);
+    slots.forEach(LearnerSlot::evict);
+    List.copyOf(absent.values()).forEach(LearnerSlot::evict);
   }
 
   /** Applies the changes for this lane, and tells present learners which peers are reachable. */

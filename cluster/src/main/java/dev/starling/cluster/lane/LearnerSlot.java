@@ -339,6 +339,12 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     }
   }
 
+  /** Leaves, and wakes the actor, which would otherwise keep the run's data alive. */
+  void evict() {
+    leave();
+    self.tell(LearnerMessage.Step.INSTANCE);
+  }
+
   private void closeLearner(long nowNs) {
     try {
       // Stop first, so that the learner's incomplete pushes are counted as partial.

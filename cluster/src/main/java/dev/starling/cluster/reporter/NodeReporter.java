@@ -168,13 +168,16 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     tasks.whenDone(
         load(
             () ->
-                new PreparedRun(
-                    RunAssembly.open(prepare.run(), node.data()),
-                    prepare.secret(),
-                    node.inputLogs(),
-                    listener)),
+                new PreparedRun(open(prepare.run()), prepare.secret(), node.inputLogs(), listener)),
         this::onOpened);
     return this;
+  }
+
+  private RunAssembly open(RunDescription description) {
+    RunAssembly assembly = RunAssembly.open(description, node.data());
+    // A joining node that fails here is dismissed, whereas a learner that fails ends the run.
+    assembly.shards().ifPresent(rows -> rows.requireHeapFor(1));
+    return assembly;
   }
 
   private <T> CompletableFuture<T> load(Supplier<T> reader) {
@@ -431,6 +434,8 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     if (running) {
       running = false;
       reports.end();
+      // Otherwise the rows of this run would stay in memory while the next run loads.
+      reports = null;
     }
   }
 

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.TableMessage;
 import dev.starling.cluster.messages.WholeMessages;
+import dev.starling.data.LoadProgress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class TableReader {
   private final ActorSystem<?> system;
   private final Optional<Path> folder;
   private final SerialExecutor reading;
+  private LoadProgress latest = new LoadProgress();
 
   private TableReader(ActorSystem<?> system, Optional<Path> folder) {
     this.system = system;
@@ -43,6 +45,11 @@ public final class TableReader {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The client gets the outcome.
   private Behavior<TableMessage> onExecute(TableMessage.Execute asked) {
+    // A client asks for one chunk at a time, so an unfinished task is probably that of a client
+    // that is gone.
+    latest.cancel();
+    LoadProgress progress = new LoadProgress();
+    latest = progress;
     Cancellable working =
         system
             .scheduler()
@@ -52,7 +59,7 @@ public final class TableReader {
                 () -> asked.replyTo().tell(new TableMessage.Working(asked.chunk())),
                 system.executionContext());
     reading
-        .run(() -> asked.task().execute(asked.chunk(), folder.orElse(null)))
+        .run(() -> progress.during(() -> asked.task().execute(asked.chunk(), folder.orElse(null))))
         .whenComplete(
             (bytes, fault) -> {
               working.cancel();

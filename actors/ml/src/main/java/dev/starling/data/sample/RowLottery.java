@@ -16,6 +16,10 @@ public record RowLottery(long seed, double sampleShare) {
     0, 1 - HoldOut.VALIDATION_SHARE - HoldOut.TEST_SHARE, 1 - HoldOut.TEST_SHARE
   };
 
+  public static double shareOf(int set) {
+    return (set + 1 < SETS ? STARTS[set + 1] : 1) - STARTS[set];
+  }
+
   public byte setOf(long line) {
     double draw = draw(line);
     if (draw < STARTS[StratifiedHoldOut.VALIDATION]) {

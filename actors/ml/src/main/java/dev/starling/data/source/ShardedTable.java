@@ -3,14 +3,17 @@ package dev.starling.data.source;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.LoadProgress;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.DataSetBuilder;
+import dev.starling.data.sample.RowLottery;
 import dev.starling.data.table.TableScan;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /**
  * The files of a source with the option {@code sharded}, of which each node holds only some rows.
@@ -47,11 +52,12 @@ public final class ShardedTable {
   private static final int DIGESTED_BYTES = 1 << 16;
   private static final AtomicReference<ShardedTable> LATEST = new AtomicReference<>();
 
-  private record Key(SourceSpec source, long seed, String digest, List<Long> modifiedMs) {}
+  private record Key(SourceSpec source, long seed, String digestOfEnds, List<Long> modifiedMs) {}
 
   private final Key key;
   private final TableScan scan;
   private TableScan.Summary summary;
+  private volatile String digest;
 
   private ShardedTable(Key key) {
     this.key = key;
@@ -75,7 +81,11 @@ public final class ShardedTable {
     return UNSUPPORTED.stream()
         .filter(SourceSpec.parse(spec).options()::containsKey)
         .findFirst()
-        .map(option -> "a table without the option " + option);
+        .map(
+            option ->
+                option.equals(ReadingVersion.OPTION)
+                    ? "the default of data.reading"
+                    : "a table without the option " + option);
   }
 
   /**
@@ -127,9 +137,25 @@ public final class ShardedTable {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /** Returns the SHA-256 of each file's size, first 64 KiB and last 64 KiB. */
+  /**
+   * Returns the SHA-256 of each file's size, first 64 KiB and last 64 KiB, followed by the CRC of
+   * all their bytes.
+   */
   public String digest() {
-    return key.digest();
+    if (digest == null) {
+      List<Path> files = SiteFiles.paths(key.source()).toList();
+      CRC32C checksum = new CRC32C();
+      for (Path file : files) {
+        LoadProgress.report(0, 0);
+        try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
+          in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException error) {
+          throw DataFile.unreadable(file.toString(), error);
+        }
+      }
+      digest = key.digestOfEnds() + Long.toHexString(checksum.getValue());
+    }
+    return digest;
   }
 
   /**
@@ -149,16 +175,17 @@ public final class ShardedTable {
   }
 
   /** Returns the merged surveys, which only the first call requests. */
-  public synchronized TableScan.Summary summary(Supplier<List<byte[]>> surveys) {
+  public synchronized TableScan.Summary summary(Consumer<Consumer<byte[]>> surveys) {
     if (summary == null) {
-      summary = scan.infer(surveys.get());
+      summary = scan.infer(surveys);
     }
     return summary;
   }
 
   /** Reads all rows of one set; see {@link StratifiedHoldOut} for their numbers. */
   public DataSet readSet(int set, DataSchema schema) {
-    DataSetBuilder rows = new DataSetBuilder(scan.name(), schema, 0);
+    DataSetBuilder rows =
+        new DataSetBuilder(scan.name(), schema, scan.expectedRows() * RowLottery.shareOf(set));
     for (int chunk = 0; chunk < scan.chunks(); chunk++) {
       scan.read(chunk, schema, line -> scan.lottery().setOf(line) == set ? rows : null);
     }

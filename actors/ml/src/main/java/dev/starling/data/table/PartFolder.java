@@ -38,8 +38,10 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
   private static final Pattern OTHER_PART =
       Pattern.compile("(?i)\\d{6}_\\d+(_copy_\\d+)?|part[-._]?\\d+|.*\\.(libsvm|svm|part)");
   private static final Pattern NO_DATA =
-      Pattern.compile("(?i)\\..*|(_|readme|licen[cs]e)[^=]*|[^=]*\\.(md|crc)|.*_\\$folder\\$");
-  private static final Pattern HELD_OUT = Pattern.compile("(test|valid|validation)([-._].*)?");
+      Pattern.compile(
+          "(?i)\\..*|_[^=]*|(readme|licen[cs]e)(\\.(txt|rst|html|pdf))?|[^=]*\\.(md|crc)|.*_\\$folder\\$");
+  private static final Pattern HELD_OUT =
+      Pattern.compile("(?i)(.*[-._])?(test|valid|validation)([-._].*)?");
   private static final String NULL = "__HIVE_DEFAULT_PARTITION__";
 
   /**
@@ -141,7 +143,7 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
       throw refused("has no part file with rows; at least one is needed");
     }
     requireAlike();
-    requireLineEnds(filled);
+    requireLineEnds(filled, notes);
     if (!empty.isEmpty()) {
       notes.add("empty part files: " + ColumnMatch.listed(empty));
     }
@@ -164,7 +166,7 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
           "has _temporary but no _SUCCESS, so parts may be missing; let the job that writes it finish");
     }
     List<String> names = parts.stream().map(part -> nameOf(part.path())).toList();
-    if (names.stream().anyMatch(name -> name.startsWith("train"))
+    if (!names.stream().allMatch(HELD_OUT.asMatchPredicate())
         && names.stream().anyMatch(HELD_OUT.asMatchPredicate())) {
       throw refused(
           "has both training and held-out files; name them apart, with --data and --test");
@@ -199,7 +201,7 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
   }
 
   /** A text that was cut within its last cell has no other sign of damage. */
-  private void requireLineEnds(List<Part> filled) {
+  private void requireLineEnds(List<Part> filled, List<String> notes) {
     List<Part> plain =
         filled.stream()
             .filter(
@@ -211,6 +213,11 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
       throw refused(
           open.get(0),
           "seems truncated: unlike other parts it ends within a line; copy it again, or end it with a line break");
+    }
+    if (!open.isEmpty() && !ParquetFile.isParquet(open.get(0).path())) {
+      notes.add(
+          "warning: %s ends within a line, and may be truncated"
+              .formatted(path.relativize(open.get(0).path())));
     }
   }
 

@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -25,13 +26,15 @@ import java.util.stream.Stream;
 final class ScanSurvey {
   private final TableSurvey cells;
   private final RowLottery lottery;
+  private final IntPredicate isExcluded;
   private final Moments[] moments;
   private final long[] rowsOfSets = new long[RowLottery.SETS];
 
   /** The line, the number of cells and the cells of each sampled row. */
   private final ByteArrayOutputStream sample = new ByteArrayOutputStream();
 
-  ScanSurvey(TableSurvey cells, int columns, RowLottery lottery) {
+  ScanSurvey(TableSurvey cells, int columns, RowLottery lottery, IntPredicate isExcluded) {
+    this.isExcluded = isExcluded;
     this.cells = cells;
     this.lottery = lottery;
     moments = Stream.generate(Moments::new).limit(columns).toArray(Moments[]::new);
@@ -58,8 +61,8 @@ final class ScanSurvey {
     try (DataOutputStream out = new DataOutputStream(sample)) {
       out.writeLong(row.line());
       out.writeInt(row.size());
-      for (String cell : row.cells()) {
-        BinaryText.write(out, cell);
+      for (int column = 0; column < row.size(); column++) {
+        BinaryText.write(out, isExcluded.test(column) ? "" : row.cell(column));
       }
     } catch (IOException error) {
       throw new UncheckedIOException(error);

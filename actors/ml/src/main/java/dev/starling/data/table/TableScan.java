@@ -56,6 +56,15 @@ public final class TableScan {
    */
   public record Summary(DataSplit sample, List<Long> rowsOfSets, List<Long> rowsOfClasses) {}
 
+  /** The table has rows of totals, which only a reading of the whole table can drop. */
+  public static final class TotalsException extends DataException {
+    private static final long serialVersionUID = 1L;
+
+    TotalsException(String message) {
+      super(message);
+    }
+  }
+
   public TableScan(TableInput input, SourceSpec spec, long seed) {
     this.input = input;
     this.spec = spec;
@@ -71,8 +80,12 @@ public final class TableScan {
 
   private long countRows() {
     long[] rows = {0};
-    input.forEachRow(format, row -> rows[0]++, header -> {});
+    input.forEachRow(format, row -> LoadProgress.report(rows[0]++, 0), header -> {});
     return rows[0];
+  }
+
+  public long expectedRows() {
+    return expectedRows;
   }
 
   public String name() {
@@ -94,8 +107,12 @@ public final class TableScan {
   }
 
   private ScanSurvey newSurvey() {
+    Set<Integer> without = Set.copyOf(format.columnsOf(options.without(), name()));
     return new ScanSurvey(
-        new TableSurvey(name(), format, options, target), format.columns(), lottery);
+        new TableSurvey(name(), format, options, target),
+        format.columns(),
+        lottery,
+        column -> column != target && without.contains(column));
   }
 
   /** Reads one chunk, and returns its statistics and sampled rows. */
@@ -111,7 +128,7 @@ public final class TableScan {
         });
     Set<Long> lines = totals.lines(new ArrayList<>());
     if (!lines.isEmpty()) {
-      throw new DataException(
+      throw new TotalsException(
           "%s: row %d is a total of other rows, which a sharded table cannot drop; delete it, or use --set data.sharded=off"
               .formatted(name(), Collections.min(lines)));
     }
@@ -122,9 +139,9 @@ public final class TableScan {
    * Merges the surveys of all chunks, given in their order, by the rules for a table that is read
    * whole.
    */
-  public Summary infer(List<byte[]> surveys) {
+  public Summary infer(Consumer<Consumer<byte[]>> surveys) {
     ScanSurvey all = newSurvey();
-    surveys.forEach(all::merge);
+    surveys.accept(all::merge);
     try (Table training =
         new Table(
             input,

@@ -2,6 +2,7 @@ package dev.starling.data.text;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.LoadProgress;
 import dev.starling.data.ReadingVersion;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -71,7 +72,10 @@ public final class TextFile {
     }
     try (LineLimit in = limited(name, opener)) {
       Encodings.Found found = Encodings.of(in, reading);
-      return new TextFile(name, opener, found.charset(), found.isCertain(), in.lines());
+      // UTF-16 is detected from the start of the text alone.
+      long lines = found.charset().name().startsWith("UTF-16") ? 0 : in.lines();
+      LoadProgress.report(0, 0);
+      return new TextFile(name, opener, found.charset(), found.isCertain(), lines);
     } catch (IOException e) {
       throw DataFile.unreadable(name, e);
     }

@@ -70,7 +70,7 @@ public final class LearnerRows {
       return;
     }
     try {
-      requireHeap();
+      requireHeapFor(held.size());
       DataSetBuilder[] read = progress.during(() -> read(waiting.keySet()));
       waiting.forEach((learner, rows) -> rows.complete(read[learner].build()));
     } catch (RuntimeException | OutOfMemoryError fault) {
@@ -79,15 +79,12 @@ public final class LearnerRows {
   }
 
   /** Refuses early, because a heap that runs full may end any thread of the node. */
-  private void requireHeap() {
+  public void requireHeapFor(int hosted) {
     long bytes =
         (long)
-            (held.size()
-                * meanRows
-                * (RowLayout.compact(schema).values() + EXTRA_VALUES)
-                * Float.BYTES);
+            (hosted * meanRows * (RowLayout.compact(schema).values() + EXTRA_VALUES) * Float.BYTES);
     if (!HeapFullException.fits(bytes + RESERVED_BYTES)) {
-      throw HeapFullException.ofShare(held.size(), learners, bytes);
+      throw HeapFullException.ofShare(hosted, learners, bytes);
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -32,11 +33,13 @@ public record TableWorkers(List<Node> nodes) {
   /** Surveys a table, unless this process has just done so. */
   public TableScan.Summary survey(String source, long seed) {
     ShardedTable table = ShardedTable.open(source, seed, null);
-    return table.summary(() -> execute(TableTask.survey(source, seed, table.digest())));
+    return table.summary(merge -> execute(TableTask.survey(source, seed, table.digest()), merge));
   }
 
-  /** Returns the result of each chunk, in their order. */
-  List<byte[]> execute(TableTask task) {
+  /**
+   * Passes on the result of each chunk, in their order, and keeps none for longer than that needs.
+   */
+  void execute(TableTask task, Consumer<byte[]> sink) {
     int chunks = ShardedTable.open(task.source(), task.seed(), null).scan().chunks();
     Map<Integer, byte[]> results = new ConcurrentHashMap<>();
     Queue<Integer> waiting =
@@ -45,8 +48,11 @@ public record TableWorkers(List<Node> nodes) {
     try {
       nodes.forEach(node -> threads.execute(() -> drain(node, task, waiting, results)));
       threads.shutdown();
-      while (!threads.awaitTermination(1, TimeUnit.SECONDS)) {
-        LoadProgress.report(results.size(), chunks);
+      for (int chunk = 0; chunk < chunks; chunk++) {
+        while (!results.containsKey(chunk) && !threads.awaitTermination(1, TimeUnit.SECONDS)) {
+          LoadProgress.report(chunk, chunks);
+        }
+        sink.accept(results.containsKey(chunk) ? results.remove(chunk) : task.execute(chunk, null));
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
@@ -54,9 +60,6 @@ public record TableWorkers(List<Node> nodes) {
     } finally {
       threads.shutdownNow();
     }
-    return IntStream.range(0, chunks)
-        .mapToObj(chunk -> results.computeIfAbsent(chunk, left -> task.execute(left, null)))
-        .toList();
   }
 
   private static void drain(

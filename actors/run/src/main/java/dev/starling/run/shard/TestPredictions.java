@@ -15,6 +15,7 @@ import dev.starling.params.ParameterVector;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -35,7 +36,8 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
 
   /** Has each test row scored once, by one of the workers. */
   public static TestPredictions collect(TableTask task, TableWorkers workers) {
-    List<ByteBuffer> chunks = workers.execute(task).stream().map(ByteBuffer::wrap).toList();
+    List<ByteBuffer> chunks = new ArrayList<>();
+    workers.execute(task, bytes -> chunks.add(ByteBuffer.wrap(bytes)));
     DataSchema schema = task.plan().schema();
     try (Model model = create(task, schema)) {
       int width = model.outputs();

@@ -200,4 +200,28 @@ class ShardedTableTest {
                     List.of("data.source=" + folder, "data.sharded=on", "data.split=sorted")))
         .hasMessageContaining("requires data.split = iid");
   }
+
+  @Test
+  void shouldRefuseAHeldOutFileAmongTheParts() throws IOException {
+    Files.copy(part(0), folder.resolve("sales_Test.csv"));
+
+    assertThatThrownBy(this::table).hasMessageContaining("both training and held-out files");
+  }
+
+  @Test
+  void shouldReadAPartWhoseNameOnlyStartsLikeALicence() throws IOException {
+    Files.move(part(0), folder.resolve("licensed.csv"));
+
+    assertThat(plan().rowsOfClasses()).containsOnly(2000L);
+  }
+
+  @Test
+  void shouldNoticeAChangedCellInTheMiddleOfAFile() throws IOException {
+    String half = "1,a\n".repeat(20_000);
+    Path one = Files.writeString(folder.resolve("one.csv"), "x,y\n" + half + "2,b\n" + half);
+    Path other = Files.writeString(folder.resolve("other.csv"), "x,y\n" + half + "3,b\n" + half);
+
+    assertThat(ShardedTable.open(one.toString(), SEED, null).digest())
+        .isNotEqualTo(ShardedTable.open(other.toString(), SEED, null).digest());
+  }
 }

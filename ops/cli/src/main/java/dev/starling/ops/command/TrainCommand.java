@@ -212,6 +212,12 @@ public final class TrainCommand implements Callable<Integer> {
                     .filter(ClusterStatus.NodeStatus::isReachable)
                     .map(ClusterStatus.NodeStatus::address))
             .survey(source, seed);
+      } else if (!options.isDryRun()) {
+        throw new RunFailedException(
+            "the run cannot start: run "
+                + status.runId()
+                + " is in progress: stop it or wait for it to finish",
+            null);
       }
     } catch (NodeException unreachable) {
       if (!options.isDryRun()) {

@@ -283,11 +283,16 @@ public final class Plots {
   }
 
   private static Double centralised(BaselineSummary bounds) {
-    return bounds == null || bounds.validation() == null ? null : bounds.validation().centralised();
+    return bounds == null || bounds.validation() == null || bounds.shortenedTo() != null
+        ? null
+        : bounds.validation().centralised();
   }
 
   private static Double isolated(BaselineSummary bounds) {
-    return bounds == null || bounds.validation() == null || bounds.validation().isolated() == null
+    return bounds == null
+            || bounds.validation() == null
+            || bounds.validation().isolated() == null
+            || bounds.shortenedTo() != null
         ? null
         : bounds.validation().isolated().median();
   }

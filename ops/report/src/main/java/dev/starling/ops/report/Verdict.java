@@ -89,7 +89,11 @@ record Verdict(Outcome outcome, String headline, String detail) {
 
   private static Verdict ofScores(RunSummary summary) {
     BaselineSummary bounds = summary.bounds();
-    boolean compared = bounds != null && bounds.centralised() != null && bounds.isolated() != null;
+    boolean compared =
+        bounds != null
+            && bounds.centralised() != null
+            && bounds.isolated() != null
+            && bounds.shortenedTo() == null;
     if (summary.accuracy() != null) {
       return compared ? ofAccuracy(summary.accuracy(), bounds) : alone(summary.accuracy());
     }

@@ -72,7 +72,9 @@ final class BaselineStep {
   private Baselines withinLimit(RunAssembly assembly, Outcome outcome) throws InterruptedException {
     long[] updates = budgets(outcome.measured());
     long limit = Math.max(MIN_LIMIT_PER_LEARNER, LIMIT_IN_ALL / updates.length);
-    if (request.config().statesUpdates()
+    // A client's gain compares its model with a baseline of the same length.
+    if (!assembly.partitions().siteNames().isEmpty()
+        || request.config().statesUpdates()
         || Arrays.stream(updates).sum() <= limit * updates.length) {
       return findOrCompute(assembly, outcome, updates);
     }
