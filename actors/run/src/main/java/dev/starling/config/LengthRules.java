@@ -6,6 +6,7 @@ import static dev.starling.keys.Keys.DP_EPSILON;
 import static dev.starling.keys.Keys.EPOCHS;
 import static dev.starling.keys.Keys.LEARNERS;
 import static dev.starling.keys.Keys.MEAN_UPDATES;
+import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.READING;
 import static dev.starling.keys.Keys.STAGES;
@@ -31,6 +32,8 @@ final class LengthRules {
 
   private static final long MIN_DEFAULT_UPDATES = 2000;
   private static final int DEFAULT_EPOCHS = 20;
+  private static final int MIN_STEPS_PER_EPOCH = 2000;
+  private static final int MAX_BATCH = 256;
 
   private static final Choice<Long> FIXED = Choice.of(MIN_DEFAULT_UPDATES, "the default length");
 
@@ -49,16 +52,36 @@ final class LengthRules {
     if (epochs > 0) {
       return ofEpochs(in, epochs).orElse(FIXED);
     }
-    boolean followsData =
-knowsRows && in.get(READING) >= ReadingVersion.V5.number()
-            && in.is(CLOCK, "natural")
-            && (in.data().isTable() || PrimalRules.applies(in));
-    return followsData
+    return followsData(in)
         ? ofEpochs(in, DEFAULT_EPOCHS)
             .filter(choice -> choice.value() > MIN_DEFAULT_UPDATES)
             .orElse(
                 Choice.of(MIN_DEFAULT_UPDATES, "the shortest default, which is 20 epochs or more"))
         : FIXED;
+  }
+
+  private static boolean followsData(Inputs in) {
+    return in.is(PLACEMENT, "shared")
+        && in.get(READING) >= ReadingVersion.V5.number()
+        && in.is(CLOCK, "natural")
+        && (in.data().isTable() || PrimalRules.applies(in));
+  }
+
+  /**
+   * Enlarges Adam's batches if an epoch has steps to spare: a step's fixed cost and its noise both
+   * fall. A number of updates or seconds keeps its meaning, and so the default batch size.
+   */
+  static Choice<Integer> batch(Inputs in) {
+    if (in.stated(UPDATES).isPresent() || !followsData(in) || !in.is(OPTIMIZER, "adam")) {
+      return null;
+    }
+    int batch =
+        Math.min(
+            MAX_BATCH,
+            Integer.highestOneBit(in.data().trainingRows().orElse(0) / MIN_STEPS_PER_EPOCH));
+    return batch > Integer.parseInt(BATCH.defaultText())
+        ? Choice.of(batch, "larger for the epochs of a large training set").announced()
+        : null;
   }
 
   /** Returns empty if the data are unreadable, which the run reports. */

@@ -12,6 +12,7 @@ import static dev.starling.keys.Keys.LEARNERS;
 import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.MIXING;
 import static dev.starling.keys.Keys.MODEL;
+import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.PROTOCOL;
 import static dev.starling.keys.Keys.READING;
@@ -53,7 +54,9 @@ final class RunRules {
           Rule.of(UPDATES, RunRules::updates)
               .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES, MEAN_UPDATES)
               .alsoFor("0"),
-          Rule.of(BATCH, RunRules::batch).reads(DP_EPSILON),
+          Rule.of(BATCH, RunRules::batch)
+              .reads(UPDATES, READING, OPTIMIZER)
+              .reads(PrimalRules.KEYS),
           Rule.of(CLOCK, RunRules::clock),
           Rule.of(EVALUATION, RunRules::evaluation),
           Rule.of(UPDATE_RATE, RunRules::updateRate).reads(CLOCK, DP_EPSILON),
@@ -134,8 +137,11 @@ final class RunRules {
   }
 
   private static Choice<Integer> batch(Inputs in) {
-    if (in.sites().isEmpty() || in.get(DP_EPSILON) > 0) {
+    if (in.get(DP_EPSILON) > 0) {
       return null;
+    }
+    if (in.sites().isEmpty()) {
+      return LengthRules.batch(in);
     }
     SiteConfig.Survey survey = in.sites().get();
     long batch = SITE_EPOCHS * survey.rows() / survey.sites() / SITE_UPDATES;

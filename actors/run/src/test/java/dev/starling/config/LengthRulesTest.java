@@ -35,8 +35,8 @@ class LengthRulesTest {
 
   @Test
   void shouldShareTwentyEpochsAmongTheLearnersDownTo2000UpdatesEach() {
-    assertThat(updates(large, "run.learners=1")).isEqualTo(20 * 140_000 / 32);
-    assertThat(updates(large, "run.learners=4")).isEqualTo(20 * 140_000 / 32 / 4);
+    assertThat(updates(large, "run.learners=1")).isEqualTo(20 * 140_000 / 64);
+    assertThat(updates(large, "run.learners=2")).isEqualTo(20 * 140_000 / 64 / 2);
     assertThat(updates(large, "run.learners=64")).isEqualTo(2000);
   }
 
@@ -67,5 +67,10 @@ class LengthRulesTest {
   void shouldRefuseEpochsIfOnlyTheNodesKnowTheRows() {
     assertThatThrownBy(() -> load("run.epochs=3", "data.placement=local"))
         .hasMessageContaining("set --updates");
+  }
+
+  @Test
+  void shouldKeepTheBatchSizeForANumberOfUpdates() {
+    assertThat(load(large, "run.updates=500").describe().steps().batch()).isEqualTo(32);
   }
 }
