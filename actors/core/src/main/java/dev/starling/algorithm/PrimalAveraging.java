@@ -173,7 +173,9 @@ public final class PrimalAveraging implements AutoCloseable {
         Double.isNaN(startMeanSteps) ? pendingSteps : Math.max(0, meanSteps - startMeanSteps);
     behindSteps = Math.max(-lagSteps(), behindSteps + meanIncrease - pendingSteps);
     double caughtUpSteps = CATCH_UP_PER_BLOCK * Math.max(0, behindSteps);
-    behindSteps -= caughtUpSteps;
+    // A learner that only mixes, as after its last update, gives up its lead so that z follows the
+    // others.
+    behindSteps -= pendingSteps == 0 ? CATCH_UP_PER_BLOCK * behindSteps : caughtUpSteps;
     double elapsedSteps = pendingSteps + caughtUpSteps;
     float blockGain = (float) (gain / rateFactor);
     startMeanSteps = meanSteps;

@@ -10,12 +10,12 @@ import java.util.Objects;
  * @param centralised one learner trained on the pooled data
  * @param isolated the local-only baseline: each learner trained on its own partition without
  *     communication, in learner order
- * @param shortenedTo the updates per learner if they are fewer than those of the run; else null
+ * @param shortenedTo the updates per learner if they are fewer than those of the run; else 0
  */
-public record Baselines(BaselineScore centralised, List<BaselineScore> isolated, Long shortenedTo) {
+public record Baselines(BaselineScore centralised, List<BaselineScore> isolated, long shortenedTo) {
   /** Creates baselines of the run's own length. */
   public Baselines(BaselineScore centralised, List<BaselineScore> isolated) {
-    this(centralised, isolated, null);
+    this(centralised, isolated, 0);
   }
 
   public Baselines {

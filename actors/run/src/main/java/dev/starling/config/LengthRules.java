@@ -10,6 +10,7 @@ import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.READING;
 import static dev.starling.keys.Keys.STAGES;
+import static dev.starling.keys.Keys.STEP_SIZE;
 import static dev.starling.keys.Keys.TAU;
 import static dev.starling.keys.Keys.UPDATES;
 
@@ -69,10 +70,10 @@ final class LengthRules {
 
   /**
    * Enlarges Adam's batches if an epoch has steps to spare: a step's fixed cost and its noise both
-   * fall. A number of updates or seconds keeps its meaning, and so the default batch size.
+   * fall. A stated learning rate was chosen for the default batch size, and keeps it.
    */
   static Choice<Integer> batch(Inputs in) {
-    if (in.stated(UPDATES).isPresent() || !followsData(in) || !in.is(OPTIMIZER, "adam")) {
+    if (in.stated(STEP_SIZE).isPresent() || !followsData(in) || !in.is(OPTIMIZER, "adam")) {
       return null;
     }
     int batch =

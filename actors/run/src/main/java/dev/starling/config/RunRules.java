@@ -20,6 +20,7 @@ import static dev.starling.keys.Keys.SCHEMA;
 import static dev.starling.keys.Keys.SOURCE;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STAGES;
+import static dev.starling.keys.Keys.STEP_SIZE;
 import static dev.starling.keys.Keys.TAU;
 import static dev.starling.keys.Keys.UPDATES;
 import static dev.starling.keys.Keys.UPDATE_RATE;
@@ -55,7 +56,7 @@ final class RunRules {
               .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES, MEAN_UPDATES)
               .alsoFor("0"),
           Rule.of(BATCH, RunRules::batch)
-              .reads(UPDATES, READING, OPTIMIZER)
+              .reads(STEP_SIZE, READING, OPTIMIZER)
               .reads(PrimalRules.KEYS),
           Rule.of(CLOCK, RunRules::clock),
           Rule.of(EVALUATION, RunRules::evaluation),

@@ -316,7 +316,7 @@ public final class Keys {
           .help(
               "Batch size: samples per mini-batch.",
               "Small batches give noisy gradients; large ones give fewer steps in the same"
-                  + " time. If this key and run.updates are unset, adam on a table takes 64, 128 or 256 from 128,000, 256,000 or 512,000 training rows on.");
+                  + " time. If this key and steps.size are unset, adam on a table takes 64, 128 or 256 from 128,000, 256,000 or 512,000 training rows on.");
 
   public static final Key<String> OPTIMIZER =
       choice("steps.optimizer", "auto", "sgd", "momentum", "adam")

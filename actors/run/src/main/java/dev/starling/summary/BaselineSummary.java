@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
  * @param isolated local-only training with the same learners, seeds and batches
  * @param measure {@code accuracy} or {@code loss}; null means the same measure as the run itself
  * @param validation null in the summaries of earlier versions
- * @param shortenedTo see {@link Baselines#shortenedTo}
+ * @param shortenedTo see {@link Baselines#shortenedTo}; null in place of 0
  */
 public record BaselineSummary(
     Double centralised, Spread isolated, String measure, Validation validation, Long shortenedTo) {
@@ -54,7 +54,7 @@ public record BaselineSummary(
                     .map(BaselineScore::validation)
                     .mapToDouble(figure)
                     .toArray()))
-        .after(bounds.shortenedTo());
+        .after(bounds.shortenedTo() == 0 ? null : bounds.shortenedTo());
   }
 
   private BaselineSummary after(Long updates) {

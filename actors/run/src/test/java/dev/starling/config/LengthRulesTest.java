@@ -70,7 +70,8 @@ class LengthRulesTest {
   }
 
   @Test
-  void shouldKeepTheBatchSizeForANumberOfUpdates() {
-    assertThat(load(large, "run.updates=500").describe().steps().batch()).isEqualTo(32);
+  void shouldKeepTheBatchSizeForAStatedLearningRate() {
+    assertThat(load(large, "steps.size=0.003", "steps.optimizer=adam").describe().steps().batch())
+        .isEqualTo(32);
   }
 }

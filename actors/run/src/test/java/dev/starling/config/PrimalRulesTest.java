@@ -26,8 +26,8 @@ class PrimalRulesTest {
     assertThat(run.gossip().control().savesCpu()).isTrue();
     assertThat(run.clock().lead()).isZero();
     assertThat(run.limits().areUpdatesShared()).isTrue();
-    assertThat(run.steps().optimizer())
-        .isEqualTo(config("run.learners=1").describe().steps().optimizer());
+    assertThat(config("run.updates=2000").describe().steps().optimizer())
+        .isEqualTo(config("run.learners=1 run.updates=2000").describe().steps().optimizer());
     assertThat(config("").warnings()).isEmpty();
   }
 

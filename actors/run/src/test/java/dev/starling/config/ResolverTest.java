@@ -230,7 +230,7 @@ class ResolverTest {
                 .filter(
                     key -> key.defaultText().equals(Key.AUTO) && !Resolver.RULES.containsKey(key)))
         .containsExactlyInAnyOrder(
-            Keys.HEADER, Keys.LANES, Keys.AERON_DIRECTORY, Keys.OUTPUT_DIRECTORY);
+            Keys.HEADER, Keys.SHARDED, Keys.LANES, Keys.AERON_DIRECTORY, Keys.OUTPUT_DIRECTORY);
   }
 
   @Test

@@ -210,6 +210,8 @@ class RunConfigTest {
               learners = 16
               seed = 7
               updates = auto
+              epochs = 0
+              mean-updates = 2000
               seconds = 0
               until = ""
               patience = 0
@@ -240,6 +242,7 @@ class RunConfigTest {
               reading = 5
               split = "dirichlet:0.1"
               placement = "shared"
+              sharded = "auto"
             }
             """)
         .contains("  speeds = [1.0]\n")

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * Runs on several real nodes, which share a real media driver process, submitted from outside: with
  * nodes that stay, come and go.
  */
+@Tag("system")
 class RunOverNodesTest {
   private static final int LEARNERS = 9;
 
@@ -72,7 +73,6 @@ class RunOverNodesTest {
   }
 
   @Test
-  @Tag("system")
   void shouldGoOnWhenTheNodeOfItsCoordinatorLeaves() throws Exception {
     try (ClusterNode first = TestRun.startStanding(cluster, "first");
         ClusterNode second = TestRun.startStanding(cluster, "second", first);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs over real nodes, each of which trains on data that it alone has. */
+@Tag("system")
 class RunOverOwnDataTest {
   private static final int LEARNERS = 7;
 
@@ -67,7 +68,6 @@ class RunOverOwnDataTest {
    * Alone on one class a learner answers that class: had it read a row of another, it would not.
    */
   @Test
-  @Tag("system")
   void shouldNeverReadTheDataOfAnotherNode() {
     try (ClusterNode first = nodeOver(OwnDataFiles.ofClass(place, "three", 3), "three");
         ClusterNode second = nodeOver(OwnDataFiles.ofClass(place, "eight", 8), "eight", first);
@@ -84,7 +84,6 @@ class RunOverOwnDataTest {
   }
 
   @Test
-  @Tag("system")
   void shouldGoOnWithoutTheLearnersOfANodeThatHasGoneWithItsData() throws Exception {
     try (ClusterNode first = node("a");
         ClusterNode second = node("b", first);
@@ -110,7 +109,6 @@ class RunOverOwnDataTest {
   }
 
   @Test
-  @Tag("system")
   void shouldTakeBackTheLearnersOfANodeThatReturnsWithItsData() throws Exception {
     Path itsData = cutOf("c");
     try (ClusterNode first = node("a");

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.learning.exchange.FakeMachines.Member;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Properties of the paired exchange between random machines, whose parameters are in [−1, 1]. */
+@Tag("compute")
 class MachineExchangeTest {
   /** Rounding errors of float32, summed over all moves. */
   private static final double ROUNDING = 1e-5;

@@ -18,12 +18,14 @@ import dev.starling.topology.Topology;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Algorithms in rounds while frames are lost, doubled and delayed at random, over all algorithms
  * and many graphs: the models come out as if nothing had happened.
  */
+@Tag("compute")
 class RoundsChaosTest {
   static final int SCHEDULES = 1_000;
   private static final int PARAMETERS = 9;
