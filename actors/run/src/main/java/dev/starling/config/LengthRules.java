@@ -12,7 +12,6 @@ import static dev.starling.keys.Keys.READING;
 import static dev.starling.keys.Keys.STAGES;
 import static dev.starling.keys.Keys.STEP_SIZE;
 import static dev.starling.keys.Keys.TAU;
-import static dev.starling.keys.Keys.UPDATES;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.config.Resolver.Inputs;
@@ -28,7 +27,7 @@ import java.util.Optional;
 final class LengthRules {
   static final Rule<Long> RULE =
       Rule.of(MEAN_UPDATES, LengthRules::meanUpdates)
-          .reads(UPDATES, EPOCHS, LEARNERS, BATCH, TAU, READING)
+          .reads(EPOCHS, LEARNERS, BATCH, TAU, READING)
           .reads(PrimalRules.KEYS);
 
   private static final long MIN_DEFAULT_UPDATES = 2000;
@@ -47,7 +46,7 @@ final class LengthRules {
       throw new IllegalArgumentException(
           "run.epochs cannot be used with sites, data.placement = local or DP-SGD; set --updates");
     }
-    if (in.sites().isPresent() || in.get(DP_EPSILON) > 0 || in.stated(UPDATES).isPresent()) {
+    if (in.sites().isPresent() || in.get(DP_EPSILON) > 0) {
       return null;
     }
     if (epochs > 0) {
