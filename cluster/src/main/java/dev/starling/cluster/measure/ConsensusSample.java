@@ -52,15 +52,15 @@ public final class ConsensusSample {
   }
 
   private int[] sample(int length) {
-    int[] all = new int[length];
-    Arrays.setAll(all, i -> i);
-    if (parameters <= MOST_PARAMETERS) {
-      return all;
+    int count = (int) Math.min(length, Math.ceil((double) MOST_PARAMETERS * length / parameters));
+    RandomStream random = RandomStream.named(seed, "consensus-sample", 0);
+    int[] drawn = new int[count];
+    // One index from each of count equal ranges, so that the cost does not grow with the model.
+    for (int i = 0; i < count; i++) {
+      int from = (int) ((long) i * length / count);
+      int to = (int) ((i + 1L) * length / count);
+      drawn[i] = from + random.nextInt(to - from);
     }
-    RandomStream.named(seed, "consensus-sample", 0).shuffle(all);
-    int[] drawn =
-        Arrays.copyOf(all, (int) Math.ceil((double) MOST_PARAMETERS * length / parameters));
-    Arrays.sort(drawn);
     return drawn;
   }
 }
