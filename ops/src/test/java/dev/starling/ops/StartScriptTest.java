@@ -42,14 +42,14 @@ class StartScriptTest {
   @Test
   void shouldRaiseTheCompilersThresholdsAsOnWindowsAndLetTheUserOverrideThem() throws Exception {
     List<String> thresholds =
-        Pattern.compile("-XX:Tier4\\w+=\\d+")
+        Pattern.compile("-XX:Tier[34]\\w+=\\d+")
             .matcher(Files.readString(Path.of("bin", "starling.cmd")))
             .results()
             .map(MatchResult::group)
             .toList();
     String own = "-XX:Tier4BackEdgeThreshold=7";
 
-    assertThat(thresholds).hasSize(4);
+    assertThat(thresholds).hasSize(7);
     assertThat(start(Map.of("STARLING_JAVA_OPTS", own), "node"))
         .containsSubsequence(String.join(" ", thresholds), own);
   }

@@ -64,7 +64,10 @@ public final class ExchangeController implements NodeController {
   /** Share of the time with an exchange in progress above which the link limits the rate. */
   private static final double SATURATED = 0.8;
 
-  /** That share below which 32 bits are tried, which take up to four times as long as 8. */
+  /**
+   * That share below which 32 bits are tried, which take up to four times as long as 8. Cheap
+   * gossip stays at 8, which halves the work of the media driver.
+   */
   private static final double AMPLE = 0.15;
 
   private static final int MIN_BITS = 8;
@@ -209,7 +212,7 @@ public final class ExchangeController implements NodeController {
     if (choosesBits && measured.exchanges() > 0) {
       double load = exchangeRate * exchangeSeconds;
       double nsPerByte = NS_PER_SECOND * exchangeSeconds / modelBytes.applyAsDouble(bits);
-      if (!quantization.savesTime(nsPerByte) || load < AMPLE) {
+      if (!quantization.savesTime(nsPerByte) || (load < AMPLE && !settings.savesCpu())) {
         bits = Float.SIZE;
       } else if (load > SATURATED) {
         bits = MIN_BITS;

@@ -3,8 +3,6 @@ package dev.starling.cluster.aeron;
 import dev.starling.cluster.aeron.tcp.TcpTransport;
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.status.SystemCounterDescriptor;
-import io.aeron.driver.status.SystemCounters;
 import io.aeron.status.HeartbeatTimestamp;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -167,7 +165,7 @@ public final class DriverProcess {
             ? DriverWait.savingCpu()
             : new DriverWait(
                 termBytes,
-                () -> hasPackets(context.systemCounters()),
+                new DriverTraffic(counter -> context.systemCounters().get(counter).get()),
                 new DriverWorkTime(context),
                 SystemNanoClock.INSTANCE),
         SystemNanoClock.INSTANCE);
@@ -196,11 +194,6 @@ public final class DriverProcess {
         .nakUnicastDelayNs(NAK_DELAY_NS)
         .nakUnicastRetryDelayRatio(MAX_QUEUE_NS / NAK_DELAY_NS)
         .retransmitUnicastLingerNs(MAX_QUEUE_NS);
-  }
-
-  private static boolean hasPackets(SystemCounters counted) {
-    return counted.get(SystemCounterDescriptor.BYTES_SENT).get() > 0
-        || counted.get(SystemCounterDescriptor.BYTES_RECEIVED).get() > 0;
   }
 
   private static void joinUninterrupted(Thread main) {

@@ -2,7 +2,6 @@ package dev.starling.cluster.aeron;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -11,7 +10,8 @@ import org.agrona.concurrent.NanoClock;
 /**
  * The idle strategy of a media driver in its own process. Each wake-up takes a core from a lane, so
  * the driver never spins, and parks for a quarter of the time since its last work. Frequent gossip
- * thus keeps its low latency, and rare gossip costs few wake-ups.
+ * thus keeps its low latency, and rare gossip costs few wake-ups. Heartbeats and status messages,
+ * of which an idle link has 30 per second, do not count as work.
  *
  * <p>IPC frames do not pass through the driver: it only has to advance the publication limit before
  * a sender fills half a term. That time is the shortest park until a packet has gone to or come
@@ -23,8 +23,8 @@ final class DriverWait implements IdleStrategy {
   /** Linux adds its timer slack of 50 µs. */
   private static final long MIN_PARK_NS = TimeUnit.MICROSECONDS.toNanos(1);
 
-  /** Half of the time for which a TCP socket's queue keeps its link busy. */
-  private static final long MAX_PARK_NS = TimeUnit.MILLISECONDS.toNanos(2);
+  /** The time for which a TCP socket's queue keeps its link busy. */
+  private static final long MAX_PARK_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
   /**
    * An upper bound on a lane's write rate. Streams whose terms were shortened for lack of space may
@@ -35,10 +35,10 @@ final class DriverWait implements IdleStrategy {
   /** A UDP window of 128 KiB per round trip of four such parks is about 1 Gbit/s. */
   private static final long SAVING_PARK_NS = TimeUnit.MICROSECONDS.toNanos(250);
 
-  private static final long HELPER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(8);
+  private static final long HELPER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(32);
 
   private final long fillNs;
-  private final BooleanSupplier hasPackets;
+  private final DriverTraffic traffic;
   private final NanoClock clock;
   private final LongConsumer workTime;
   private long workedNs;
@@ -47,12 +47,11 @@ final class DriverWait implements IdleStrategy {
   /**
    * Creates the strategy for a driver with this term length.
    *
-   * @param hasPackets whether the driver has ever sent or received a packet
    * @param workTime receives the nanoseconds of each duty cycle with work
    */
-  DriverWait(int termBytes, BooleanSupplier hasPackets, LongConsumer workTime, NanoClock clock) {
+  DriverWait(int termBytes, DriverTraffic traffic, LongConsumer workTime, NanoClock clock) {
     fillNs = termBytes / 2 / BYTES_PER_NS;
-    this.hasPackets = hasPackets;
+    this.traffic = traffic;
     this.workTime = workTime;
     this.clock = clock;
     workedNs = clock.nanoTime();
@@ -64,7 +63,7 @@ final class DriverWait implements IdleStrategy {
    * opened or closed and would by default wake every millisecond.
    */
   static IdleStrategy ofHelper() {
-    return new BackoffIdleStrategy(0, 0, HELPER_PARK_NS / 16, HELPER_PARK_NS);
+    return new BackoffIdleStrategy(0, 0, HELPER_PARK_NS / 64, HELPER_PARK_NS);
   }
 
   /** Creates a strategy that trades latency for fewer wake-ups. */
@@ -75,9 +74,12 @@ final class DriverWait implements IdleStrategy {
   @Override
   public void idle(int workCount) {
     if (workCount > 0) {
-      reset();
-      workTime.accept(workedNs - cycleStartNs);
-      cycleStartNs = workedNs;
+      long nowNs = clock.nanoTime();
+      if (!traffic.pollOnlyKeepAlives()) {
+        workedNs = nowNs;
+      }
+      workTime.accept(nowNs - cycleStartNs);
+      cycleStartNs = nowNs;
     } else {
       idle();
     }
@@ -92,7 +94,7 @@ final class DriverWait implements IdleStrategy {
   /** Returns how long to park now. */
   long parkNs() {
     long bySilenceNs = Math.min(MAX_PARK_NS, (clock.nanoTime() - workedNs) / SILENCE_PER_PARK);
-    return Math.max(hasPackets.getAsBoolean() ? MIN_PARK_NS : fillNs, bySilenceNs);
+    return Math.max(traffic.hasPackets() ? MIN_PARK_NS : fillNs, bySilenceNs);
   }
 
   @Override

@@ -283,10 +283,13 @@ public final class SharedDriver extends NodeDriver {
     List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", DEAF_TO_THE_TERMINAL, "sh"));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(argument -> argument.startsWith("--") || argument.startsWith("-XX:Tier4"))
+        .filter(argument -> argument.startsWith("--"))
         .forEach(command::add);
     Optional.ofNullable(System.getProperty(JAVA_OPTION)).ifPresent(command::add);
     command.addAll(List.of("-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
+    // The driver's time goes to system calls and copies. Code that waits for C2 runs slower,
+    // because it collects profiles.
+    command.add("-XX:TieredStopAtLevel=1");
     command.add(DriverProcess.class.getName());
     command.add(directory());
     command.add(Integer.toString(termBytes));

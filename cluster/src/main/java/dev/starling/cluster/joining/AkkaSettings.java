@@ -26,7 +26,13 @@ public final class AkkaSettings {
       String host, int port, Optional<TlsSettings> tls, Config overrides) {
     // Registering Akka's Flight Recorder events takes a tenth of a client's start.
     Map<String, Object> own =
-        Map.of("akka.actor.provider", "remote", "akka.java-flight-recorder.enabled", false);
+        Map.of(
+            "akka.actor.provider",
+            "remote",
+            "akka.java-flight-recorder.enabled",
+            false,
+            "akka.scheduler.tick-duration",
+            "50ms");
     return of(host, port, own, tls, overrides);
   }
 

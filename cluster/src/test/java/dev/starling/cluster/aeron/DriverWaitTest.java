@@ -2,6 +2,9 @@ package dev.starling.cluster.aeron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aeron.driver.status.SystemCounterDescriptor;
+import java.util.EnumMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DriverWaitTest {
@@ -11,16 +14,21 @@ class DriverWaitTest {
 
   private long nowNs;
   private long workNs;
-  private boolean hasPackets = true;
+  private final Map<SystemCounterDescriptor, Long> counters =
+      new EnumMap<>(Map.of(SystemCounterDescriptor.BYTES_SENT, 1000L));
   private final DriverWait wait =
-      new DriverWait(TERM_BYTES, () -> hasPackets, ns -> workNs += ns, () -> nowNs);
+      new DriverWait(
+          TERM_BYTES,
+          new DriverTraffic(counter -> counters.getOrDefault(counter, 0L)),
+          ns -> workNs += ns,
+          () -> nowNs);
 
   @Test
-  void shouldDelayAFrameByAQuarterOfTheSilenceAndTwoMillisecondsAtMost() {
+  void shouldDelayAFrameByAQuarterOfTheSilenceAndFourMillisecondsAtMost() {
     nowNs = 400_000;
     assertThat(wait.parkNs()).isEqualTo(100_000);
     nowNs = SECOND_NS;
-    assertThat(wait.parkNs()).isEqualTo(2_000_000);
+    assertThat(wait.parkNs()).isEqualTo(4_000_000);
   }
 
   @Test
@@ -41,7 +49,7 @@ class DriverWaitTest {
 
   @Test
   void shouldParkWhileALaneFillsHalfATermIfAllNodesAreLocal() {
-    hasPackets = false;
+    counters.clear();
     assertThat(wait.parkNs()).isBetween(500_000L, 1_000_000L);
   }
 
@@ -57,5 +65,22 @@ class DriverWaitTest {
     wait.idle(0);
 
     assertThat(workNs).isEqualTo(35);
+  }
+
+  @Test
+  void shouldStayParkedAfterAHeartbeatButNotAfterDataBesideIt() {
+    wait.idle(1000);
+    nowNs = SECOND_NS;
+    counters.put(SystemCounterDescriptor.HEARTBEATS_SENT, 1L);
+    counters.put(SystemCounterDescriptor.BYTES_SENT, 1032L);
+    wait.idle(32);
+
+    assertThat(wait.parkNs()).isEqualTo(4_000_000);
+
+    counters.put(SystemCounterDescriptor.STATUS_MESSAGES_SENT, 1L);
+    counters.put(SystemCounterDescriptor.BYTES_RECEIVED, 64L);
+    wait.idle(65);
+
+    assertThat(wait.parkNs()).isLessThan(TIMER_SLACK_NS);
   }
 }

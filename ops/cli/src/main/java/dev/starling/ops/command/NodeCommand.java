@@ -16,6 +16,7 @@ import dev.starling.keys.Keys;
 import dev.starling.ops.launch.LogLevels;
 import dev.starling.ops.launch.ParentWatch;
 import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.nodes.JitWarmUp;
 import dev.starling.ops.nodes.JoinList;
 import dev.starling.ops.nodes.LaneCount;
 import dev.starling.ops.nodes.LocalAddress;
@@ -260,6 +261,10 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   private int run(NodeSettings settings) throws InterruptedException {
+    // The run of a child process is already waiting.
+    if (!endsWithInput) {
+      JitWarmUp.run();
+    }
     try (TimelineOutput output =
         TimelineOutput.ofLanes(console, timeline.file(Path.of("")), settings.name())) {
       return run(settings, output.timeline());

@@ -1,0 +1,55 @@
+package dev.starling.ops.nodes;
+
+import dev.starling.config.RunConfig;
+import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
+import dev.starling.sim.VirtualOptionsReader;
+import dev.starling.sim.VirtualOutcome;
+import dev.starling.sim.VirtualRun;
+import dev.starling.sim.VirtualRunListener;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Simulates a short run before a node joins its cluster, so that the JIT compiler has compiled the
+ * loops over a model. Otherwise the compiler shares the cores with the first seconds of the node's
+ * first run.
+ */
+public final class JitWarmUp {
+  /** Two machines, so that models are also quantized, sent and mixed. */
+  private static final List<String> RUN =
+      List.of(
+          "data.source=digits",
+          "data.split=iid",
+          "run.model=mlp:128,128",
+          "run.learners=2",
+          "run.updates=200",
+          "run.seed=1",
+          "algorithm.name=primal-gossip",
+          "steps.optimizer=adam",
+          "steps.weight-decay=0.01",
+          "machines.count=2",
+          "machines.cores=1",
+          "machines.bandwidth=[1e7]");
+
+  private JitWarmUp() {}
+
+  /** Blocks for about two seconds, unless the JVM runs without its optimizing compiler. */
+  public static void run() {
+    if (!ManagementFactory.getRuntimeMXBean()
+        .getInputArguments()
+        .contains("-XX:TieredStopAtLevel=1")) {
+      simulate();
+    }
+  }
+
+  static VirtualOutcome simulate() {
+    RunConfig config = RunConfig.load(Optional.empty(), RUN);
+    RunDescription run = config.describe("warm-up");
+    return VirtualRun.run(
+        RunAssembly.open(run),
+        VirtualOptionsReader.read(config.virtual(), run),
+        VirtualRunListener.NONE);
+  }
+}
