@@ -66,7 +66,7 @@ public final class ExchangeController implements NodeController {
 
   /**
    * That share below which 32 bits are tried, which take up to four times as long as 8. Cheap
-   * gossip stays at 8, which halves the work of the media driver.
+   * gossip does not use that room, because more bytes cost the media driver more CPU time.
    */
   private static final double AMPLE = 0.15;
 

@@ -130,6 +130,14 @@ class ExchangeControllerTest {
         .isBetween(0.04, 0.06);
   }
 
+  @Test
+  void shouldKeepCheapGossipQuantizedOnALinkWithAmpleRoom() {
+    ExchangeController controller =
+        placed(ControlSettings.ofExchange(true, 1000, UNBOUNDED), PARAMETERS, 2, 1);
+
+    assertThat(settle(controller, 0.01, 1).bits()).isEqualTo(8);
+  }
+
   /**
    * Repeats one period until the moving averages have settled.
    *

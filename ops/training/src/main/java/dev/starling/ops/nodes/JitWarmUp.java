@@ -10,6 +10,7 @@ import dev.starling.sim.VirtualRunListener;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /**
  * Simulates a short run before a node joins its cluster, so that the JIT compiler has compiled the
@@ -40,7 +41,12 @@ public final class JitWarmUp {
     if (!ManagementFactory.getRuntimeMXBean()
         .getInputArguments()
         .contains("-XX:TieredStopAtLevel=1")) {
-      simulate();
+      try {
+        simulate();
+      } catch (RuntimeException | LinkageError fault) {
+        LoggerFactory.getLogger(JitWarmUp.class)
+            .warn("the node starts without its warm-up: {}", fault.toString());
+      }
     }
   }
 
