@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  * an order in which no test has to wait for a link to return to TCP.
  */
 @Tag("system")
-@Tag("concurrent")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LanTransportTest {
   private static final int BLOCKED = 3;
