@@ -10,8 +10,8 @@ import org.agrona.concurrent.NanoClock;
 /**
  * The idle strategy of a media driver in its own process. Each wake-up takes a core from a lane, so
  * the driver never spins, and parks for a quarter of the time since its last work. Frequent gossip
- * thus keeps its low latency, and rare gossip costs few wake-ups. Heartbeats and status messages,
- * of which an idle link has 30 per second, do not count as work.
+ * thus keeps its low latency, and rare gossip costs few wake-ups. Heartbeats and status messages do
+ * not count as work.
  *
  * <p>IPC frames do not pass through the driver: it only has to advance the publication limit before
  * a sender fills half a term. That time is the shortest park until a packet has gone to or come
@@ -23,8 +23,8 @@ final class DriverWait implements IdleStrategy {
   /** Linux adds its timer slack of 50 µs. */
   private static final long MIN_PARK_NS = TimeUnit.MICROSECONDS.toNanos(1);
 
-  /** The time for which a TCP socket's queue keeps its link busy. */
-  private static final long MAX_PARK_NS = TimeUnit.MILLISECONDS.toNanos(4);
+  /** Half of the time for which a TCP socket's queue keeps its link busy. */
+  private static final long MAX_PARK_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
   /**
    * An upper bound on a lane's write rate. Streams whose terms were shortened for lack of space may

@@ -24,11 +24,11 @@ class DriverWaitTest {
           () -> nowNs);
 
   @Test
-  void shouldDelayAFrameByAQuarterOfTheSilenceAndFourMillisecondsAtMost() {
+  void shouldDelayAFrameByAQuarterOfTheSilenceAndTwoMillisecondsAtMost() {
     nowNs = 400_000;
     assertThat(wait.parkNs()).isEqualTo(100_000);
     nowNs = SECOND_NS;
-    assertThat(wait.parkNs()).isEqualTo(4_000_000);
+    assertThat(wait.parkNs()).isEqualTo(2_000_000);
   }
 
   @Test
@@ -75,7 +75,7 @@ class DriverWaitTest {
     counters.put(SystemCounterDescriptor.BYTES_SENT, 1032L);
     wait.idle(32);
 
-    assertThat(wait.parkNs()).isEqualTo(4_000_000);
+    assertThat(wait.parkNs()).isEqualTo(2_000_000);
 
     counters.put(SystemCounterDescriptor.STATUS_MESSAGES_SENT, 1L);
     counters.put(SystemCounterDescriptor.BYTES_RECEIVED, 64L);
