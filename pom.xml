@@ -33,7 +33,7 @@
     <test.processes>2</test.processes>
     <!-- Half of the CPU time where nodes start often and compute little; processes that such tests start take them
          over. Long computations need the slower compiler. -->
-    <short.lived.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=10000</short.lived.jvm.flags>
+    <short.lived.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</short.lived.jvm.flags>
     <!-- Two JVMs share the cores, which leaves none for a concurrent collector. -->
     <test.jvm.flags>-XX:+UseSerialGC -Xms512m</test.jvm.flags>
     <!-- Bytecode verification slows every start. The tests of the archive and the wheel keep it. -->
