@@ -36,7 +36,10 @@ public final class JitWarmUp {
 
   private JitWarmUp() {}
 
-  /** Blocks for about two seconds, unless the JVM runs without its optimizing compiler. */
+  /**
+   * Blocks until the simulation has ended. Does nothing if the JVM runs without its optimizing
+   * compiler.
+   */
   public static void run() {
     if (!ManagementFactory.getRuntimeMXBean()
         .getInputArguments()
