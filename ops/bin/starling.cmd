@@ -36,7 +36,7 @@ set "_flags=%_flags% -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThr
 set "_flags=%_flags% -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000"
 set "_flags=%_flags% -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.
-set "_flags=%_flags% -XX:MetaspaceSize=128m"
+set "_flags=%_flags% -XX:MetaspaceSize=128m -Dsun.reflect.inflationThreshold=2000"
 
 rem Java fails to start if two garbage collectors are selected. Delayed expansion copes with quotes in the options,
 rem but would remove exclamation marks from the arguments.

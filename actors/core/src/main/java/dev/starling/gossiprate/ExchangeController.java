@@ -237,10 +237,10 @@ public final class ExchangeController implements NodeController {
     double cost = gossipedModels > 0 ? gossipSteps / gossipedModels : Double.NaN;
     double gossipPerStepTime = modelsPerUpdate * cost;
     // A time limit or early stopping may end the run at any step t. Gossip that costs c steps per
-    // update has then taken the share c/τ, and the share τ/t is unmixed. τ = √(c·t) minimises the
-    // sum.
+    // update has then taken the share c/τ, and the share τ/t is unmixed, which loses about half of
+    // its worth. τ = √(2·c·t) minimises the sum.
     double longest =
-        Math.min(settings.maxUpdateLength(), Math.sqrt(gossipPerStepTime * updatesPerLearner));
+        Math.min(settings.maxUpdateLength(), Math.sqrt(2 * gossipPerStepTime * updatesPerLearner));
     double cheap = Math.min(longest, gossipPerStepTime / CHEAP_GOSSIP_PER_STEP_TIME);
     // However short the run, gossip must leave half of the time to training.
     return Math.max(cheap, gossipPerStepTime);

@@ -58,17 +58,43 @@ public final class AdamKernel {
       float epsilon) {
     int length = thetaVector.length();
     for (int from = 0; from < length; from += BLOCK) {
-      int count = Math.min(BLOCK, length - from);
-      thetaVector.copyTo(from, theta, 0, count);
-      gradientVector.copyTo(from, gradient, 0, count);
-      meanVector.copyTo(from, mean, 0, count);
-      squareVector.copyTo(from, square, 0, count);
-      average(count);
-      move(count, keep, size, rootFactor, epsilon);
-      thetaVector.copyFrom(from, theta, 0, count);
-      meanVector.copyFrom(from, mean, 0, count);
-      squareVector.copyFrom(from, square, 0, count);
+      stepBlock(
+          from,
+          thetaVector,
+          gradientVector,
+          meanVector,
+          squareVector,
+          keep,
+          size,
+          rootFactor,
+          epsilon);
     }
+  }
+
+  /**
+   * A method of its own, so that the JIT compiles the block once, and not again with the outer
+   * loop.
+   */
+  private void stepBlock(
+      int from,
+      ParameterVector thetaVector,
+      ParameterVector gradientVector,
+      ParameterVector meanVector,
+      ParameterVector squareVector,
+      float keep,
+      float size,
+      float rootFactor,
+      float epsilon) {
+    int count = Math.min(BLOCK, thetaVector.length() - from);
+    thetaVector.copyTo(from, theta, 0, count);
+    gradientVector.copyTo(from, gradient, 0, count);
+    meanVector.copyTo(from, mean, 0, count);
+    squareVector.copyTo(from, square, 0, count);
+    average(count);
+    move(count, keep, size, rootFactor, epsilon);
+    thetaVector.copyFrom(from, theta, 0, count);
+    meanVector.copyFrom(from, mean, 0, count);
+    squareVector.copyFrom(from, square, 0, count);
   }
 
   private void average(int count) {

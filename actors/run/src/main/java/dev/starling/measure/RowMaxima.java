@@ -30,11 +30,29 @@ public record RowMaxima(long stride, long[] rows, long[] pairs, long[] allPairs,
    * Returns a copy with the row added, if the stride selects it. Takes ownership of {@code fresh}.
    */
   RowMaxima with(long row, long itsPairs, long itsAllPairs, int[] fresh) {
-    return row % stride != 0
-        ? this
-        : plus(
-            new RowMaxima(
-                stride, new long[] {row}, new long[] {itsPairs}, new long[] {itsAllPairs}, fresh));
+    if (row % stride != 0) {
+      return this;
+    }
+    if (rows.length == 0 || row <= rows[rows.length - 1] || rows.length >= mostRows(fresh.length)) {
+      return plus(
+          new RowMaxima(
+              stride, new long[] {row}, new long[] {itsPairs}, new long[] {itsAllPairs}, fresh));
+    }
+    // The usual case needs no merge, which would rebuild every row.
+    int[] longer = Arrays.copyOf(maxima, maxima.length + fresh.length);
+    System.arraycopy(fresh, 0, longer, maxima.length, fresh.length);
+    return new RowMaxima(
+        stride,
+        appended(rows, row),
+        appended(pairs, itsPairs),
+        appended(allPairs, itsAllPairs),
+        longer);
+  }
+
+  private static long[] appended(long[] values, long last) {
+    long[] longer = Arrays.copyOf(values, values.length + 1);
+    longer[values.length] = last;
+    return longer;
   }
 
   /** Merges two reports. */

@@ -249,6 +249,14 @@ public final class DataPlane implements AutoCloseable {
     return streams.driverWorkNs();
   }
 
+  /**
+   * Lets a media driver in its own process delay frames, which saves wake-ups. Holds only while it
+   * is repeated several times a second. Must be called in a lane's duty cycle.
+   */
+  public void tolerateDelay(long delayNs) {
+    streams.tolerateDelay(delayNs);
+  }
+
   /** Returns the tracker of which lanes are inside a duty cycle. */
   public LaneGates gates() {
     return gates;

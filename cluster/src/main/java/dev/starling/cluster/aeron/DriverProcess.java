@@ -42,13 +42,14 @@ public final class DriverProcess {
   private final MediaDriver driver;
   private final CountersReader counters;
   private final Object cncKey;
+  private final DelayTolerance tolerance = new DelayTolerance();
 
   private DriverProcess(
       Path directory, int termBytes, int mtuBytes, boolean savesCpu, NanoClock clock)
       throws IOException {
     this.directory = directory;
     this.clock = clock;
-    MediaDriver.Context context = context(directory, termBytes, mtuBytes, savesCpu);
+    MediaDriver.Context context = context(directory, termBytes, mtuBytes, savesCpu, tolerance);
     driver = MediaDriver.launch(context);
     counters = new CountersReader(context.countersMetaDataBuffer(), context.countersValuesBuffer());
     cncKey = keyOfCnc();
@@ -88,6 +89,7 @@ public final class DriverProcess {
     boolean ended = false;
     while (!ended) {
       idle.idle();
+      tolerance.refresh(counters);
       if (hasClients()) {
         lonelySinceNs = clock.nanoTime();
         timeoutNs = LAST_CLIENT_NS;
@@ -150,11 +152,12 @@ public final class DriverProcess {
 
   static MediaDriver.Context context(Path directory, int termBytes, int mtuBytes)
       throws IOException {
-    return context(directory, termBytes, mtuBytes, false);
+    return context(directory, termBytes, mtuBytes, false, new DelayTolerance());
   }
 
   private static MediaDriver.Context context(
-      Path directory, int termBytes, int mtuBytes, boolean savesCpu) throws IOException {
+      Path directory, int termBytes, int mtuBytes, boolean savesCpu, DelayTolerance tolerance)
+      throws IOException {
     int socketBytes = SocketBuffers.receiveBytes();
     // Aeron caps both windows at half the term length of each stream.
     UdpWindows windows = UdpWindows.of(mtuBytes, socketBytes, TransportBudget.TERM_BYTES);
@@ -167,6 +170,7 @@ public final class DriverProcess {
                 termBytes,
                 new DriverTraffic(counter -> context.systemCounters().get(counter).get()),
                 new DriverWorkTime(context),
+                tolerance,
                 SystemNanoClock.INSTANCE),
         SystemNanoClock.INSTANCE);
     return context

@@ -3,6 +3,7 @@ package dev.starling.cluster.aeron;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
@@ -12,6 +13,9 @@ import org.agrona.concurrent.NanoClock;
  * the driver never spins, and parks for a quarter of the time since its last work. Frequent gossip
  * thus keeps its low latency, and rare gossip costs few wake-ups. Heartbeats and status messages do
  * not count as work.
+ *
+ * <p>Where the nodes tolerate a delay, the driver does not poll eagerly after work, and its parks
+ * may grow to that delay. A link with a queue has work often enough to keep the parks short.
  *
  * <p>IPC frames do not pass through the driver: it only has to advance the publication limit before
  * a sender fills half a term. That time is the shortest park until a packet has gone to or come
@@ -35,12 +39,16 @@ final class DriverWait implements IdleStrategy {
   /** A UDP window of 128 KiB per round trip of four such parks is about 1 Gbit/s. */
   private static final long SAVING_PARK_NS = TimeUnit.MICROSECONDS.toNanos(250);
 
+  /** Far below the intervals of Aeron's heartbeats and status messages. */
+  private static final long MAX_TOLERATED_NS = TimeUnit.MILLISECONDS.toNanos(16);
+
   private static final long HELPER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(32);
 
   private final long fillNs;
   private final DriverTraffic traffic;
   private final NanoClock clock;
   private final LongConsumer workTime;
+  private final LongSupplier toleratedNs;
   private long workedNs;
   private long cycleStartNs;
 
@@ -48,8 +56,15 @@ final class DriverWait implements IdleStrategy {
    * Creates the strategy for a driver with this term length.
    *
    * @param workTime receives the nanoseconds of each duty cycle with work
+   * @param toleratedNs see {@link DelayTolerance}
    */
-  DriverWait(int termBytes, DriverTraffic traffic, LongConsumer workTime, NanoClock clock) {
+  DriverWait(
+      int termBytes,
+      DriverTraffic traffic,
+      LongConsumer workTime,
+      LongSupplier toleratedNs,
+      NanoClock clock) {
+    this.toleratedNs = toleratedNs;
     fillNs = termBytes / 2 / BYTES_PER_NS;
     this.traffic = traffic;
     this.workTime = workTime;
@@ -93,8 +108,14 @@ final class DriverWait implements IdleStrategy {
 
   /** Returns how long to park now. */
   long parkNs() {
-    long bySilenceNs = Math.min(MAX_PARK_NS, (clock.nanoTime() - workedNs) / SILENCE_PER_PARK);
-    return Math.max(traffic.hasPackets() ? MIN_PARK_NS : fillNs, bySilenceNs);
+    long delayNs = toleratedNs.getAsLong();
+    long longestNs = Math.max(MAX_PARK_NS, Math.min(MAX_TOLERATED_NS, delayNs));
+    long shortestNs =
+        traffic.hasPackets()
+            ? Math.max(MIN_PARK_NS, Math.min(MAX_PARK_NS / 2, delayNs / SILENCE_PER_PARK))
+            : fillNs;
+    return Math.max(
+        shortestNs, Math.min(longestNs, (clock.nanoTime() - workedNs) / SILENCE_PER_PARK));
   }
 
   @Override

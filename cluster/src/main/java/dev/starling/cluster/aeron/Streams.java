@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
@@ -30,6 +31,7 @@ final class Streams implements AutoCloseable {
   private final NanoClock clock;
   private final Subscription[] ipc;
   private final Subscription[] udp;
+  private final AtomicCounter toleratedDelay;
 
   private final RetiredStreams retired;
 
@@ -60,6 +62,7 @@ final class Streams implements AutoCloseable {
     this.clock = clock;
     aeron = driver.connect(context.aeronDirectoryName(driver.directory()));
     try {
+      toleratedDelay = DelayTolerance.addCounter(aeron);
       ipc = subscribe(Route.IPC);
       udp = local.hasUdp() ? subscribe(local.listeningChannel()) : new Subscription[0];
     } catch (RuntimeException fault) {
@@ -272,5 +275,12 @@ final class Streams implements AutoCloseable {
   /** See {@link DataPlane#driverWorkNs}. */
   long driverWorkNs() {
     return isClosed() ? 0 : DriverWorkTime.readNs(aeron.countersReader());
+  }
+
+  /** See {@link DataPlane#tolerateDelay}. */
+  void tolerateDelay(long delayNs) {
+    if (!isClosed() && !toleratedDelay.isClosed()) {
+      toleratedDelay.setRelease(delayNs);
+    }
   }
 }

@@ -11,6 +11,7 @@ import dev.starling.learning.exchange.Delegates;
 import dev.starling.measure.LaneCounter;
 import dev.starling.run.NodeControl;
 import java.util.BitSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -21,6 +22,11 @@ import java.util.stream.IntStream;
 final class LaneControl {
   /** This node's index in the data plane's routes, which also serves as the id of its machine. */
   private static final int HERE = 0;
+
+  /**
+   * The delay that cheap gossip allows the media driver, as a share of the time between exchanges.
+   */
+  private static final double TOLERATED_DELAY_SHARE = 0.05;
 
   private final PreparedRun prepared;
   private final NodeControl control;
@@ -148,6 +154,11 @@ final class LaneControl {
     updates = 0;
     reportedNs = nowNs;
     control.report(link.measured(), nowNs);
+    double exchangesPerSecond = link.choice().exchangesPerSecond();
+    if (exchangesPerSecond > 0 && prepared.description().gossip().control().savesCpu()) {
+      plane.tolerateDelay(
+          (long) (TOLERATED_DELAY_SHARE * TimeUnit.SECONDS.toNanos(1) / exchangesPerSecond));
+    }
   }
 
   /**

@@ -14,6 +14,7 @@ class DriverWaitTest {
 
   private long nowNs;
   private long workNs;
+  private long toleratedNs;
   private final Map<SystemCounterDescriptor, Long> counters =
       new EnumMap<>(Map.of(SystemCounterDescriptor.BYTES_SENT, 1000L));
   private final DriverWait wait =
@@ -21,6 +22,7 @@ class DriverWaitTest {
           TERM_BYTES,
           new DriverTraffic(counter -> counters.getOrDefault(counter, 0L)),
           ns -> workNs += ns,
+          () -> toleratedNs,
           () -> nowNs);
 
   @Test
@@ -82,5 +84,15 @@ class DriverWaitTest {
     wait.idle(65);
 
     assertThat(wait.parkNs()).isLessThan(TIMER_SLACK_NS);
+  }
+
+  @Test
+  void shouldUseAToleratedDelayOnlyAfterASilence() {
+    toleratedNs = 10_000_000;
+    assertThat(wait.parkNs()).isEqualTo(1_000_000);
+    nowNs = SECOND_NS;
+    assertThat(wait.parkNs()).isEqualTo(toleratedNs);
+    toleratedNs = SECOND_NS;
+    assertThat(wait.parkNs()).isEqualTo(16_000_000);
   }
 }

@@ -25,7 +25,7 @@ public final class JitWarmUp {
           "data.split=iid",
           "run.model=mlp:128,128",
           "run.learners=2",
-          "run.updates=200",
+          "run.updates=1000",
           "run.seed=1",
           "algorithm.name=primal-gossip",
           "steps.optimizer=adam",

@@ -11,7 +11,7 @@ class JitWarmUpTest {
   void shouldTrainAndMixModels() {
     VirtualOutcome outcome = JitWarmUp.simulate();
 
-    assertThat(outcome.counters().get(LearnerCounter.UPDATES)).isEqualTo(400);
+    assertThat(outcome.counters().get(LearnerCounter.UPDATES)).isEqualTo(2000);
     assertThat(outcome.counters().get(LearnerCounter.PUSHES_MIXED)).isPositive();
   }
 }
