@@ -2,6 +2,10 @@ package dev.starling.gossiprate;
 
 /** Settings of the gossip-rate policy ("capacity"), which chooses a learner's gossip rate λ. */
 public sealed interface CapacitySettings {
+  /** Returns the staleness target in updates; 0 if the rate is fixed. */
+  default double target() {
+    return 0;
+  }
 
   /**
    * A constant λ.

@@ -56,6 +56,7 @@ public final class Learner implements LearnerView, AutoCloseable {
   private final UpdateRateEstimator rates;
   private final ModelCheck check;
   private final UpdateProcess updates;
+  private final UpdateTimer timer;
   private final GossipProcess gossip;
   private final LivePeers peers;
   private final ReturnSilence silence;
@@ -119,6 +120,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     rates = parts.rates();
     check = parts.check();
     updates = parts.updates();
+    timer = parts.timer();
     gossip = parts.gossip();
     peers = parts.peers();
     silence = parts.silence();
@@ -154,7 +156,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     state = activeState();
     protocol.onStart(state == LearnerState.FINISHED, nowNs, effects);
     if (state == LearnerState.RUNNING) {
-      updates.resume(nowNs, effects);
+      timer.resume(nowNs, effects);
     }
     protocol.resumeGossipClock(gossip, nowNs, effects);
   }
@@ -297,7 +299,7 @@ public final class Learner implements LearnerView, AutoCloseable {
       }
       armGossip(nowNs, effects);
       if (state == LearnerState.RUNNING) {
-        updates.onVersionsAdvanced(nowNs, effects);
+        timer.onVersionsAdvanced(nowNs, effects);
       }
       endBlock(nowNs);
     }
@@ -313,7 +315,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     protocol.onSent(outcome, nowNs, effects);
     endRound(nowNs, effects);
     if (state == LearnerState.RUNNING) {
-      updates.release(nowNs, effects);
+      timer.onPushSent(nowNs, effects);
     }
   }
 
@@ -626,7 +628,8 @@ public final class Learner implements LearnerView, AutoCloseable {
     }
     state = activeState();
     if (state == LearnerState.RUNNING) {
-      updates.next(protocol.isSending(), protocol.nextUpdateNs(nowNs), nowNs, effects);
+      boolean waitsForPush = protocol.isSending() && parts.primal().isEmpty();
+      timer.next(waitsForPush, protocol.nextUpdateNs(nowNs), nowNs, effects);
     } else {
       endBlock(nowNs);
       protocol.onFinished(nowNs, effects);
@@ -667,7 +670,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     state = activeState();
     protocol.onStart(state == LearnerState.FINISHED, nowNs, effects);
     if (state == LearnerState.RUNNING) {
-      updates.begin(nowNs, effects);
+      timer.begin(nowNs, effects);
     }
     armGossip(nowNs, effects);
   }

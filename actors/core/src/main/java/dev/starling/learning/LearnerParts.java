@@ -57,6 +57,7 @@ record LearnerParts(
     UpdateRateEstimator rates,
     ModelCheck check,
     UpdateProcess updates,
+    UpdateTimer timer,
     GossipProcess gossip,
     LivePeers peers,
     FirstModels firstModels,
@@ -141,10 +142,16 @@ record LearnerParts(
                         settings.optimizer().momentum(),
                         task.runningStatistics()));
     primal.ifPresent(each -> each.resetTo(theta));
+    StalenessBound bound = new StalenessBound(settings, topology.size(), versions, peers);
+    UpdateTimer timer =
+        new UpdateTimer(
+            new UpdateClock(settings.updates().pace(), streams.named("update-clock")),
+            bound,
+            counters);
     UpdateProcess updates =
         new UpdateProcess(
             settings,
-            new UpdateClock(settings.updates().pace(), streams.named("update-clock")),
+            timer,
             new LocalTraining(
                 task,
                 settings.optimizer(),
@@ -152,7 +159,7 @@ record LearnerParts(
                 new ObjectiveScale(
                     settings.objective(),
                     task.samples(),
-                    settings.updates().lead() > 0,
+                    bound.isEnabled(),
                     method.correctsForSpeed() ? new UpdateRateEstimator() : rates,
                     counters),
                 guard,
@@ -188,6 +195,7 @@ record LearnerParts(
         rates,
         check,
         updates,
+        timer,
         gossip,
         peers,
         firstModels,

@@ -7,7 +7,6 @@ import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
-import dev.starling.learning.message.Wake;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.learning.mixing.FirstDraws;
 import dev.starling.learning.mixing.GossipProcess;
@@ -21,48 +20,15 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
-import java.util.function.IntPredicate;
 
 /**
- * Schedules and runs a learner's updates, at the times of its update clock. An update is τ
+ * Runs a learner's updates, at the times that its {@link UpdateTimer} sets. An update is τ
  * mini-batches, one per input unless updates are atomic. The learner's other process is {@link
  * GossipProcess}. Used by one thread.
  */
 final class UpdateProcess implements AutoCloseable {
-  /**
-   * Longest time that a free-running learner waits for a back-pressured push. Training and gossip
-   * share the CPU, so a learner that kept training while its pushes are blocked would take the CPU
-   * time that the receivers need to drain them. The wait is bounded so that a dead peer blocks
-   * nobody.
-   */
-  static final long MAX_HOLD_NS = 20_000_000;
-
-  /**
-   * Initial wait for stragglers when a learner exceeds its lead (the staleness bound, as in SSP).
-   * Only half of {@link #MAX_HOLD_NS}, because waiting does not speed up stragglers on a separate,
-   * slower machine.
-   */
-  static final long MIN_WAIT_NS = 10_000_000;
-
-  /**
-   * Longest wait for stragglers. In a run with an update limit, the wait doubles each time the
-   * learner's lead doubles: the run lasts until the slowest learner finishes anyway, and stragglers
-   * left to train alone at the end would pull the consensus model toward their local data.
-   */
-  static final long MAX_WAIT_NS = 32 * MIN_WAIT_NS;
-
-  /**
-   * Multiples of the expected staleness without a move after which other machines count as stalled.
-   */
-  private static final long STALL_LENGTHS = 16;
-
-  /** Updates that may follow each other at once under a plan's pace, after a late start. */
-  private static final int BURST_UPDATES = 2;
-
-  private static final double NS_PER_SECOND = 1e9;
-
   private final UpdateSettings settings;
-  private final UpdateClock clock;
+  private final UpdateTimer timer;
   private final LocalTraining training;
   private final DivergenceGuard guard;
   private final VersionVector versions;
@@ -85,42 +51,16 @@ final class UpdateProcess implements AutoCloseable {
   /** Cached from the task to save three pointer loads per frame. */
   private final boolean hasOwnParameters;
 
-  private final IntPredicate isLiveNeighbour;
-
   private long startedNs;
-  private long wakeAtNs;
-
-  /** Earliest time at which the link's bandwidth allows the next update. */
-  private long earliestNs = Long.MIN_VALUE;
-
-  /** Shortest mean time between updates that the node's plan allows; 0 for no limit. */
-  private long gapNs;
-
-  /** The time up to which the updates so far have used the plan's pace. */
-  private long pacedUntilNs = Long.MIN_VALUE;
-
-  /** The lead that {@link #settings} and the node's plan allow together. */
-  private long allowedLead;
-
-  private GossipPlan plan = GossipPlan.NONE;
-
-  /** Own updates since the last move between machines; negative before the first move. */
-  private long updatesSinceMove = -1;
-
   private int stepsDone;
-  private boolean held;
-
-  /** Whether the learner is waiting for stragglers to catch up. */
-  private boolean isAhead;
-
   private long updatesBefore;
 
   /** How many updates the peers were ahead when this learner restarted without state. */
-  private long lead;
+  private long missedUpdates;
 
   UpdateProcess(
       LearnerSettings learnerSettings,
-      UpdateClock clock,
+      UpdateTimer timer,
       LocalTraining training,
       DivergenceGuard guard,
       VersionVector versions,
@@ -134,12 +74,11 @@ final class UpdateProcess implements AutoCloseable {
             : 1;
     primal = training.primal();
     peerSpeeds = primal == null ? null : new PeerSpeeds();
-    this.clock = clock;
+    this.timer = timer;
     this.training = training;
     this.guard = guard;
     this.versions = versions;
     this.peers = peers;
-    isLiveNeighbour = learner -> plan.isNeighbour(learner) && peers.contains(learner);
     this.rates = rates;
     this.counters = counters;
     shared = settings.isLimitShared() ? new SharedProgress(settings, versions, rates) : null;
@@ -176,25 +115,17 @@ final class UpdateProcess implements AutoCloseable {
    * whole run restarts.
    */
   void catchUpWith(long updates) {
-    lead = Math.max(lead, updates - updatesMade() - Math.round(rates.ahead()));
+    missedUpdates = Math.max(missedUpdates, updates - updatesMade() - Math.round(rates.ahead()));
   }
 
-  /** Applies the plan's pace and lead, from the next update on. */
-  void follow(GossipPlan next) {
-    plan = next;
-    gapNs = (long) (NS_PER_SECOND / plan.maxRate());
-    allowedLead = (long) settings.lead() * plan.leadFactor();
+  /** Applies the plan from the next update on. */
+  void follow(GossipPlan plan) {
+    timer.follow(plan);
     if (primal != null) {
       double staleness = expectedStaleness * plan.updateLength();
       rates.scaleWindow(staleness);
       primal.expectStaleness(staleness * settings.stepsPerUpdate());
     }
-  }
-
-  /** Starts the update clock at {@code nowNs}. */
-  void begin(long nowNs, LearnerEffects effects) {
-    clock.start(nowNs);
-    wake(clock.next(nowNs), effects);
   }
 
   /** Returns the number of the learner's own updates in the model, across all incarnations. */
@@ -208,7 +139,9 @@ final class UpdateProcess implements AutoCloseable {
    * larger steps than the rest and pull every model toward their local data.
    */
   private double progress() {
-    return shared != null ? shared.mean(updatesBefore) : updatesMade() + lead + rates.ahead();
+    return shared != null
+        ? shared.mean(updatesBefore)
+        : updatesMade() + missedUpdates + rates.ahead();
   }
 
   /**
@@ -219,7 +152,7 @@ final class UpdateProcess implements AutoCloseable {
    * learners need no factor, because the lead keeps them together.
    */
   private double taper() {
-    if (!training.isAnchored() || !clock.isPaced() || settings.limit() == 0) {
+    if (!training.isAnchored() || !timer.isPaced() || settings.limit() == 0) {
       return 1;
     }
     double stillTraining = versions.shareBelow(settings.limit());
@@ -238,15 +171,14 @@ final class UpdateProcess implements AutoCloseable {
    * @return the loss of the last mini-batch
    */
   double step(ParameterVector theta, long nowNs, LearnerEffects effects) {
-    held = false;
-    isAhead = false;
+    timer.stopWaiting();
     if (stepsDone == 0) {
       training.beginUpdate(progress(), nowNs - startedNs, taper());
     }
     int until = settings.atomic() ? settings.stepsPerUpdate() : stepsDone + 1;
     double loss = 0;
     while (stepsDone < until && guard.isSane(loss)) {
-      long step = (updatesMade() + lead) * settings.stepsPerUpdate() + stepsDone;
+      long step = (updatesMade() + missedUpdates) * settings.stepsPerUpdate() + stepsDone;
       loss = training.step(theta, step, stepsDone + 1 == settings.stepsPerUpdate());
       counters.increment(LearnerCounter.STEPS);
       stepsDone++;
@@ -256,7 +188,7 @@ final class UpdateProcess implements AutoCloseable {
       effects.record(LearnerEffects.Measure.BATCH_LOSS, loss);
     }
     if (guard.isSane(loss) && !isUpdateComplete()) {
-      wake(nowNs, effects);
+      timer.wake(nowNs, effects);
     }
     return loss;
   }
@@ -281,41 +213,8 @@ final class UpdateProcess implements AutoCloseable {
     if (shared != null) {
       shared.onUpdate(updatesBefore);
     }
-    updatesSinceMove += updatesSinceMove < 0 ? 0 : 1;
     counters.increment(LearnerCounter.UPDATES);
-    if (clock.isPaced()) {
-      effects.record(LearnerEffects.Measure.UPDATE_LATENESS_NS, (double) clock.latenessNs(nowNs));
-    }
-  }
-
-  /**
-   * Schedules the next update, no earlier than {@code allowedNs}. A learner far ahead of many
-   * others also waits: lanes that share cores run in bursts, and a learner training alone would
-   * pull the consensus model toward its local data.
-   *
-   * @param sending whether a push is blocked by back-pressure
-   */
-  void next(boolean sending, long allowedNs, long nowNs, LearnerEffects effects) {
-    held = sending && !clock.isPaced() && primal == null;
-    isAhead = leads();
-    long dueNs = held ? nowNs + MAX_HOLD_NS : isAhead ? nowNs + waitNs() : clock.next(nowNs);
-    long notBeforeNs = gapNs == 0 ? allowedNs : Math.max(allowedNs, pace(nowNs));
-    earliestNs = notBeforeNs > nowNs ? notBeforeNs : Long.MIN_VALUE;
-    if (earliestNs > dueNs) {
-      counters.increment(LearnerCounter.UPDATES_SLOWED);
-      clock.start(earliestNs);
-    }
-    wake(dueNs, effects);
-  }
-
-  /** Ends the wait for stragglers if a newly mixed model shows that they have caught up. */
-  void onVersionsAdvanced(long nowNs, LearnerEffects effects) {
-    if (isAhead && !leads()) {
-      isAhead = false;
-      if (!held) {
-        wake(nowNs, effects);
-      }
-    }
+    timer.onOwnUpdate(nowNs, effects);
   }
 
   /** Learns from a move between machines, which also shows that they have not stalled. */
@@ -325,76 +224,23 @@ final class UpdateProcess implements AutoCloseable {
             ? 1
             : peerSpeeds.ratio(frame.source(), frame.sourceVersion(), versions.own());
     training.onMove(frame.offset(), move, frame.capacityIntegral(), peerSpeed);
-    updatesSinceMove = 0;
-    onVersionsAdvanced(nowNs, effects);
+    timer.onMove(nowNs, effects);
   }
 
   /** Must be called when a learner has come or gone. */
   void onPeersChanged() {
     training.resetCorrection();
-    updatesSinceMove = -1;
-  }
-
-  /** Charges one update to the pace, a token bucket, and returns when the next one may start. */
-  private long pace(long nowNs) {
-    pacedUntilNs = Math.max(pacedUntilNs, nowNs - BURST_UPDATES * gapNs) + gapNs;
-    return pacedUntilNs;
-  }
-
-  private boolean leads() {
-    return settings.lead() > 0 && !clock.isPaced() && leadsBy(1);
-  }
-
-  /**
-   * Returns whether the learner is ahead by a multiple of the allowed lead. Other machines under a
-   * paired exchange may be steadily slower, so they count only once they have fallen silent.
-   */
-  private boolean leadsBy(long times) {
-    long lead = times * allowedLead;
-    if (plan.isLocal()) {
-      return (updatesSinceMove > expectedStaleness * times * STALL_LENGTHS * plan.updateLength()
-              && hasPeerElsewhere())
-          || versions.isAheadOfMany(lead, isLiveNeighbour);
-    }
-    return peers.areAll()
-        ? versions.isAheadOfMany(lead)
-        : versions.isAheadOfMany(lead, peers::contains);
-  }
-
-  private boolean hasPeerElsewhere() {
-    int here = 0;
-    for (int neighbour : plan.neighbours()) {
-      here += peers.contains(neighbour) ? 1 : 0;
-    }
-    return here < peers.count();
-  }
-
-  private long waitNs() {
-    long times = 1;
-    while (settings.limit() > 0 && times * MIN_WAIT_NS < MAX_WAIT_NS && leadsBy(2 * times)) {
-      times *= 2;
-    }
-    return times * MIN_WAIT_NS;
-  }
-
-  /** Ends the wait for a back-pressured push. */
-  void release(long nowNs, LearnerEffects effects) {
-    if (held) {
-      held = false;
-      if (!isAhead) {
-        wake(nowNs, effects);
-      }
-    }
+    timer.onPeersChanged();
   }
 
   /** Prefetches the fields that every input reads; see {@link LearnerPrefetcher}. */
   long prefetch() {
-    return stepsDone + (held ? 1L : 0L);
+    return stepsDone + timer.prefetch();
   }
 
   /** Prefetches the additional fields that a step reads. */
   long prefetchTraining() {
-    return clock.prefetch() + training.prefetch() + peers.count();
+    return timer.prefetchClock() + training.prefetch() + peers.count();
   }
 
   /** Prefetches the samples of the next step. */
@@ -429,17 +275,16 @@ final class UpdateProcess implements AutoCloseable {
       shared.onReplaced();
     }
     stepsDone = 0;
-    held = false;
-    isAhead = false;
+    timer.stopWaiting();
   }
 
   void save(StateWriter out, long nowNs) {
     out.putLong(startedNs - nowNs);
-    out.putLong(wakeAtNs - nowNs);
+    out.putLong(timer.wakeAtNs() - nowNs);
     out.putInt(stepsDone);
     out.putLong(updatesMade());
-    out.putLong(lead);
-    clock.save(out, nowNs);
+    out.putLong(missedUpdates);
+    timer.save(out, nowNs);
     training.save(out);
     if (shared != null) {
       shared.save(out);
@@ -449,29 +294,19 @@ final class UpdateProcess implements AutoCloseable {
   /** Restores the saved state. {@link #versions} must be restored first. */
   void restore(StateReader in, long nowNs) {
     startedNs = nowNs + in.getLong();
-    wakeAtNs = nowNs + in.getLong();
+    long wakeAtNs = nowNs + in.getLong();
     stepsDone = in.getInt();
     updatesBefore = in.getLong() - Version.count(versions.own());
-    lead = in.getLong();
-    clock.restore(in, nowNs);
+    missedUpdates = in.getLong();
+    timer.restore(in, wakeAtNs, nowNs);
     training.restore(in);
     if (shared != null) {
       shared.restore(in);
     }
   }
 
-  /** Schedules the mini-batch that was due next when the state was saved. */
-  void resume(long nowNs, LearnerEffects effects) {
-    wake(Math.max(nowNs, wakeAtNs), effects);
-  }
-
   @Override
   public void close() {
     training.close();
-  }
-
-  private void wake(long deadlineNs, LearnerEffects effects) {
-    wakeAtNs = Math.max(deadlineNs, earliestNs);
-    effects.wakeAt(Wake.STEP, wakeAtNs);
   }
 }

@@ -41,7 +41,7 @@ class StalenessBoundTest {
     started(SETTINGS);
     learner.onGossipTick(effects.gossipAtNs, effects);
     learner.onStep(SECOND, effects);
-    assertThat(effects.stepAtNs).isEqualTo(SECOND + UpdateProcess.MAX_HOLD_NS);
+    assertThat(effects.stepAtNs).isEqualTo(SECOND + UpdateTimer.MAX_HOLD_NS);
     learner.onPushSent(Offer.SENT, SECOND + 7, effects);
     assertThat(effects.stepAtNs).as("goes on as the push leaves").isEqualTo(SECOND + 7);
     learner.onStep(SECOND + 7, effects);
@@ -56,7 +56,7 @@ class StalenessBoundTest {
     learner.onStep(effects.stepAtNs, effects);
     assertThat(learner.versions().own()).isEqualTo(2);
     long held = effects.stepAtNs;
-    assertThat(held).isEqualTo(SECOND + 2 * UpdateProcess.MAX_HOLD_NS);
+    assertThat(held).isEqualTo(SECOND + 2 * UpdateTimer.MAX_HOLD_NS);
     learner.onPushSent(Offer.ABANDONED, held - 1, effects);
     assertThat(effects.stepAtNs).isEqualTo(held - 1);
   }
@@ -74,21 +74,21 @@ class StalenessBoundTest {
     learner.onGossipTick(effects.gossipAtNs, effects);
     learner.onStep(first, effects);
     long second = effects.stepAtNs;
-    assertThat(second).isNotEqualTo(first + UpdateProcess.MAX_HOLD_NS);
+    assertThat(second).isNotEqualTo(first + UpdateTimer.MAX_HOLD_NS);
     learner.onPushSent(Offer.SENT, first + 1, effects);
     assertThat(effects.stepAtNs).isEqualTo(second);
   }
 
   @Test
   void shouldWaitForNewerVersionsWhenFarAheadOfAThirdOfTheOthers() {
-    started(SETTINGS.withUpdates(new UpdateSettings(1, 0, false, UpdatePace.NATURAL, 2)), 5);
+    started(withLeadOfTwo(0), 5);
     hear(1, 5, 5, 1, 1);
     step(3, SECOND, SECOND);
-    step(1, SECOND, SECOND + UpdateProcess.MIN_WAIT_NS);
+    step(1, SECOND, SECOND + StalenessBound.MIN_WAIT_NS);
     hear(2, 5, 5, 5, 1);
     assertThat(effects.stepAtNs).as("one of four is far").isEqualTo(SECOND + 9);
     step(3, SECOND + 9, SECOND + 9);
-    step(1, SECOND + 9, SECOND + 9 + UpdateProcess.MIN_WAIT_NS);
+    step(1, SECOND + 9, SECOND + 9 + StalenessBound.MIN_WAIT_NS);
 
     BitSet alone = new BitSet();
     alone.set(0);
@@ -99,12 +99,12 @@ class StalenessBoundTest {
   @Test
   void shouldWaitTheLongerTheFartherAheadWhenTheSlowestEndsTheRun() {
     for (long limit : new long[] {0, 1000}) {
-      started(SETTINGS.withUpdates(new UpdateSettings(1, limit, false, UpdatePace.NATURAL, 2)), 3);
+      started(withLeadOfTwo(limit), 3);
       hear(1, 1, 1);
       List<Long> waits = new ArrayList<>();
       for (int update = 1; update <= 200; update++) {
         learner.onStep(SECOND, effects);
-        waits.add((effects.stepAtNs - SECOND) / UpdateProcess.MIN_WAIT_NS);
+        waits.add((effects.stepAtNs - SECOND) / StalenessBound.MIN_WAIT_NS);
       }
       assertThat(waits).isSorted();
       assertThat(waits.stream().distinct().toList())
@@ -138,5 +138,11 @@ class StalenessBoundTest {
   private void started(LearnerSettings settings, int learners) {
     learner = new Learner(0, settings, task, Topologies.parse("complete", learners, SEED), SEED, 0);
     learner.start(0, effects);
+  }
+
+  private static LearnerSettings withLeadOfTwo(long limit) {
+    return SETTINGS
+        .withCapacity(CapacitySettings.Law.feedForward(1))
+        .withUpdates(new UpdateSettings(1, limit, false, UpdatePace.NATURAL, 2));
   }
 }

@@ -1,11 +1,8 @@
 package dev.starling.run;
 
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.Anchor;
-import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.gossiprate.CapacitySettings;
-import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.Objective;
@@ -30,7 +27,7 @@ final class LearnerPlan {
                 .withFirstIncarnation(run.checkpoints().firstIncarnation())
                 .withResumedUpdates(run.checkpoints().fromUpdates() / run.learners())
                 .withPace(pace(run, learner))
-                .withLead(lead(run)))
+                .withLead(run.clock().lead()))
         .withOptimizer(run.steps().optimizer())
         .withObjective(new Objective(scalesSteps, meanSamples, scaleCap))
         .withGossip(gossip(run.gossip(), run.faults().attacks().of(learner)))
@@ -61,32 +58,6 @@ final class LearnerPlan {
             : GossipSettings.PUSH;
       }
     };
-  }
-
-  /** Returns the staleness bound, scaled by how stale a learner's view of its peers is. */
-  private static int lead(RunDescription run) {
-    if (!run.divergence().restartsFromPush()) {
-      // A diverged learner would stop for good and hold up all others.
-      return 0;
-    }
-    return (int) Math.ceil(run.clock().lead() * expectedVersionAge(run));
-  }
-
-  /**
-   * Returns the age in updates; 0 for rounds and fixed rates, where versions do not show a lead.
-   */
-  private static double expectedVersionAge(RunDescription run) {
-    RunDescription.Gossip gossip = run.gossip();
-    if (gossip.hasTarget()) {
-      return Math.max(1, gossip.stalenessTarget());
-    }
-    AlgorithmSettings algorithm = gossip.algorithm();
-    if (algorithm.timing() != Timing.ASYNCHRONOUS) {
-      return 0;
-    }
-    // The staleness law of pushes: H(n − 1) over the messages per update, which are at least one.
-    return Math.max(1, StalenessLaw.harmonic(run.learners() - 1))
-        * AlgorithmRegistry.get(algorithm.name()).mixingPeriod(algorithm);
   }
 
   private static UpdatePace pace(RunDescription run, int learner) {

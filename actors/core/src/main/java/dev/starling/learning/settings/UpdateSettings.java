@@ -10,7 +10,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  *     limit
  * @param atomic whether the τ steps run without mixing in between
  * @param lead staleness bound of a free-running learner, as in SSP: the learner pauses briefly when
- *     it is this many updates ahead of a third of the peers that it knows; 0 for no bound
+ *     it is this many updates ahead of a third of the peers that it knows, times the factors of
+ *     {@code StalenessBound}; 0 for no bound
  * @param isLimitShared whether {@code limit} applies to the mean over all learners, so that a
  *     slower learner makes fewer updates
  * @param firstIncarnation lowest incarnation since the run was last resumed; 0 if it never was

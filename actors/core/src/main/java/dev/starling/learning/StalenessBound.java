@@ -1,0 +1,138 @@
+package dev.starling.learning;
+
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.gossiprate.GossipPlan;
+import dev.starling.gossiprate.StalenessLaw;
+import dev.starling.learning.mixing.LivePeers;
+import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.version.VersionVector;
+import java.util.function.IntPredicate;
+
+/**
+ * Decides whether a free-running learner waits for stragglers, and how long, as in stale
+ * synchronous parallel (SSP) training. Lanes that share cores run in bursts, and a learner training
+ * alone would pull the consensus model toward its local data. The learner may be ahead of a third
+ * of its peers by
+ *
+ * <pre>  ⌈configured lead × expected age of a known version⌉ × the plan's lead factor</pre>
+ *
+ * <p>updates. Other machines under a paired exchange may be steadily slower, so they count only
+ * once they have fallen silent. Used by one thread.
+ */
+final class StalenessBound {
+  /**
+   * Initial wait. Only half of {@link UpdateTimer#MAX_HOLD_NS}, because waiting does not speed up
+   * stragglers on a separate, slower machine.
+   */
+  static final long MIN_WAIT_NS = 10_000_000;
+
+  /**
+   * Longest wait. In a run with an update limit, the wait doubles each time the learner's lead
+   * doubles: the run lasts until the slowest learner finishes anyway, and stragglers left to train
+   * alone at the end would pull the consensus model toward their local data.
+   */
+  private static final long MAX_WAIT_NS = 32 * MIN_WAIT_NS;
+
+  /**
+   * Multiples of the expected staleness without a move after which other machines count as stalled.
+   */
+  private static final long STALL_LENGTHS = 16;
+
+  private final VersionVector versions;
+  private final LivePeers peers;
+  private final IntPredicate isLiveNeighbour;
+  private final boolean hasUpdateLimit;
+  private final double versionAge;
+
+  /** The allowed lead before the plan's factor; 0 for no bound. */
+  private final int leadUpdates;
+
+  private GossipPlan plan = GossipPlan.NONE;
+
+  /** Own updates since the last move between machines; negative before the first move. */
+  private long updatesSinceMove = -1;
+
+  StalenessBound(LearnerSettings settings, int learners, VersionVector versions, LivePeers peers) {
+    this.versions = versions;
+    this.peers = peers;
+    isLiveNeighbour = learner -> plan.isNeighbour(learner) && peers.contains(learner);
+    hasUpdateLimit = settings.updates().limit() > 0;
+    // A diverged learner that stays out would hold up all others for good.
+    versionAge = settings.divergence().restartsFromPush() ? versionAge(settings, learners) : 0;
+    leadUpdates = (int) Math.ceil(settings.updates().lead() * versionAge);
+  }
+
+  boolean isEnabled() {
+    return leadUpdates > 0;
+  }
+
+  void follow(GossipPlan next) {
+    plan = next;
+  }
+
+  void onOwnUpdate() {
+    updatesSinceMove += updatesSinceMove < 0 ? 0 : 1;
+  }
+
+  /** Records a move between machines, which shows that they have not stalled. */
+  void onMove() {
+    updatesSinceMove = 0;
+  }
+
+  void onPeersChanged() {
+    updatesSinceMove = -1;
+  }
+
+  boolean isExceeded() {
+    return isEnabled() && isExceeded(1);
+  }
+
+  /** Returns the time after which a learner that exceeds the bound makes one more update anyway. */
+  long waitNs() {
+    long times = 1;
+    while (hasUpdateLimit && times * MIN_WAIT_NS < MAX_WAIT_NS && isExceeded(2 * times)) {
+      times *= 2;
+    }
+    return times * MIN_WAIT_NS;
+  }
+
+  private boolean isExceeded(long times) {
+    long lead = times * leadUpdates * plan.leadFactor();
+    if (plan.isLocal()) {
+      return isStalled(times) || versions.isAheadOfMany(lead, isLiveNeighbour);
+    }
+    return peers.areAll()
+        ? versions.isAheadOfMany(lead)
+        : versions.isAheadOfMany(lead, peers::contains);
+  }
+
+  private boolean isStalled(long times) {
+    return updatesSinceMove > versionAge * times * STALL_LENGTHS * plan.updateLength()
+        && hasPeerElsewhere();
+  }
+
+  private boolean hasPeerElsewhere() {
+    int here = 0;
+    for (int neighbour : plan.neighbours()) {
+      here += peers.contains(neighbour) ? 1 : 0;
+    }
+    return here < peers.count();
+  }
+
+  /**
+   * Returns the age in updates; 0 for rounds and fixed rates, where versions do not show a lead.
+   */
+  private static double versionAge(LearnerSettings settings, int learners) {
+    AlgorithmSettings algorithm = settings.gossip().algorithm().orElse(AlgorithmSettings.GOSSIP);
+    double target = settings.capacity().target();
+    return switch (settings.gossip().protocol()) {
+      case ROUNDS -> 0;
+      case PUSH, EXCHANGE, COMPRESSED_PUSH -> target == 0 ? 0 : Math.max(1, target);
+      // The staleness law of pushes: H(n − 1) over the messages per update, which are at least one.
+      case ASYNCHRONOUS ->
+          Math.max(1, StalenessLaw.harmonic(learners - 1))
+              * AlgorithmRegistry.get(algorithm.name()).mixingPeriod(algorithm);
+    };
+  }
+}
