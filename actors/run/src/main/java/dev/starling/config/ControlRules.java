@@ -34,6 +34,7 @@ import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.gossiprate.ControlSettings;
+import dev.starling.keys.Key;
 import java.util.List;
 
 /**
@@ -206,13 +207,24 @@ final class ControlRules {
     if (in.get(DP_EPSILON) > 0) {
       return Choice.of(PUSH, "the drift correction would learn from the noise of DP-SGD");
     }
-    if ((in.stated(TAU).isPresent() && !isPrimal)
-        || in.get(ATOMIC)
-        || in.stated(LEAD).orElse(0) > 0) {
-      return Choice.of(PUSH, "steps.tau, steps.atomic or clock.lead limits the staleness");
+    if (in.stated(TAU).isPresent() && !isPrimal) {
+      return pushSelectedBy(TAU);
+    }
+    if (in.get(ATOMIC)) {
+      return pushSelectedBy(ATOMIC);
+    }
+    if (in.stated(LEAD).orElse(0) > 0) {
+      return pushSelectedBy(LEAD);
     }
     // Stays auto, so that a stored configuration can be reused with options that need pushes.
     return Choice.of(EXCHANGE, "no learner waits for a link").keptAuto();
+  }
+
+  /** The key limits the staleness in steps, which an exchange leaves to the link. */
+  private static Choice<String> pushSelectedBy(Key<?> key) {
+    String reason =
+        "selected by %s in place of exchange, so learners wait for slow links and machines; set %s to choose";
+    return Choice.of(PUSH, reason.formatted(key, BETWEEN_MACHINES)).announced();
   }
 
   /** Returns the setting that an exchange between machines would need; empty if it lacks none. */
