@@ -47,4 +47,15 @@ class UnevenLearnersTest {
     assertThat(Configured.run(few).seconds()).isLessThan(1.03 * virtualSeconds);
     assertThat(Configured.run(few + " clock.lead=2").seconds()).isGreaterThan(1.1 * virtualSeconds);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"clock.lead=0", "divergence.recovery=stay-out"})
+  void shouldTrainWithoutABoundAsWithOneThatIsNeverReached(String noBound) {
+    String uneven = RUN + "run.updates=50 clock.speeds=[0.5,1,1] ";
+    long unreached = Configured.run(uneven + "clock.lead=1000").parameterHash();
+
+    assertThat(Configured.run(uneven + noBound).parameterHash()).isEqualTo(unreached);
+    assertThat(Configured.run(uneven + noBound + " run.behaviour=5").parameterHash())
+        .isNotEqualTo(unreached);
+  }
 }

@@ -159,7 +159,7 @@ record LearnerParts(
                 new ObjectiveScale(
                     settings.objective(),
                     task.samples(),
-                    bound.isEnabled(),
+                    settings.updates().hasWholeRunSpeed() && bound.isMeasurable(),
                     method.correctsForSpeed() ? new UpdateRateEstimator() : rates,
                     counters),
                 guard,

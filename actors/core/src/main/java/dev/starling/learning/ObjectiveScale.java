@@ -22,23 +22,23 @@ public final class ObjectiveScale {
   private final boolean pooled;
   private final double shareOfSamples;
   private final double cap;
-  private final boolean hasBursts;
+  private final boolean spansRun;
   private final UpdateRateEstimator rates;
   private final LearnerCounters counters;
 
   /**
-   * @param hasBursts whether learners run in bursts, as the CPU allows, rather than at steady rates
+   * @param spansRun whether r̄/r is taken over the whole run, and not over the latest updates
    */
   ObjectiveScale(
       Objective settings,
       int samples,
-      boolean hasBursts,
+      boolean spansRun,
       UpdateRateEstimator rates,
       LearnerCounters counters) {
     this.pooled = settings.pooled();
     this.shareOfSamples = settings.meanSamples() == 0 ? 1 : samples / settings.meanSamples();
     this.cap = settings.scaleCap();
-    this.hasBursts = hasBursts;
+    this.spansRun = spansRun;
     this.rates = rates;
     this.counters = counters;
   }
@@ -50,7 +50,7 @@ public final class ObjectiveScale {
 
   /** Returns r̄/r. */
   double speedRatio() {
-    return hasBursts ? rates.ratioOfAll() : rates.ratio();
+    return spansRun ? rates.ratioOfAll() : rates.ratio();
   }
 
   /** Returns the multiplier for the next update, and counts each time it is capped. */

@@ -58,9 +58,15 @@ final class StalenessBound {
     this.peers = peers;
     isLiveNeighbour = learner -> plan.isNeighbour(learner) && peers.contains(learner);
     hasUpdateLimit = settings.updates().limit() > 0;
+    versionAge = versionAge(settings, learners);
     // A diverged learner that stays out would hold up all others for good.
-    versionAge = settings.divergence().restartsFromPush() ? versionAge(settings, learners) : 0;
-    leadUpdates = (int) Math.ceil(settings.updates().lead() * versionAge);
+    int lead = settings.divergence().restartsFromPush() ? settings.updates().lead() : 0;
+    leadUpdates = (int) Math.ceil(lead * versionAge);
+  }
+
+  /** Returns whether known versions show a lead under the run's protocol and gossip rate. */
+  boolean isMeasurable() {
+    return versionAge > 0;
   }
 
   boolean isEnabled() {

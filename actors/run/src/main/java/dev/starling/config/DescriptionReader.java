@@ -185,8 +185,8 @@ final class DescriptionReader {
 
   private RunDescription.Steps steps(RunDescription.Limits limits) {
     return new RunDescription.Steps(
-        new UpdateSettings(
-            resolver.get(Keys.TAU), 0, settings.get(Keys.ATOMIC), UpdatePace.NATURAL),
+        new UpdateSettings(resolver.get(Keys.TAU), 0, settings.get(Keys.ATOMIC), UpdatePace.NATURAL)
+            .withHasWholeRunSpeed(hasWholeRunSpeed()),
         settings.get(Keys.BATCH),
         new OptimizerSettings(
             optimizerRule(),
@@ -194,6 +194,12 @@ final class DescriptionReader {
             settings.get(Keys.MOMENTUM),
             settings.get(Keys.WEIGHT_DECAY)),
         settings.get(Keys.OBJECTIVE).equals("pooled"));
+  }
+
+  /** Up to behaviour version 5, only runs with a staleness bound had this estimate. */
+  private boolean hasWholeRunSpeed() {
+    return settings.get(Keys.BEHAVIOUR) > 5
+        || (resolver.get(Keys.LEAD) > 0 && divergence().restartsFromPush());
   }
 
   private OptimizerSettings.Rule optimizerRule() {

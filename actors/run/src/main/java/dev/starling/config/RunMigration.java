@@ -34,7 +34,8 @@ public final class RunMigration {
   /**
    * The behaviour version of new runs. Versions 4 and 5 changed only defaults; 5 introduced the
    * exchange between machines. Version 6 introduced primal gossip, and corrected two cases in which
-   * exchanges kept learners from training.
+   * exchanges kept learners from training. {@link Keys#BEHAVIOUR} selects the other rules that it
+   * changed.
    */
   public static final int CURRENT_VERSION = 6;
 
@@ -47,6 +48,7 @@ public final class RunMigration {
           """
           data.reading = 1
           clock.lead = 0
+          run.behaviour = 5
           run.normalizer = ignore
           algorithm.name = gossip
           gossip.control = off
@@ -113,6 +115,9 @@ public final class RunMigration {
    */
   public static RunConfig withDefaultsOf(int version, List<String> overrides) {
     List<String> all = new ArrayList<>(overrides);
+    if (version <= 5) {
+      all.add(0, "run.behaviour=5");
+    }
     if (version == 4 || version == 5) {
       all.add(0, "data.reading=4");
     }

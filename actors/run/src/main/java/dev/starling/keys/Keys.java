@@ -153,6 +153,12 @@ public final class Keys {
               "Independently initialized models average badly until gossip has brought them"
                   + " together.");
 
+  public static final Key<Integer> BEHAVIOUR =
+      integer("run.behaviour", "6", "[5, 6]")
+          .help(
+              "Version of the learners' rules that have no key of their own. A stored run keeps its version; a run directory without this key means 5.",
+              "Under 5, clock.lead = 0 and divergence.recovery = stay-out also make a learner estimate its speed from its last 16 to 32 updates, instead of the whole run.");
+
   // data
 
   public static final Key<String> SOURCE =

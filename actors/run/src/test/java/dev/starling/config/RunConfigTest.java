@@ -222,6 +222,7 @@ class RunConfigTest {
               from = ""
               topology = "complete"
               init = "common"
+              behaviour = 6
             }
 
             data {

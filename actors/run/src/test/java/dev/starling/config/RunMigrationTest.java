@@ -43,6 +43,7 @@ class RunMigrationTest {
     RunDescription run = config.describe();
     assertThat(run.data().source()).isEqualTo("csv:a.csv?reading=1");
     assertThat(run.clock().lead()).isZero();
+    assertThat(run.steps().updates().hasWholeRunSpeed()).isFalse();
     assertThat(run.gossip().timeoutSeconds()).isEqualTo(1);
     assertThat(RunConfig.open(RunDirectory.at(folder)).describe()).isEqualTo(run);
   }
@@ -130,6 +131,15 @@ class RunMigrationTest {
     RunConfig config = RunMigration.withDefaultsOf(version, List.of("machines.count=4"));
 
     assertThat(config.describe().gossip().control().exchanges()).isEqualTo(exchanges);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 0, false", "5, 0, false", "5, auto, true", "6, 0, true"})
+  void shouldKeepTheSpeedEstimateOfAnExperiment(int version, String lead, boolean isWhole) {
+    RunDescription run =
+        RunMigration.withDefaultsOf(version, List.of("clock.lead=" + lead)).describe();
+
+    assertThat(run.steps().updates().hasWholeRunSpeed()).isEqualTo(isWhole);
   }
 
   @Test

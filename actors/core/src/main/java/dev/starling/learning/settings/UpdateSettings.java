@@ -16,6 +16,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  *     slower learner makes fewer updates
  * @param firstIncarnation lowest incarnation since the run was last resumed; 0 if it never was
  * @param resumedUpdates mean updates per learner with which the run was last resumed
+ * @param hasWholeRunSpeed whether the objective scale compares speeds over the whole run, and not
+ *     over the latest updates; ignored in rounds and at fixed gossip rates
  */
 @RecordBuilder
 public record UpdateSettings(
@@ -26,12 +28,13 @@ public record UpdateSettings(
     int lead,
     boolean isLimitShared,
     int firstIncarnation,
-    long resumedUpdates)
+    long resumedUpdates,
+    boolean hasWholeRunSpeed)
     implements UpdateSettingsBuilder.With {
 
   /** Creates settings with a limit for each learner. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead) {
-    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0);
+    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false);
   }
 
   /** Creates settings without a staleness bound. */
