@@ -14,16 +14,13 @@ import java.util.concurrent.CancellationException;
 /**
  * The Akka actor of one learner. It takes a slot on its lane (worker thread) when a run starts, and
  * releases the slot on that thread however the actor ends, because a frame that reached a freed θ
- * would crash the JVM. Supervision never restarts it: a failure is reported to the sender of the
- * start message, and stops the actor.
+ * would crash the JVM. Supervision never restarts it: a failure is reported to the lane, and stops the actor.
  */
 public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
   private final int learner;
   private final LearnerLane lane;
 
   private LearnerLane.Slot slot;
-  private LearnerMessage.Start start;
-  private boolean handingOver;
 
   private LearnerActor(ActorContext<LearnerMessage> context, int learner, LearnerLane lane) {
     super(context);
@@ -55,167 +52,33 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
   }
 
   private Behavior<LearnerMessage> onMessage(LearnerMessage message) {
-    if (message == LearnerMessage.Step.INSTANCE) {
-      return onStep();
-    } else if (message == LearnerMessage.Stop.INSTANCE) {
-      return onStop();
-    } else if (message instanceof LearnerMessage.Start asked) {
-      return onStart(asked);
-    } else if (message instanceof Loaded loaded) {
-      return onLoaded(loaded);
-    } else if (message instanceof Found found) {
-      return onFound(found);
-    } else if (message instanceof HandedOver handed) {
-      return onHandedOver(handed);
+    if (slot != null && !slot.isTaken()) {
+      slot = null;
     }
-    return Behaviors.unhandled();
-  }
-
-  private Behavior<LearnerMessage> onStart(LearnerMessage.Start next) {
-    if (!lane.isPrepared(next.runId()) || handingOver) {
-      return this;
-    }
-    // A known run without a slot means that the rows or the state are still being read.
-    boolean isKnown = start != null && start.runId().equals(next.runId());
-    if (isKnown && slot != null && slot.isTaken()) {
-      // Later events go to the most recent requester.
-      start = next;
-      acknowledge(next);
-    } else if (!isKnown || slot != null) {
-      leaveSlot();
-      start = next;
-      lane.loadRows(learner)
-          .ifPresentOrElse(
-              rows -> getContext().pipeToSelf(rows, (any, fault) -> new Loaded(next, fault)),
-              () -> findState(next));
-    }
-    return this;
-  }
-
-  @SuppressWarnings("ReferenceEquality") // As in onFound.
-  private Behavior<LearnerMessage> onLoaded(Loaded loaded) {
-    if (loaded.start() != start) {
-      return this;
-    }
-    if (!lane.isPrepared(start.runId()) || loaded.fault() instanceof CancellationException) {
-      start = null;
-    } else if (loaded.fault() != null) {
-      report(loaded.fault());
-      return Behaviors.stopped();
-    } else {
-      findState(start);
-    }
-    return this;
-  }
-
-  private void findState(LearnerMessage.Start asked) {
-    if (asked.returns()) {
-      getContext()
-          .pipeToSelf(
-              lane.find(asked.runId(), learner),
-              (state, fault) -> new Found(asked, fault == null ? state : StartingState.NEXT_PUSH));
-    } else {
-      takeSlot(StartingState.NEW);
-    }
-  }
-
-  // Compare by identity: only the latest lookup counts, not an earlier one with an equal request.
-  @SuppressWarnings("ReferenceEquality")
-  private Behavior<LearnerMessage> onFound(Found found) {
-    if (found.start() != start || handingOver) {
-      return this;
-    }
-    if (lane.isPrepared(start.runId())) {
-      takeSlot(found.state().knowing(start.updates()));
-    } else {
-      start = null;
-    }
-    return this;
-  }
-
-  private void takeSlot(StartingState state) {
     try {
-      slot =
-          lane.learnerSlot(
-              start.runId(), learner, start.incarnation(), state, getContext().getSelf());
+      if (message == LearnerMessage.Step.INSTANCE && slot != null) {
+        slot.step();
+      } else if (message == LearnerMessage.Start.INSTANCE && slot == null) {
+        slot = lane.claimSlot(learner, getContext().getSelf()).orElse(null);
+      } else if (message == LearnerMessage.Stop.INSTANCE && slot != null) {
+        getContext().pipeToSelf(slot.saveAndLeave(), (done, fault) -> new Saved());
+      } else if (message == LearnerMessage.Stop.INSTANCE || message instanceof Saved) {
+        return Behaviors.stopped();
+      }
     } catch (RuntimeException | Error fault) {
-      report(fault);
+      lane.onFailed(learner, fault);
       throw fault;
     }
-    acknowledge(start);
-  }
-
-  private void acknowledge(LearnerMessage.Start asked) {
-    asked
-        .replyTo()
-        .tell(
-            new LearnerEvent.Started(
-                asked.runId(),
-                learner,
-                lane.node(),
-                slot.incarnation(),
-                slot.source(),
-                slot.updates()));
-  }
-
-  private Behavior<LearnerMessage> onStep() {
-    if (slot != null && !slot.isTaken() && !handingOver) {
-      slot = null;
-      start = null;
-    } else if (slot != null) {
-      try {
-        slot.step();
-      } catch (RuntimeException | Error fault) {
-        report(fault);
-        throw fault;
-      }
-    }
     return this;
-  }
-
-  private Behavior<LearnerMessage> onStop() {
-    if (slot == null || !slot.isTaken()) {
-      return Behaviors.stopped();
-    }
-    handingOver = true;
-    long updates = slot.updates();
-    getContext().pipeToSelf(slot.handOver(), (done, fault) -> new HandedOver(updates));
-    return this;
-  }
-
-  private Behavior<LearnerMessage> onHandedOver(HandedOver handed) {
-    start
-        .replyTo()
-        .tell(new LearnerEvent.Left(start.runId(), learner, lane.node(), handed.updates()));
-    return Behaviors.stopped();
   }
 
   private Behavior<LearnerMessage> onEnd() {
-    leaveSlot();
-    if (start != null) {
-      lane.releaseRows(start.runId(), learner);
+    if (slot != null) {
+      slot.leave();
     }
     return this;
   }
 
-  private void report(Throwable fault) {
-    String cause = lane.describeFailure(learner, fault);
-    start.replyTo().tell(new LearnerEvent.Failed(start.runId(), learner, cause));
-  }
-
-  private void leaveSlot() {
-    if (slot != null) {
-      slot.leave();
-      slot = null;
-    }
-  }
-
-  /** Messages that the actor sends to itself; they never leave the lane. */
-  sealed interface Own extends LearnerMessage, NoSerializationVerificationNeeded {}
-
-  private record Loaded(LearnerMessage.Start start, Throwable fault) implements Own {}
-
-  private record Found(LearnerMessage.Start start, StartingState state) implements Own {}
-
-  private record HandedOver(long updates) implements Own {}
+  /** The last checkpoint has been written or abandoned. */
+  record Saved() implements LearnerMessage, NoSerializationVerificationNeeded {}
 }

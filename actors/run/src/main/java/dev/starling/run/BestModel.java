@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import java.nio.ByteBuffer;
 import dev.starling.params.ParameterVector;
 
 /**
@@ -29,5 +30,30 @@ public final class BestModel {
     if (theta != null) {
       model.copyFrom(theta);
     }
+  }
+
+  /** Returns the size of what {@link #write} writes. */
+  public int bytes() {
+    return Double.BYTES + Integer.BYTES + (theta == null ? 0 : theta.length * Float.BYTES);
+  }
+
+  /** Appends the model and its loss, for a learner that moves to another node. */
+  public void write(ByteBuffer out) {
+    out.putDouble(lowestLoss).putInt(theta == null ? 0 : theta.length);
+    for (int i = 0; theta != null && i < theta.length; i++) {
+      out.putFloat(theta[i]);
+    }
+  }
+
+  /** Reads what {@link #write} wrote. */
+  public static BestModel read(ByteBuffer in) {
+    BestModel best = new BestModel();
+    best.lowestLoss = in.getDouble();
+    int length = in.getInt();
+    best.theta = length == 0 ? null : new float[length];
+    for (int i = 0; i < length; i++) {
+      best.theta[i] = in.getFloat();
+    }
+    return best;
   }
 }

@@ -45,7 +45,7 @@ public record UnlistedLosses(int[] learners, int[] incarnations, long[] handedOv
   }
 
   /** Returns the losses, with placeholders for the values that this form does not keep. */
-  List<LearnerLoss> losses() {
+  public List<LearnerLoss> losses() {
     BitSet graceful = BitSet.valueOf(handedOver);
     return IntStream.range(0, count())
         .mapToObj(

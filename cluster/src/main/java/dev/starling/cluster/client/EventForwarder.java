@@ -1,5 +1,8 @@
 package dev.starling.cluster.client;
 
+import akka.actor.typed.ActorRef;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import java.util.Optional;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.starling.cluster.messages.RunEvent;
@@ -11,13 +14,19 @@ public final class EventForwarder {
   private EventForwarder() {}
 
   public static Behavior<RunEvent> create(Consumer<RunEvent> listener) {
-    return WholeMessages.joined(
-        Behaviors.receive(RunEvent.class)
-            .onAnyMessage(
-                event -> {
-                  listener.accept(event);
-                  return event.isLast() ? Behaviors.stopped() : Behaviors.same();
-                })
-            .build());
+    return WholeMessages.joined(forwarding(listener, Optional.empty()));
+  }
+
+  private static Behavior<RunEvent> forwarding(Consumer<RunEvent> listener, Optional<ActorRef<CoordinatorMessage>> receiptTo) {
+    return Behaviors.receive((context, event) -> {
+      if (event instanceof RunEvent.ReceiptRequest request) {
+        return forwarding(listener, Optional.of(request.coordinator()));
+      }
+      if (event.isLast()) {
+        receiptTo.ifPresent(coordinator -> coordinator.tell(new CoordinatorMessage.Receipt(context.getSelf())));
+      }
+      listener.accept(event);
+      return event.isLast() ? Behaviors.stopped() : Behaviors.same();
+    });
   }
 }

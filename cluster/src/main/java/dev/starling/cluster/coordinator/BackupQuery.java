@@ -1,5 +1,11 @@
 package dev.starling.cluster.coordinator;
 
+import java.util.HashMap;
+import java.util.Map;
+import dev.starling.run.RunDescription;
+import dev.starling.cluster.messages.NodeState;
+import java.util.List;
+import java.util.LinkedHashMap;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.ReporterMessage;
@@ -8,58 +14,50 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
+
 /**
- * Asks all nodes for the run backup of the previous coordinator, and picks the newest. A new
- * coordinator does this first. Used by one thread.
+ * The first step of a new coordinator: wins a term from every node, and collects their stored syncs and their states. A node that has accepted the term ignores late messages of earlier coordinators, as in the first phase of Paxos. Used by one thread.
  */
 final class BackupQuery {
-  /** Nodes that have not answered yet. */
-  private final Set<ActorRef<ReporterMessage>> asked = new HashSet<>();
+  private final CoordinatorContext coordinator;
+  private final Map<ActorRef<ReporterMessage>, CoordinatorMessage.Recalled> answers = new LinkedHashMap<>();
+  private final Map<ActorRef<ReporterMessage>, Long> answeredNs = new HashMap<>();
+  private long term = 1;
 
-  private RunBackup newest;
-  private boolean isLast;
-  private boolean isOver;
+  BackupQuery(CoordinatorContext coordinator) { this.coordinator = coordinator; }
 
-  /**
-   * Queries the reachable nodes, once.
-   *
-   * @return whether this call sent the query
-   */
-  boolean ask(Set<ActorRef<ReporterMessage>> nodes, ActorRef<CoordinatorMessage> coordinator) {
-    if (isOver || !asked.isEmpty() || nodes.isEmpty()) {
-      return false;
+  /** Asks the nodes that have not answered. */
+  void ask(Set<ActorRef<ReporterMessage>> nodes) {
+    nodes.stream().filter(node -> !answers.containsKey(node)).forEach(node -> node.tell(new ReporterMessage.Recall(term, coordinator.self())));
+  }
+
+  /** Records an answer. After a refusal, asks all {@code nodes} again with a higher term. */
+  void hear(CoordinatorMessage.Recalled recalled, Set<ActorRef<ReporterMessage>> nodes) {
+    if (recalled.isAccepted() && recalled.askedTerm() == term) {
+      answers.put(recalled.state().reporter(), recalled);
+      answeredNs.put(recalled.state().reporter(), coordinator.clock().nanoTime());
+    } else if (recalled.askedTerm() == term) {
+      term = recalled.term() + 1;
+      answers.clear();
+      ask(nodes);
     }
-    asked.addAll(nodes);
-    nodes.forEach(node -> node.tell(new ReporterMessage.Recall(coordinator)));
-    return true;
   }
 
-  /** Records a node's answer, and returns whether it was the last one outstanding. */
-  boolean hear(CoordinatorMessage.Recalled recalled) {
-    isLast |= recalled.kept().isLast();
-    recalled.kept().record().stream()
-        .filter(record -> newest == null || record.sequence() > newest.sequence())
-        .forEach(record -> newest = record);
-    asked.remove(recalled.reporter());
-    return asked.isEmpty();
+  boolean isAnsweredBy(Set<ActorRef<ReporterMessage>> nodes) { return !nodes.isEmpty() && answers.keySet().containsAll(nodes); }
+
+  long term() { return term; }
+
+  Optional<ReporterMessage.Sync> newest() { return answers.values().stream().flatMap(answer -> answer.kept().stream()).max(ReporterMessage.Sync.BY_AGE); }
+
+  /** Returns the states of those of {@code nodes} that take part in a run, with their run times as of now. */
+  List<NodeState> statesIn(RunDescription run, Set<ActorRef<ReporterMessage>> nodes) {
+    return answers.values().stream()
+        .filter(answer -> answer.kept().stream().flatMap(sync -> sync.backup().stream()).anyMatch(backup -> backup.run().equals(run)))
+        .map(CoordinatorMessage.Recalled::state).filter(state -> nodes.contains(state.reporter())).map(this::asOfNow).toList();
   }
 
-  /** Returns whether the query has concluded. */
-  boolean isOver() {
-    return isOver;
-  }
-
-  /** Returns whether the cluster is to shut down: after the run, or at once without one. */
-  boolean isLast() {
-    return isLast;
-  }
-
-  /** Stops waiting for answers. The first call returns the run to take over, if there is one. */
-  Optional<RunBackup> conclude() {
-    if (isOver) {
-      return Optional.empty();
-    }
-    isOver = true;
-    return Optional.ofNullable(newest);
+  private NodeState asOfNow(NodeState state) {
+    long waitedNs = coordinator.clock().nanoTime() - answeredNs.get(state.reporter());
+    return state.laterBy(waitedNs);
   }
 }

@@ -1,5 +1,9 @@
 package dev.starling.cluster.coordinator;
 
+import java.util.stream.Stream;
+import java.util.Map;
+import java.util.TreeMap;
+import dev.starling.cluster.messages.NodePlan;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.run.ChurnEvent;
@@ -23,8 +27,10 @@ final class ChurnSchedule {
   /** The learners that have lost their slot and have no new one yet. */
   private final BitSet lost = new BitSet();
 
-  /** The learners that have taken a new slot since the last {@link #take}. */
-  private final BitSet moved = new BitSet();
+  /** The latest change of each learner's speed and presence. */
+  private final Map<Integer, NodePlan.Churn> speeds = new TreeMap<>();
+
+  private final Map<Integer, NodePlan.Churn> presence = new TreeMap<>();
 
   /** The planned learners that are not lost. */
   private final BitSet live;
@@ -57,55 +63,56 @@ final class ChurnSchedule {
     return notices.isEmpty() ? event : Math.min(event, notices.peek().seconds());
   }
 
-  /** Consumes all events up to {@code nowSeconds}, and returns them for the nodes to apply. */
-  ReporterMessage.Change take(String runId, double nowSeconds) {
+  /** Applies all events up to {@code nowSeconds}, and returns whether there were any. */
+  boolean advance(double nowSeconds) {
     countUntil(nowSeconds);
-    List<LearnerChange> changes = new ArrayList<>();
-    // A node admits a learner to a new slot as present or absent by the start of the plan.
-    moved.stream()
-        .filter(learner -> planned.get(learner) != liveAtFirst.get(learner))
-        .mapToObj(
-            learner -> planned.get(learner) ? coming(learner) : LearnerChange.leaving(learner))
-        .forEach(changes::add);
-    moved.clear();
+    boolean isDue = nextSeconds() <= nowSeconds;
     while (nextSeconds() <= nowSeconds) {
       if (!notices.isEmpty() && notices.peek().seconds() <= nextSeconds()) {
         Notice notice = notices.poll();
         known.set(notice.learner(), notice.isPresent() && !lost.get(notice.learner()));
-      } else {
-        add(plan.events().get(next++), changes);
-      }
+      } else { apply(next++); }
     }
-    return new ReporterMessage.Change(runId, changes, live.toLongArray(), known.toLongArray());
+    return isDue;
   }
 
   /**
-   * Records the unplanned loss of a learner with its node.
+   * Records that a learner has lost its slot, by a move or with its node.
    *
    * @return the learner's next incarnation
    */
   int lose(int learner, double nowSeconds) {
     countUntil(nowSeconds);
     lost.set(learner);
-    moved.clear(learner);
     live.clear(learner);
     known.clear(learner);
-    return incarnations[learner]++;
+    // A learner that joins late has taken its first slot as incarnation 0.
+    int incarnation = Math.max(1, incarnations[learner]);
+    incarnations[learner] = incarnation + 1;
+    if (planned.get(learner)) {
+      presence.computeIfPresent(learner, (id, join) -> new NodePlan.Churn(join.event(), coming(learner, incarnation)));
+    }
+    return incarnation;
   }
 
   /** Records that a learner has a new slot; the plan decides whether the learner is live. */
   void regain(int learner, double nowSeconds) {
     countUntil(nowSeconds);
     lost.clear(learner);
-    moved.set(learner);
     live.set(learner, planned.get(learner));
     known.set(learner, planned.get(learner));
   }
 
-  /** Makes the next {@link #take} state again which of these learners the plan has changed. */
-  void repeatFor(BitSet learners) {
-    moved.or(learners);
+  /** Returns the changes that bring these learners up to date, whatever their node has missed. */
+  List<NodePlan.Churn> latestOf(BitSet learners) {
+    return Stream.concat(speeds.values().stream(), presence.values().stream()).filter(churn -> learners.get(churn.change().learner())).toList();
   }
+
+  /** Returns the learners that peers believe to be live; the caller must not modify the set. */
+  BitSet known() { return known; }
+
+  /** Returns a copy of each learner's first unused incarnation. */
+  int[] incarnations() { return incarnations.clone(); }
 
   /** Returns whether a node starts a learner in a new slot at once, and the plan keeps it there. */
   boolean beginsAtOnce(int learner) {
@@ -134,36 +141,32 @@ final class ChurnSchedule {
     countedUntil = nowSeconds;
   }
 
-  private void add(ChurnEvent event, List<LearnerChange> changes) {
+  private void apply(int index) {
+    ChurnEvent event = plan.events().get(index);
     int learner = event.learner();
     switch (event.kind()) {
       case JOIN -> {
-        if (!planned.get(learner) && !lost.get(learner)) {
-          changes.add(coming(learner));
-          live.set(learner);
+        if (!planned.get(learner)) {
+          presence.put(learner, new NodePlan.Churn(index, coming(learner, incarnations[learner]++)));
+          planned.set(learner);
+          live.set(learner, !lost.get(learner));
           giveNotice(event);
         }
-        planned.set(learner);
       }
       case LEAVE, CRASH -> {
-        planned.clear(learner);
-        if (live.get(learner)) {
-          changes.add(LearnerChange.leaving(learner));
+        if (planned.get(learner)) {
+          presence.put(learner, new NodePlan.Churn(index, LearnerChange.leaving(learner)));
+          planned.clear(learner);
           live.clear(learner);
-          if (event.kind() == ChurnEvent.Kind.CRASH) {
-            giveNotice(event);
-          } else {
-            known.clear(learner);
-          }
+          if (event.kind() == ChurnEvent.Kind.CRASH) { giveNotice(event); } else { known.clear(learner); }
         }
       }
-      case SPEED -> changes.add(LearnerChange.speed(learner, event.speed()));
+      case SPEED -> speeds.put(learner, new NodePlan.Churn(index, LearnerChange.speed(learner, event.speed())));
     }
   }
 
-  /** Returns the change that starts a learner's next incarnation. */
-  private LearnerChange coming(int learner) {
-    int incarnation = incarnations[learner]++;
+  /** Returns the change that starts a learner. */
+  private LearnerChange coming(int learner, int incarnation) {
     int first = live.nextSetBit(0);
     boolean hasPeer = (first == learner ? live.nextSetBit(learner + 1) : first) >= 0;
     boolean findsAModel = incarnation > 0 && hasPeer;

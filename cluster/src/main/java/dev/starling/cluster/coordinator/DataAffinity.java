@@ -19,7 +19,6 @@ import java.util.TreeMap;
 final class DataAffinity {
   private final int learners;
   private final Map<RunNode, Integer> samples = new HashMap<>();
-  private final Set<RunNode> leaving = new HashSet<>();
   private DataPlacement placement;
 
   DataAffinity(int learners, DataPlacement placement) {
@@ -40,9 +39,8 @@ final class DataAffinity {
    *     among the nodes
    */
   Optional<DataPlacement> hear(
-      RunNode node, CoordinatorMessage.NodeHolds holds, Collection<RunNode> all) {
-    node.named(holds.node());
-    samples.put(node, holds.samples());
+      RunNode node, int localSamples, Collection<RunNode> all) {
+    samples.put(node, localSamples);
     if (!placement.isUndivided() || !samples.keySet().containsAll(all)) {
       return Optional.empty();
     }
@@ -57,12 +55,7 @@ final class DataAffinity {
     return Optional.of(placement);
   }
 
-  /** Notes that a learner has left {@code node}; for a pinned learner, the node is leaving too. */
-  void leaves(RunNode node) {
-    if (isLocal()) {
-      leaving.add(node);
-    }
-  }
+
 
   /** Returns the learners pinned to {@code node}; empty before the assignment. */
   BitSet of(RunNode node) {
@@ -81,7 +74,7 @@ final class DataAffinity {
             name ->
                 all.stream()
                     .filter(node -> node.isAtLeast(RunNode.State.PREPARED))
-                    .filter(node -> !leaving.contains(node))
+                    .filter(node -> !node.isLeaving())
                     .filter(node -> node.name().equals(name))
                     .findFirst());
   }

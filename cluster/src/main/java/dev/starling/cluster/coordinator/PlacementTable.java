@@ -1,7 +1,8 @@
 package dev.starling.cluster.coordinator;
 
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.NodePlan;
 import akka.actor.typed.ActorRef;
-import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.messages.RunBackup;
@@ -58,12 +59,6 @@ final class PlacementTable {
     System.arraycopy(record.updates(), 0, updates, 0, updates.length);
     System.arraycopy(record.accuracies(), 0, accuracies, 0, accuracies.length);
     System.arraycopy(record.scoredSeconds(), 0, scoredSeconds, 0, scoredSeconds.length);
-    returning.set(0, nodeByLearner.length);
-    for (int learner = 0; learner < incarnations.length; learner++) {
-      // The learners of the previous coordinator's node restart, and must not reuse an
-      // incarnation.
-      incarnations[learner] = 1 + Math.max(record.incarnations()[learner], record.lives()[learner]);
-    }
   }
 
   /** Returns a learner's node; null if it has none. */
@@ -71,9 +66,7 @@ final class PlacementTable {
     return nodeByLearner[learner];
   }
 
-  boolean livesOn(int learner, String node) {
-    return nodeByLearner[learner] != null && nodeByLearner[learner].name().equals(node);
-  }
+
 
   /** Records a learner's node, and returns whether it has changed. */
   boolean learnerSlot(int learner, RunNode node) {
@@ -97,11 +90,16 @@ final class PlacementTable {
     incarnations[learner] = incarnation;
   }
 
-  /** Returns the start message for a learner. */
-  LearnerMessage.Start start(String runId, int learner, ActorRef<LearnerEvent> replyTo) {
-    return new LearnerMessage.Start(
-        runId, incarnations[learner], returning.get(learner), updates[learner], replyTo);
+  /** Returns the order for a learner's next node, where {@code source} keeps its state. */
+  NodePlan.Incoming order(int learner, List<ActorRef<ReporterMessage>> source) {
+    int incarnation = nodeByLearner[learner] == null ? incarnations[learner] : NodePlan.Incoming.NOT_YET;
+    return new NodePlan.Incoming(learner, incarnation, returning.get(learner), updates[learner], source);
   }
+
+  int nextIncarnation(int learner) { return incarnations[learner]; }
+
+  /** Returns the incarnation with which a learner last took a slot. */
+  int life(int learner) { return lives[learner]; }
 
   /** Returns a copy of the next incarnations. */
   int[] incarnations() {

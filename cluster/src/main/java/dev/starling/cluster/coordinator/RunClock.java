@@ -42,6 +42,6 @@ final class RunClock {
 
   /** Returns the time until {@code dueSeconds}; zero if it has passed. */
   Duration until(double dueSeconds) {
-    return Duration.ofNanos((long) (Math.max(0, dueSeconds - nowSeconds()) * NANOS));
+    return Duration.ofNanos((long) Math.ceil(Math.max(0, dueSeconds - nowSeconds()) * NANOS));
   }
 }

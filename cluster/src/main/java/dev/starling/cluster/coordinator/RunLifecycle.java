@@ -1,7 +1,11 @@
 package dev.starling.cluster.coordinator;
 
+import java.util.Optional;
+import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.run.NodeCapacity;
+import dev.starling.cluster.messages.NodeState;
+import dev.starling.summary.NodeDeparture;
 import akka.actor.typed.ActorRef;
-import dev.starling.actor.LearnerEvent;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.DataPlaneException;
@@ -26,9 +30,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The state machine of one run: prepares every node, starts the learners and then the clocks,
- * publishes membership changes, detects the end, and collects the result. {@link RunState} holds
- * the state; this class performs the transitions. Used only by the coordinator's thread.
+ * The state machine of one run: prepares every node, starts the learners and then the clocks, follows membership changes, detects the end, and collects the result. Each event updates the {@link RunState}, and {@link #reconcile} then takes all steps that the state allows. Used only by the coordinator's thread.
  */
 final class RunLifecycle {
   /** One on the validation set and one on the test set. */
@@ -36,349 +38,307 @@ final class RunLifecycle {
 
   private final CoordinatorContext coordinator;
   private final RunState run;
-  private final MembershipLog membershipLog;
   private final RunClock clock;
-  private final BackupSender records;
-  private final RunTimers timers;
-  private final RunDepartures departures;
-  private final LearnerStarter learnerStarter;
+  private final PhaseDeadline deadline;
+  private final LearnerMoves moves;
+  private final PlanPublisher plans;
 
   /** The number of final evaluations completed so far, by node. */
   private final Map<String, Integer> scores = new HashMap<>();
 
-  private boolean isOver;
+  /** The run time for which a timer is pending; NaN without one. */
+  private double awaitedSeconds = Double.NaN;
 
-  private RunLifecycle(CoordinatorContext coordinator, RunState run, MembershipLog membershipLog) {
+  /** Null until the run is over. */
+  private RunEvent finalEvent;
+
+  RunLifecycle(CoordinatorContext coordinator, SyncSender syncs, RunState run) {
     this.coordinator = coordinator;
     this.run = run;
-    this.membershipLog = membershipLog;
     clock = new RunClock(coordinator.clock());
-    records = new BackupSender(run, coordinator.clock());
-    timers = new RunTimers(coordinator.timers(), run, clock);
-    departures = new RunDepartures(run, membershipLog, clock);
-    learnerStarter = new LearnerStarter(coordinator, run, membershipLog, clock, timers);
+    deadline = new PhaseDeadline(run, coordinator.clock());
+    moves = new LearnerMoves(run, clock, this::onChanged);
+    plans = new PlanPublisher(run, clock, syncs, moves);
   }
 
-  /** Begins a newly submitted run; add its nodes with {@link #welcome}. */
-  static RunLifecycle begin(
-      CoordinatorContext coordinator, RunState run, MembershipLog membershipLog) {
-    RunLifecycle lifecycle = new RunLifecycle(coordinator, run, membershipLog);
-    lifecycle.timers.limit(RunPhase.PREPARING);
-    return lifecycle;
-  }
-
-  /** Takes over a run from a previous coordinator, on the reachable nodes. */
-  static RunLifecycle goOn(
-      CoordinatorContext coordinator,
-      RunBackup record,
-      MembershipLog membershipLog,
-      Set<ActorRef<ReporterMessage>> reachable,
-      Set<ActorRef<ReporterMessage>> all) {
-    RunState run =
-        new RunState(
-            record.run(), record.secret(), record.submitter(), membershipLog, coordinator.parts());
-    run.resume(record);
-    coordinator.learners().sparing(run.description()).goOnSparing(record.spared());
-    coordinator.log().warn("run {}: taking over from the previous coordinator", run.id());
-    RunLifecycle lifecycle = new RunLifecycle(coordinator, run, membershipLog);
-    lifecycle.departures.takeOver(record);
-    lifecycle.learnerStarter.retain(all);
-    reachable.forEach(lifecycle::welcome);
-    if (record.ending()) {
-      // Only after adding the nodes, because an ending run admits none.
-      run.end(record.end());
-      run.settle(record);
-      lifecycle.timers.limit(RunPhase.ENDING);
+  /** Continues the run of a previous coordinator. A run whose clocks have not started is placed anew. */
+  void takeOver(RunBackup backup, List<NodeState> states, Set<ActorRef<ReporterMessage>> reachable, Set<ActorRef<ReporterMessage>> all) {
+    if (backup.elapsedNs() >= 0) {
+      run.resume(backup);
+      clock.adopt(backup.elapsedNs());
+      states.forEach(state -> clock.adopt(state.elapsedNs()));
+      run.churn().advance(clock.nowSeconds());
+      all.forEach(this::welcome);
+      for (NodeState state : states) {
+        RunNode node = run.node(state.reporter()).orElseThrow();
+        node.accept(state);
+        noteProgress(node, state);
+      }
+      Takeover takeover = new Takeover(run, backup, clock);
+      takeover.findLearners(moves);
+      takeover.logDepartures(coordinator.membership()::absenceOf);
+      if (backup.ending()) { run.end(); }
+    } else if (run.isPinned()) {
+      List<String> present = all.stream().map(coordinator.addresses()::of).map(NodeAddress::text).toList();
+      backup.nodes().stream().filter(address -> !present.contains(address)).findFirst().ifPresent(gone -> failForPinned(backup.names().get(backup.nodes().indexOf(gone))));
     }
-    return lifecycle;
+    onNodes(reachable, all);
   }
 
-  RunState run() {
-    return run;
-  }
+  RunState run() { return run; }
 
-  /** Returns whether the result or the failure has been sent. */
-  boolean isOver() {
-    return isOver;
-  }
+  /** Returns the result or the failure; empty while the run is in progress. */
+  Optional<RunEvent> finalEvent() { return Optional.ofNullable(finalEvent); }
 
-  /** Invites a reachable node to the run, unless it already takes part. */
-  void welcome(ActorRef<ReporterMessage> reporter) {
-    String address = NodeAddress.text(coordinator.addresses().of(reporter));
-    if ((run.isPinned() || run.description().isStaged())
-        && coordinator.membership().isLeaving(address)) {
-      return;
-    }
-    run.add(reporter, coordinator.addresses().of(reporter))
-        .ifPresent(
-            node -> {
-              coordinator
-                  .log()
-                  .info("run {}: node {} takes part", run.id(), coordinator.whois(node));
-              node.arrives(coordinator.membership().nameOf(address), clock.nowSeconds());
-
-              node.tell(preparation());
-            });
-  }
-
-  private ReporterMessage.Prepare preparation() {
-    return new ReporterMessage.Prepare(run.description(), run.secret(), coordinator.self());
-  }
-
-  /** Removes the nodes that are not among {@code all}, the remaining members. */
-  void retain(Set<ActorRef<ReporterMessage>> all) {
-    learnerStarter.retain(all);
+  /** Invites the reachable nodes, and removes those that are not among {@code all}, the remaining members. */
+  void onNodes(Set<ActorRef<ReporterMessage>> reachable, Set<ActorRef<ReporterMessage>> all) {
+    reachable.forEach(this::welcome);
     run.nodesBeside(all).forEach(this::removeNode);
-    goOn();
+    run.nodes().forEach(node -> node.setReachable(reachable.contains(node.reporter())));
+    reconcile();
+  }
+
+  private void welcome(ActorRef<ReporterMessage> reporter) {
+    String address = NodeAddress.text(coordinator.addresses().of(reporter));
+    if (run.hasNotBegun() && coordinator.membership().isLeaving(address)) { return; }
+    run.add(reporter, coordinator.addresses().of(reporter)).ifPresent(node -> {
+              coordinator.log().info("run {}: node {} takes part", run.id(), coordinator.whois(node));
+              node.arrives(coordinator.membership().nameOf(address), clock.nowSeconds());
+              onChanged();
+            });
   }
 
   private void removeNode(RunNode node) {
     double nowSeconds = clock.nowSeconds();
     BitSet displaced = run.remove(node, nowSeconds);
-    Membership.Absence absence =
-        node.dated(coordinator.membership().absenceOf(NodeAddress.text(node.address())));
+    Membership.Absence absence = node.dated(coordinator.membership().absenceOf(NodeAddress.text(node.address())));
     coordinator.logDeparture(run.id(), node, absence, displaced.cardinality());
     if (!run.hasNotBegun()) {
-      departures.onGone(node, absence, nowSeconds, displaced);
-      records.send();
+      run.membershipLog().addDeparture(node.name(), absence, clock::secondsAt, nowSeconds, displaced).map(RunEvent.Departed::new).ifPresent(run::tell);
     }
-    if (run.isRunning()) {
-      publish();
-    }
-    if (run.phase() != RunPhase.ENDING) {
-      learnerStarter.startMissing();
-    }
-    if (run.nodes().isEmpty()) {
-      fail("no node is left");
-    } else if (run.isPinned() && run.hasNotBegun()) {
-      failForPinned(node.name());
+    onChanged();
+    if (run.nodes().isEmpty()) { fail("no node is left", false); } else if (run.isPinned() && run.hasNotBegun()) { failForPinned(node.name()); }
+  }
+
+  private void failForPinned(String node) { fail("node " + node + ", which holds local data, left before training started", false); }
+
+  /** Handles a message of a node, unless it concerns another run. */
+  void receive(CoordinatorMessage message) {
+    String id = run.id();
+    if (message instanceof NodeState state && plans.isAnswer(state)) {
+      run.node(state.reporter()).filter(node -> node.accept(state)).ifPresent(node -> onState(node, state));
+    } else if (message instanceof CoordinatorMessage.Reported reported && id.equals(reported.report().runId())) { onReported(reported);
+    } else if (message instanceof CoordinatorMessage.Scored scored && id.equals(scored.runId())) { onScored(scored);
+    } else if (message instanceof CoordinatorMessage.Resumed resumed && id.equals(resumed.runId())) { onResumed(resumed);
+    } else if (message instanceof CoordinatorMessage.NodeLoading loading && id.equals(loading.runId())) { onLoading(loading);
+    } else if (message instanceof CoordinatorMessage.SitesNamed named && id.equals(named.runId())) { run.nameSites(named.sites());
+    } else if (message instanceof CoordinatorMessage.Scoring scoring && id.equals(scoring.runId())) { onScoring(scoring);
+    } else if (message instanceof CoordinatorMessage.NodeEnded ended && id.equals(ended.report().runId()) && run.phase() == RunPhase.ENDING) {
+      run.node(ended.report().node()).filter(node -> node.isAtLeast(RunNode.State.RUNNING)).ifPresent(node -> run.addEnd(node, ended));
+      reconcile();
     }
   }
 
-  private void failForPinned(String node) {
-    fail("node " + node + ", which holds local data, left before training started");
+  /** Repeats the plans, and checks the deadline of the phase. */
+  void tick() {
+    if (!run.isRunning() && deadline.hasPassed()) { fail(deadline.describe(), false); }
+    reconcile();
+    publish();
   }
 
-  /** Records a node's sample count; once all are known, tells each node its learners. */
-  void onNodeHolds(CoordinatorMessage.NodeHolds holds) {
-    try {
-      if (run.hold(holds)) {
-        run.tellNodes(preparation());
-      }
-    } catch (IllegalArgumentException unfit) {
-      fail(unfit.getMessage(), unfit instanceof DataException);
+  private void onChanged() { if (plans.invalidate()) { coordinator.timers().afterBurst(run.size(), this::publish); } }
+
+  private void publish() { if (finalEvent == null) { plans.publish(); } }
+
+  private void onState(RunNode node, NodeState state) {
+    noteProgress(node, state);
+    state.failure().forEach(failure -> onFailure(node, failure));
+    if (run.phase() != RunPhase.ENDING) { moves.hear(node, state.learners()); } else if (state.hasEnded()) { plans.askForResult(node); }
+    if (node.state() == RunNode.State.PREPARED && state.isConnected()) {
+      if (run.isRunning() && !node.isLeaving()) { beginOnJoiner(node); } else if (run.phase() == RunPhase.CONNECTING && plans.isCurrent(state)) { node.reach(RunNode.State.CONNECTED); }
     }
+    reconcile();
   }
 
-  /** Restarts the timeout of the phase, so that a live node may read for as long as it needs. */
-  void onNodeLoading(CoordinatorMessage.NodeLoading loading) {
-    if (run.hasNotBegun()) {
-      timers.limit(run.phase());
+  private void noteProgress(RunNode node, NodeState state) {
+    node.named(state.node());
+    node.heard(coordinator.clock().nanoTime());
+    if (state.localSamples() >= 0) { noteLocalSamples(node, state.localSamples()); }
+    if (!node.isAtLeast(RunNode.State.PREPARED) && !node.isUnfit()) { state.prepared().forEach(prepared -> onPrepared(node, prepared, state.elapsedNs() < 0)); }
+    if (state.elapsedNs() >= 0 && !run.hasNotBegun()) { node.reach(RunNode.State.RUNNING); clock.adopt(state.elapsedNs()); }
+    if (state.isLeaving() || coordinator.membership().isLeaving(NodeAddress.text(node.address()))) { onLeaving(node); }
+  }
+
+  private void noteLocalSamples(RunNode node, int samples) {
+    try { if (run.hold(node, samples)) { onChanged(); } } catch (IllegalArgumentException unfit) { fail(unfit.getMessage(), unfit instanceof DataException); }
+  }
+
+  private void onPrepared(RunNode node, NodeState.Prepared prepared, boolean isJoining) {
+    if (run.isRunning() && isJoining) {
+      // Streams that do not fit in shared memory would make the running nodes fail.
+      List<Route> routes = new ArrayList<>(run.routes());
+      routes.add(prepared.route());
+      try { TransportBudget.requireAtEachNode(routes); } catch (DataPlaneException tooSmall) { dismiss(node, tooSmall.getMessage()); return; }
     }
-    run.tell(new RunEvent.Loading(loading.node(), loading.share()));
+    node.prepared(prepared.route());
+    run.stageAffinity().hear(node, prepared);
+    run.spared().hear(node, prepared, run.description());
+    run.statistics().welcome(node.name());
+    onChanged();
   }
 
-  void onNodePrepared(CoordinatorMessage.NodePrepared prepared) {
-    run.node(prepared.reporter())
-        .ifPresent(
-            node -> {
-              if (dismissIfOverBudget(node, prepared)) {
-                return;
-              }
-              node.prepared(prepared.route());
-              run.stageAffinity().hear(node, prepared);
-              run.spared().hear(node, prepared, run.description());
-              run.statistics().welcome(node.name());
-              node.heard(coordinator.clock().nanoTime());
-              if (run.phase() == RunPhase.ENDING) {
-                adoptClock(node, prepared.elapsedNs());
-                node.tell(new ReporterMessage.Stop(run.id()));
-              } else if (run.isRunning()) {
-                adoptClock(node, prepared.elapsedNs());
-                publish();
-                learnerStarter.startMissing();
-              }
-              goOn();
-            });
+  private void onLeaving(RunNode node) {
+    run.stageAffinity().remove(node);
+    if (!node.isLeaving()) { node.markLeaving(); onChanged(); }
+    if (run.isPinned() && run.hasNotBegun()) { failForPinned(node.name()); }
   }
 
   /**
-   * Dismisses a node that joins in mid-run if its streams would not fit in the shared memory of
-   * some node. Publishing its route would make the running nodes fail, and the run with them.
-   *
-   * @return true if the node was dismissed
+   * Dismisses a failed node that has no learners, and the run continues. The run fails if it has not begun or if the node has learners: the cause, such as a full driver directory, may
+   * affect all nodes, and they must not be dismissed one after another.
    */
-  private boolean dismissIfOverBudget(RunNode node, CoordinatorMessage.NodePrepared prepared) {
-    // After a coordinator failover, running nodes prepare again and report their elapsed time.
-    boolean isJoining = prepared.elapsedNs() < 0 && !node.isAtLeast(RunNode.State.PREPARED);
-    if (!run.isRunning() || !isJoining) {
-      return false;
-    }
-    List<Route> routes = new ArrayList<>(run.routes());
-    routes.add(prepared.route());
-    try {
-      TransportBudget.requireAtEachNode(routes);
-      return false;
-    } catch (DataPlaneException tooSmall) {
-      dismiss(node, prepared.route().node(), tooSmall.getMessage());
-      return true;
+  private void onFailure(RunNode node, NodeState.Failure failure) {
+    if (run.hasNotBegun() || !run.learnerSlots().on(node).isEmpty() || run.nodes().stream().allMatch(other -> other.equals(node) || other.isLeaving())) { fail(failure.cause(), failure.isOfData()); } else { dismiss(node, failure.cause()); }
+  }
+
+  private void dismiss(RunNode node, String cause) {
+    if (node.becomesUnfit()) {
+      coordinator.log().warn("run {}: node {} failed and is told to leave: {}", run.id(), node.name(), cause);
+      run.stageAffinity().remove(node);
+      onChanged();
     }
   }
 
-  /** Adopts the run time of a running node, which a coordinator lacks after a failover. */
-  private void adoptClock(RunNode node, long elapsedNs) {
-    if (elapsedNs >= 0) {
-      node.reach(RunNode.State.RUNNING);
-      clock.adopt(elapsedNs);
-      departures.onTimeKnown(coordinator.membership()::absenceOf);
-      timers.awaitEnd();
-      timers.awaitChange();
+  private void beginOnJoiner(RunNode node) {
+    node.reach(RunNode.State.RUNNING);
+    run.membershipLog().arrivals().add(node.name(), node.arrivedSeconds(), clock.nowSeconds()).map(RunEvent.Arrived::new).ifPresent(run::tell);
+    coordinator.log().info("run {}: node {} begins", run.id(), coordinator.whois(node));
+    tellUnused();
+    onChanged();
+  }
+
+  /** Takes every step that the state and the time allow. Idempotent. */
+  private void reconcile() {
+    if (finalEvent != null) { return; }
+    moves.plan();
+    if (run.revertIfLearnerIsMissing()) { deadline.restart(); }
+    while (finalEvent == null && run.advance()) { enterPhase(); }
+    if (run.isRunning()) {
+      followClock();
+      if (run.haveAllFinished(plans::isCurrent)) { requestEnd(RunEnd.UPDATES); }
+      if (run.isEndRequested() && (!moves.isModelUnderWay() || deadline.hasPassed())) { run.end(); enterPhase(); }
+    }
+    if (run.isOver()) { finish(); }
+  }
+
+  private void enterPhase() {
+    deadline.restart();
+    onChanged();
+    switch (run.phase()) {
+      case SEATING -> {
+        coordinator.log().info("run {}: starting its learners", run.id());
+        run.stageAffinity().refusal(run.nodes()).ifPresentOrElse(cause -> fail(cause, false), this::placeLearners);
+      }
+      case CONNECTING -> coordinator.log().info("run {}: connecting", run.id());
+      case RUNNING -> {
+        coordinator.log().info("run {}: clocks start", run.id());
+        clock.start(run.description().checkpoints().fromSeconds());
+        run.nodes().stream().filter(node -> node.isAtLeast(RunNode.State.PREPARED)).forEach(node -> node.reach(RunNode.State.RUNNING));
+        run.nodes().forEach(node -> node.arrives(node.name(), clock.nowSeconds()));
+        tellUnused();
+        tellBegun();
+        publish();
+      }
+      case ENDING -> {
+        coordinator.log().info("run {}: clocks stop ({})", run.id(), run.reason());
+        moves.plan();
+        publish();
+      }
+      case PREPARING -> throw new IllegalStateException("no transition leads to this phase");
     }
   }
 
-  /** Advances through all phases whose conditions are met, performing their entry actions. */
-  private void goOn() {
-    if (!isOver && run.revertIfPlacementChanged()) {
-      timers.limit(RunPhase.SEATING);
-      learnerStarter.startMissing();
-    }
-    while (!isOver && run.advance()) {
-      switch (run.phase()) {
-        case SEATING -> {
-          coordinator.log().info("run {}: starting its learners", run.id());
-          timers.limit(RunPhase.SEATING);
-          run.stageAffinity()
-              .refusal(run.nodes())
-              .ifPresentOrElse(this::fail, learnerStarter::begin);
-        }
-        case CONNECTING -> {
-          coordinator.log().info("run {}: connecting", run.id());
-          timers.limit(RunPhase.CONNECTING);
-          run.connectNodes();
-        }
-        case RUNNING -> beginRunning();
-        case PREPARING, ENDING ->
-            throw new IllegalStateException("no transition leads to this phase");
+  private void placeLearners() {
+    if (!run.isPinned() && !run.description().isStaged()) {
+      for (String line : run.spared().choose(run.nodes(), run.description())) {
+        coordinator.log().info("run {}: {}", run.id(), line);
+        run.tell(new RunEvent.Placed(line, 0));
       }
     }
-    if (!isOver && run.isOver()) {
-      run.tell(new RunEvent.Finished(run.result()));
-      forget();
+    moves.plan();
+  }
+
+  /**
+   * Tells the user if the run has too few learners for its nodes, or for the lanes that it may use.
+   */
+  private void tellUnused() {
+    int nodes = run.routes().size() - run.spared().addresses().size();
+    int lanes = run.routes().stream().mapToInt(Route::lanes).sum();
+    List<String> used = new ArrayList<>();
+    if (run.size() < nodes) {
+      used.add(run.size() + " of " + nodes + " nodes");
+    }
+    if (run.size() < lanes && NodeCapacity.isSpread(run.description())) {
+      used.add(run.size() + " of " + lanes + " cores");
+    }
+    if (!used.isEmpty()) {
+      String line = "the run has learners for only " + String.join(" and ", used) + " (--learners)";
+      coordinator.log().info("run {}: {}", run.id(), line);
+      run.tell(new RunEvent.Placed(line, clock.nowSeconds()));
     }
   }
 
-  private void beginRunning() {
-    timers.lift();
-    coordinator.log().info("run {}: clocks start", run.id());
-    clock.start(run.description().checkpoints().fromSeconds());
-    run.nodes().forEach(this::beginOn);
-    learnerStarter.tellUnused();
-    tellBegun();
-    records.send();
-    timers.awaitEnd();
-    timers.awaitChange();
+  /** Applies the churn events and the time limit that are due, and sets a timer if the next one is near. */
+  private void followClock() {
+    double limit = run.description().limits().seconds();
+    if (limit > 0 && clock.nowSeconds() >= limit) { requestEnd(RunEnd.SECONDS); }
+    if (run.isEndRequested()) { return; }
+    if (run.churn().advance(clock.nowSeconds())) { onChanged(); }
+    double dueSeconds = Math.min(run.churn().nextSeconds(), limit > 0 ? limit : Double.POSITIVE_INFINITY);
+    if (dueSeconds != awaitedSeconds && dueSeconds - clock.nowSeconds() < 2 * CoordinatorProtocol.TICK.toSeconds()) {
+      awaitedSeconds = dueSeconds;
+      coordinator.timers().after(clock.until(dueSeconds), () -> { awaitedSeconds = awaitedSeconds == dueSeconds ? Double.NaN : awaitedSeconds; reconcile(); });
+    }
   }
 
-  private void tellBegun() {
-    run.tell(new RunEvent.Begun(run.nodes().size(), run.size()));
-  }
+  private void tellBegun() { run.tell(new RunEvent.Begun(run.nodes().size(), run.size())); }
 
   /** Sends the run's events to {@code follower} from now on. */
   void follow(ActorRef<RunEvent> follower) {
     run.listener().pass(run.id(), follower);
-    if (!run.hasNotBegun()) {
-      tellBegun();
-      // A successor notifies the client named in the backup.
-      records.send();
+    if (!run.hasNotBegun()) { tellBegun(); }
+    publish();
+  }
+
+  /** Restarts the deadline, so that a live node may read for as long as it needs. */
+  private void onLoading(CoordinatorMessage.NodeLoading loading) {
+    if (run.hasNotBegun()) { deadline.restart(); }
+    run.tell(new RunEvent.Loading(loading.node(), loading.share()));
+  }
+
+  /** Records the recovery of lost or migrated learners. */
+  private void onResumed(CoordinatorMessage.Resumed resumed) {
+    double nowSeconds = clock.nowSeconds();
+    for (ResumedLearner back : resumed.learners()) {
+      // The move of an older incarnation has been cancelled.
+      if (back.incarnation() >= run.learnerSlots().nextIncarnation(back.learner())) {
+        for (NodeDeparture each : run.membershipLog().onResumed(resumed.node(), back, nowSeconds)) {
+          coordinator.log().warn("run {}: {}", run.id(), each.text());
+          run.tell(new RunEvent.Recovered(each));
+        }
+        run.learnerSlots().noteScore(back.learner(), back.updates(), back.accuracy(), nowSeconds);
+      }
     }
   }
 
-  private void beginOn(RunNode node) {
-    node.reach(RunNode.State.RUNNING);
-    node.tell(new ReporterMessage.Begin(run.id(), clock.elapsedNs()));
-  }
-
-  void onChange() {
-    if (run.isRunning()) {
-      run.tellNodes(run.change(clock.nowSeconds()));
-      timers.awaitChange();
-    }
-  }
-
-  void onStartAgain() {
-    learnerStarter.startMissingAgain();
-  }
-
-  void onStarted(LearnerEvent.Started started) {
-    if (learnerStarter.onStarted(started)) {
-      goOn();
-    }
-  }
-
-  void onResumed(CoordinatorMessage.Resumed resumed) {
-    learnerStarter.onResumed(resumed);
-  }
-
-  void onLeft(LearnerEvent.Left left) {
-    if (run.isPinned() && run.hasNotBegun()) {
-      failForPinned(left.node());
-    } else {
-      learnerStarter.onLeft(left);
-      goOn();
-    }
-  }
-
-  void onPublish() {
-    if (run.isRunning()) {
-      publish();
-    }
-  }
-
-  /** Sends the current placement and the live learners to every node. */
-  private void publish() {
-    run.tellNodes(run.placementMessage());
-    run.tellNodes(run.change(clock.nowSeconds()));
-    records.send();
-  }
-
-  void onNodeConnected(CoordinatorMessage.NodeConnected connected) {
-    // A joining node can open its streams before it has reported its own route.
-    run.node(connected.node())
-        .filter(node -> node.isAtLeast(RunNode.State.PREPARED))
-        .ifPresent(
-            node -> {
-              node.heard(coordinator.clock().nanoTime());
-              boolean waits = !node.isAtLeast(RunNode.State.RUNNING);
-              node.reach(RunNode.State.CONNECTED);
-              if (run.isRunning() && waits) {
-                if (departures.awaitsTime()) {
-                  // No running node is left to report the run time.
-                  adoptClock(node, clock.elapsedNs());
-                }
-                beginOn(node);
-                // The node has ignored the changes that it received before its clocks started.
-                run.churn().repeatFor(run.learnerSlots().on(node));
-                run.tellNodes(run.change(clock.nowSeconds()));
-                membershipLog
-                    .arrivals()
-                    .add(node.name(), node.arrivedSeconds(), clock.nowSeconds())
-                    .map(RunEvent.Arrived::new)
-                    .ifPresent(run::tell);
-                coordinator.log().info("run {}: node {} begins", run.id(), coordinator.whois(node));
-                learnerStarter.tellUnused();
-              }
-              goOn();
-            });
-  }
-
-  void onScored(CoordinatorMessage.Scored scored) {
+  private void onScored(CoordinatorMessage.Scored scored) {
     run.statistics()
         .add(
             scored.node(), new ScoredModels(scored.scores(), scored.consensus()), scored.samples());
     run.learnerSlots().noteScores(scored.scores(), clock.nowSeconds());
   }
 
-  void onReported(CoordinatorMessage.Reported reported) {
+  private void onReported(CoordinatorMessage.Reported reported) {
     reported
         .updates()
         .forEach(each -> run.learnerSlots().noteUpdates(each.learner(), each.updates()));
@@ -394,138 +354,39 @@ final class RunLifecycle {
                   return;
                 }
                 run.tell(new RunEvent.Progressed(progress));
-                records.sendIfDue();
                 run.statistics().endReached(progress).ifPresent(this::end);
               }
             });
   }
 
-  void onNodeFinished(CoordinatorMessage.NodeFinished finished) {
-    BitSet finishedOnNode = BitSet.valueOf(finished.learners());
-    run.node(finished.node())
-        .filter(node -> run.finish(node, finishedOnNode))
-        .ifPresent(node -> end(RunEnd.UPDATES));
-  }
-
   /** Ends the run on request. */
-  void stop() {
-    if (run.isRunning()) {
-      end(RunEnd.STOPPED);
-    } else if (run.phase() != RunPhase.ENDING) {
-      fail("stopped before training started");
-    }
-  }
+  void stop() { if (run.hasNotBegun()) { fail("stopped before training started", false); } else { end(RunEnd.STOPPED); publish(); } }
 
-  /** Ends the run, and shuts the cluster down after it. */
-  void stopAndShutDown() {
-    run.becomesLast();
-    if (run.phase() == RunPhase.ENDING) {
-      records.send();
-    } else {
-      stop();
-    }
-  }
+  private void end(RunEnd reason) { requestEnd(reason); reconcile(); }
 
-  void end(RunEnd reason) {
-    if (run.isRunning()) {
-      coordinator.log().info("run {}: clocks stop ({})", run.id(), reason);
-      run.end(reason);
-      departures.onEnding();
-      records.send();
-      timers.limit(RunPhase.ENDING);
-      run.tellNodes(new ReporterMessage.Stop(run.id()));
-    }
-  }
+  private void requestEnd(RunEnd reason) { if (!run.isEndRequested()) { run.requestEnd(reason); deadline.restart(); } }
 
   /** Extends the timeout while evaluation makes progress, since thousands of learners take long. */
-  void onScoring(CoordinatorMessage.Scoring scoring) {
+  private void onScoring(CoordinatorMessage.Scoring scoring) {
     Integer before = scores.put(scoring.node(), scoring.scores());
     if (run.phase() == RunPhase.ENDING) {
       if (before == null || before < scoring.scores()) {
-        timers.limit(RunPhase.ENDING);
+        deadline.restart();
       }
       int taken = scores.values().stream().mapToInt(Integer::intValue).sum();
       run.tell(new RunEvent.Scoring(Math.min(1, taken / (SCORES_PER_LEARNER * run.size()))));
     }
   }
 
-  void onNodeEnded(CoordinatorMessage.NodeEnded ended) {
-    run.node(ended.report().node()).ifPresent(node -> run.addEnd(node, ended));
-    goOn();
-  }
-
-  void onTooSlow(TimerMessage.TooSlow slow) {
-    fail("timed out " + slow.what() + missingAnswers(), false);
-  }
-
-  /**
-   * Handles the failure of a node. A joining node is told to leave the cluster, because shards are
-   * allocated to it for as long as it is a member, and the run continues. The run fails if it has
-   * not begun or if the node was already running: the cause, such as a full driver directory, may
-   * affect all nodes, and they must not be dismissed one after another.
-   */
-  void onNodeFailed(CoordinatorMessage.NodeFailed failed) {
-    boolean takesPart =
-        run.node(failed.reporter())
-            .filter(node -> node.isAtLeast(RunNode.State.RUNNING))
-            .isPresent();
-    if (run.hasNotBegun() || takesPart || run.nodes().size() == 1) {
-      fail(NodeName.before(failed.node(), failed.cause()), failed.isOfData());
-      return;
-    }
-    run.node(failed.reporter()).ifPresent(node -> dismiss(node, failed.node(), failed.cause()));
-  }
-
-  private void dismiss(RunNode node, String name, String cause) {
-    if (node.becomesUnfit()) {
-      node.named(name);
-      String line = "run {}: node {} failed and is told to leave: {}";
-      coordinator.log().warn(line, run.id(), name, cause);
-      node.tell(new ReporterMessage.Leave(false));
-    }
+  private void finish() {
+    if (run.learnerSlots().missing().count() < run.size()) { finalEvent = new RunEvent.Finished(run.result()); } else { fail("every node that had a learner has gone", false); }
   }
 
   /** Ends the run without a result; {@code cause} is one line. */
-  void fail(String cause) {
-    fail(cause, false);
-  }
-
   private void fail(String cause, boolean isOfData) {
-    coordinator.log().warn("run {} failed: {}", run.id(), cause);
-    run.tellNodes(new ReporterMessage.Stop(run.id()));
-    run.tell(
-        run.phase() == RunPhase.PREPARING
-            ? new RunEvent.Refused(cause, isOfData)
-            : new RunEvent.Failed(cause));
-    forget();
-  }
-
-  private void forget() {
-    timers.cancel();
-    records.clear();
-    isOver = true;
-  }
-
-  /** Names the nodes or learners that have not answered, as a suffix for a timeout message. */
-  private String missingAnswers() {
-    return switch (run.phase()) {
-      case PREPARING -> nodesBelow(RunNode.State.PREPARED);
-      case SEATING -> missingLearners(run.missing().toArray());
-      case CONNECTING -> nodesBelow(RunNode.State.CONNECTED);
-      case RUNNING -> "";
-      case ENDING -> nodesBelow(RunNode.State.ENDED);
-    };
-  }
-
-  private static String missingLearners(int[] missing) {
-    return missing.length == 0
-        ? ""
-        : ": " + missing.length + " missing, the first is learner " + missing[0];
-  }
-
-  private String nodesBelow(RunNode.State least) {
-    List<String> missing =
-        run.nodes().stream().filter(node -> !node.isAtLeast(least)).map(RunNode::name).toList();
-    return missing.isEmpty() ? "" : ": missing " + String.join(", ", missing);
+    if (finalEvent == null) {
+      coordinator.log().warn("run {} failed: {}", run.id(), cause);
+      finalEvent = run.phase() == RunPhase.PREPARING ? new RunEvent.Refused(cause, isOfData) : new RunEvent.Failed(cause);
+    }
   }
 }

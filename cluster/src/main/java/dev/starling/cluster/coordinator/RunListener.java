@@ -12,7 +12,6 @@ final class RunListener {
   private final MessageParts parts;
   private final int learners;
   private ActorRef<RunEvent> follower;
-  private RunEvent finalEvent;
 
   /**
    * Creates the listener.
@@ -37,12 +36,8 @@ final class RunListener {
   }
 
   void tell(RunEvent event) {
-    finalEvent = event;
     parts.tell(follower, event, learners);
   }
 
-  /** Returns the last event sent; null before the first. */
-  RunEvent finalEvent() {
-    return finalEvent;
-  }
+
 }

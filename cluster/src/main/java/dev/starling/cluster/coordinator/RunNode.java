@@ -1,5 +1,7 @@
 package dev.starling.cluster.coordinator;
 
+import java.util.Optional;
+import dev.starling.cluster.messages.NodeState;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
@@ -23,7 +25,7 @@ final class RunNode {
   private State state = State.PREPARING;
   private long heardNs = Membership.NEVER;
   private double arrivedSeconds;
-  private boolean isUnfit;
+  private boolean isUnfit; private boolean isLeaving; private boolean isReachable = true; private NodeState latest;
 
   RunNode(ActorRef<ReporterMessage> reporter, Address address) {
     this.reporter = reporter;
@@ -88,7 +90,7 @@ final class RunNode {
     }
   }
 
-  /** Withdraws the confirmation that the streams are open, because the routes have changed. */
+  /** Withdraws the confirmation that the streams are open, because the plan has changed. */
   void disconnect() {
     if (state == State.CONNECTED) {
       state = State.PREPARED;
@@ -144,7 +146,25 @@ final class RunNode {
     return isUnfit ? absence.heardAt(heardNs).of("failed") : absence.heardAt(heardNs);
   }
 
-  void tell(ReporterMessage message) {
-    reporter.tell(message);
+
+
+  boolean isUnfit() { return isUnfit; }
+
+  void markLeaving() { isLeaving = true; }
+
+  boolean isLeaving() { return isLeaving || isUnfit; }
+
+  void setReachable(boolean reachable) { isReachable = reachable; }
+
+  boolean isReachable() { return isReachable; }
+
+  /** Keeps a state unless a newer one has overtaken it, and returns whether it was kept. */
+  boolean accept(NodeState next) {
+    boolean isNewer = latest == null || next.sequence() > latest.sequence();
+    if (isNewer) { latest = next; }
+    return isNewer;
   }
+
+  /** Returns the node's newest state; empty before the first. */
+  Optional<NodeState> latest() { return Optional.ofNullable(latest); }
 }

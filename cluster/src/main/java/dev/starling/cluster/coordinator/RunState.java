@@ -1,5 +1,7 @@
 package dev.starling.cluster.coordinator;
 
+import java.util.function.Predicate;
+import dev.starling.cluster.messages.NodeState;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
@@ -41,13 +43,11 @@ final class RunState {
   private final RunSecret secret;
   private final RunListener listener;
   private final MembershipLog membershipLog;
-  private final MessageParts parts;
   private final Map<ActorRef<ReporterMessage>, RunNode> nodes = new LinkedHashMap<>();
   private final PlacementTable slots;
   private final DataAffinity dataAffinity;
   private final StageAffinity stageAffinity;
   private final SparedNodes spared = new SparedNodes();
-  private final BitSet finished = new BitSet();
   private final ReportRound round = new ReportRound();
   private final UnheardLearners unheard = new UnheardLearners();
   private final NodeResults ends = new NodeResults();
@@ -56,13 +56,10 @@ final class RunState {
   private final SteadyWindow window = new SteadyWindow();
 
   private List<String> sites = List.of();
-  private long records;
   private RunPhase phase = RunPhase.PREPARING;
   private RunEnd reason;
-  private boolean isLast;
 
-  /** The placement for which the nodes open their streams before the clocks start. */
-  private ReporterMessage.Connect connecting;
+
 
   /**
    * Creates the state of a run in its first phase.
@@ -80,7 +77,6 @@ final class RunState {
     this.secret = secret;
     listener = new RunListener(submitter, parts, description.learners());
     this.membershipLog = membershipLog;
-    this.parts = parts;
     slots = new PlacementTable(description.learners());
     dataAffinity = new DataAffinity(description.learners(), description.data().placement());
     stageAffinity = new StageAffinity(description);
@@ -146,57 +142,33 @@ final class RunState {
 
   /** Takes over a run whose clocks another coordinator has started. */
   void resume(RunBackup record) {
-    records = record.sequence();
+    reason = record.isEndRequested() ? record.end() : null;
     statistics.addGone(record.countedByGone());
     for (int node = 0; node < record.nodes().size(); node++) {
       statistics.expect(record.nodes().get(node), record.counted().get(node));
     }
     phase = RunPhase.RUNNING;
     slots.resume(record);
-    stageAffinity.resume(record);
-    spared.resume(record);
-    churn.resume(slots.incarnations());
+    spared.resume(record); churn.resume(record.incarnations());
   }
 
-  /**
-   * Accounts for the backup's nodes that are absent: their counts stay in the totals, and their
-   * pinned learners are away.
-   */
-  void missAbsentOf(RunBackup record, double nowSeconds) {
-    BitSet absent = absentOf(record);
-    absent.stream().forEach(node -> statistics.giveUp(record.nodes().get(node)));
-    record.learnersOnNoneBut(absent).forEach(unheard::add);
-    if (isPinned()) {
-      record.learnersOnNoneBut(absent).forEach(learner -> release(learner, nowSeconds));
-    }
+
+
+
+
+
+
+  /** Returns a backup for a successor. */
+  RunBackup record(long elapsedNs) {
+    List<RunNode> all = List.copyOf(nodes.values());
+    return new RunBackup(hasNotBegun() ? -1 : elapsedNs, description, secret, listener.follower(), isEndRequested(), phase == RunPhase.ENDING, isEndRequested() ? reason : RunEnd.STOPPED, churn.incarnations(), slots.lives(), slots.updates(), slots.accuracies(), slots.scoredSeconds(),
+        all.stream().map(node -> NodeAddress.text(node.address())).toList(), slots.indicesIn(all), all.stream().map(RunNode::name).toList(), all.stream().map(node -> statistics.counted(node.name())).toList(), statistics.countedByGone(), membershipLog.list(), spared.addresses());
   }
 
-  /**
-   * Falls back on the backup for a run that ends after a failover, before its nodes have reported.
-   * Call once the nodes are known, because an ending run admits none.
-   */
-  void settle(RunBackup record) {
-    missAbsentOf(record, 0);
-    for (RunNode node : nodes.values()) {
-      int index = record.nodes().indexOf(NodeAddress.text(node.address()));
-      if (index >= 0) {
-        node.reach(RunNode.State.RUNNING);
-        record.learnersOn(index).stream().forEach(learner -> slots.learnerSlot(learner, node));
-      }
-    }
-  }
+  MembershipLog membershipLog() { return membershipLog; }
 
-  /** Returns the indexes of the backup's nodes that no longer take part. */
-  BitSet absentOf(RunBackup record) {
-    Set<String> present = new HashSet<>();
-    nodes.values().forEach(node -> present.add(NodeAddress.text(node.address())));
-    return record.nodesBeside(present);
-  }
-
-  /** Returns a new backup for a successor. */
-  RunBackup record() {
-    return BackupSender.of(this, ++records, listener.follower(), membershipLog.list());
-  }
+  /** Returns the node for a stage or for a learner with local data; empty while it has none. */
+  Optional<RunNode> requiredHome(int learner) { return description.isStaged() ? stageAffinity.home(learner) : dataAffinity.home(learner, nodes.values()); }
 
   /** Adds a node; empty if it already takes part or the run is ending. */
   Optional<RunNode> add(ActorRef<ReporterMessage> reporter, Address address) {
@@ -230,9 +202,9 @@ final class RunState {
    * @throws IllegalArgumentException with a one-line message if the learners cannot be divided
    *     among the nodes
    */
-  boolean hold(CoordinatorMessage.NodeHolds holds) {
+  boolean hold(RunNode node, int localSamples) {
     Optional<DataPlacement> known =
-        node(holds.reporter()).flatMap(node -> dataAffinity.hear(node, holds, nodes.values()));
+        dataAffinity.hear(node, localSamples, nodes.values());
     known.ifPresent(placement -> description = description.withPlacement(placement));
     return known.isPresent();
   }
@@ -247,14 +219,7 @@ final class RunState {
     return slots.missing().filter(learner -> !dataAffinity.isAbsent(learner, nodes.values()));
   }
 
-  /** Returns the address of the node to which a learner is pinned; empty if there is none. */
-  Optional<String> addressFor(int learner) {
-    Optional<RunNode> home =
-        description.isStaged()
-            ? stageAffinity.home(learner)
-            : dataAffinity.home(learner, nodes.values());
-    return home.map(node -> NodeAddress.text(node.address()));
-  }
+
 
   /**
    * Removes a departed node and releases the slots of its learners.
@@ -279,7 +244,8 @@ final class RunState {
         switch (phase) {
           case PREPARING -> allNodesAre(RunNode.State.PREPARED);
           case SEATING -> missing().findAny().isEmpty();
-          case CONNECTING -> allNodesAre(RunNode.State.CONNECTED);
+          // A node that is still loading joins later.
+ case CONNECTING -> nodesThatAre(RunNode.State.PREPARED).stream().allMatch(node -> node.isAtLeast(RunNode.State.CONNECTED));
           case RUNNING, ENDING -> false;
         };
     if (complete) {
@@ -288,32 +254,17 @@ final class RunState {
     return complete;
   }
 
-  /** Tells every node to open its streams, and discards the confirmations received so far. */
-  void connectNodes() {
-    connecting = placementMessage();
-    nodes.values().forEach(RunNode::disconnect);
-    tellNodes(connecting);
-  }
+
 
   /**
-   * Returns from connecting to starting the learners if a node has joined or left, or a learner has
-   * moved, since {@link #connectNodes}. The clocks thus start only with every learner placed, and
-   * with a placement that every node has received.
+   * Returns from connecting to starting the learners if one has lost its slot, so that the clocks start only with every learner placed.
    *
    * @return whether the phase has changed
    */
-  boolean revertIfPlacementChanged() {
-    if (phase != RunPhase.CONNECTING) {
-      return false;
-    }
-    ReporterMessage.Connect current = placementMessage();
-    boolean hasChanged =
-        !current.routes().equals(connecting.routes())
-            || !Arrays.equals(current.nodeByLearner(), connecting.nodeByLearner());
-    if (hasChanged) {
-      phase = RunPhase.SEATING;
-    }
-    return hasChanged;
+  boolean revertIfLearnerIsMissing() {
+    boolean reverts = phase == RunPhase.CONNECTING && missing().findAny().isPresent();
+    if (reverts) { phase = RunPhase.SEATING; }
+    return reverts;
   }
 
   private boolean allNodesAre(RunNode.State least) {
@@ -325,18 +276,14 @@ final class RunState {
     boolean isNew = slots.learnerSlot(learner, node);
     if (isNew && isRunning()) {
       churn.regain(learner, nowSeconds);
-      finished.clear();
     }
     return isNew;
   }
 
   /**
-   * Records that a learner has left its slot gracefully, because its shard moves or its node
-   * leaves.
+   * Records that a learner has left its slot gracefully.
    */
   void handOver(int learner, double nowSeconds) {
-    dataAffinity.leaves(slots.home(learner));
-    stageAffinity.leaves(learner);
     noteLoss(IntStream.of(learner), true, nowSeconds);
     release(learner, nowSeconds);
   }
@@ -362,7 +309,6 @@ final class RunState {
     if (isRunning()) {
       unheard.add(learner);
       slots.comesBack(learner, churn.lose(learner, nowSeconds));
-      finished.clear();
     }
   }
 
@@ -371,12 +317,8 @@ final class RunState {
     return nodesThatAre(RunNode.State.PREPARED).stream().map(RunNode::route).toList();
   }
 
-  /** Returns the current routes and placement. */
-  ReporterMessage.Connect placementMessage() {
-    List<RunNode> known = nodesThatAre(RunNode.State.PREPARED);
-    return new ReporterMessage.Connect(
-        id(), known.stream().map(RunNode::route).toList(), slots.indicesIn(known));
-  }
+  /** Returns, per learner, the index of its node in {@link #routes}, or -1. */
+  int[] nodeByLearner() { return slots.indicesIn(nodesThatAre(RunNode.State.PREPARED)); }
 
   /** Records a node's report, and returns whether it completes a round. */
   boolean report(RunNode node, NodeReport report) {
@@ -384,39 +326,30 @@ final class RunState {
     return round.hear(node, nodes.values(), statistics.latestProgress().isEmpty());
   }
 
-  /**
-   * Returns the churn events that are due. Nodes must then report again that they have finished.
-   */
-  ReporterMessage.Change change(double nowSeconds) {
-    finished.clear();
-    return churn.take(id(), nowSeconds);
+
+
+  /** Returns whether every live learner has made its updates on its present node, by the states that {@code isCurrent} accepts. */
+  boolean haveAllFinished(Predicate<NodeState> isCurrent) {
+    BitSet unfinished = (BitSet) churn.live().clone();
+    for (RunNode node : nodes.values()) {
+      node.latest().filter(isCurrent).stream().flatMap(state -> state.learners().stream())
+          .filter(held -> held.status() == NodeState.Status.FINISHED && node.equals(slots.home(held.learner())))
+          .forEach(held -> unfinished.clear(held.learner()));
+    }
+    boolean awaitsLearners = churn.live().isEmpty() && (isPinned() || description.limits().seconds() > 0);
+    return unfinished.isEmpty() && !awaitsLearners && missing().findAny().isEmpty();
   }
 
-  /**
-   * Records the finished learners of a node, which may not know yet of learners that have just
-   * moved to it.
-   *
-   * @return whether all learners of the run have finished
-   */
-  boolean finish(RunNode node, BitSet finishedOnNode) {
-    finishedOnNode.and(slots.on(node));
-    finished.or(finishedOnNode);
-    return missing().findAny().isEmpty() && churn.live().stream().allMatch(finished::get);
-  }
 
-  /** Requests a cluster shutdown after this run. */
-  void becomesLast() {
-    isLast = true;
-  }
 
-  boolean isLast() {
-    return isLast;
-  }
 
-  void end(RunEnd why) {
-    reason = why;
-    phase = RunPhase.ENDING;
-  }
+
+  /** Records why the clocks are to stop. */
+  void requestEnd(RunEnd why) { reason = why; }
+
+  boolean isEndRequested() { return reason != null; }
+
+  void end() { phase = RunPhase.ENDING; }
 
   RunEnd reason() {
     return reason;
@@ -463,7 +396,7 @@ final class RunState {
   boolean isOver() {
     List<RunNode> begun = nodesThatAre(RunNode.State.RUNNING);
     return phase == RunPhase.ENDING
-        && !begun.isEmpty()
+        
         && begun.stream().allMatch(node -> node.isAtLeast(RunNode.State.ENDED));
   }
 
@@ -474,6 +407,8 @@ final class RunState {
   RunResult result() {
     ends.addScoresTo(statistics);
     RunProgress last = measure(Long.MAX_VALUE);
+    // A leaving node without learners exits before the submitter could read from it.
+    List<RunNode> readable = nodesThatAre(RunNode.State.PREPARED).stream().filter(node -> !node.isLeaving() || !slots.on(node).isEmpty()).toList();
     return new RunResult(
         id(),
         reason,
@@ -483,14 +418,11 @@ final class RunState {
         last.consensusRms(),
         ends.validation(),
         ends.test(),
-        nodesThatAre(RunNode.State.PREPARED).stream().map(RunNode::reporter).toList(),
-        placementMessage().nodeByLearner(),
+        readable.stream().map(RunNode::reporter).toList(), slots.indicesIn(readable),
         membershipLog.list());
   }
 
-  void tellNodes(ReporterMessage message) {
-    parts.tell(nodes.keySet(), message, size());
-  }
+
 
   RunListener listener() {
     return listener;

@@ -1,5 +1,6 @@
 package dev.starling.cluster.coordinator;
 
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.RunBackup;
@@ -20,7 +21,7 @@ final class SparedNodes {
   private final Map<RunNode, SlowNodes.Node> measured = new HashMap<>();
   private List<String> addresses = List.of();
 
-  void hear(RunNode node, CoordinatorMessage.NodePrepared prepared, RunDescription run) {
+  void hear(RunNode node, NodeState.Prepared prepared, RunDescription run) {
     measured.put(
         node,
         new SlowNodes.Node(

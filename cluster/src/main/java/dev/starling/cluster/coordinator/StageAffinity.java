@@ -1,5 +1,6 @@
 package dev.starling.cluster.coordinator;
 
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.messages.CoordinatorMessage;
@@ -20,8 +21,7 @@ import java.util.stream.IntStream;
 
 /**
  * Assigns each pipeline stage to a node, as configured or as {@link StagePlanner} proposes. A stage
- * keeps its node until that node departs, because a stage that was started on two nodes would run
- * on both. Used by one thread.
+ * keeps its node until that node departs. Used by one thread.
  */
 final class StageAffinity {
   private final RunDescription run;
@@ -32,10 +32,7 @@ final class StageAffinity {
   /** The capacities of the nodes that can take stages. */
   private final Map<RunNode, NodeStrength> strengths = new HashMap<>();
 
-  /**
-   * By learner id, the address of its node in the backup, until that node answers this coordinator.
-   */
-  private final Map<Integer, String> recalled = new HashMap<>();
+
 
   private List<StageLoad> loads = List.of();
 
@@ -44,41 +41,14 @@ final class StageAffinity {
     nodeByLearner = new RunNode[run.isStaged() ? run.learners() : 0];
   }
 
-  void hear(RunNode node, CoordinatorMessage.NodePrepared prepared) {
-    strengths.put(node, prepared.strength());
-    loads = prepared.loads();
-    for (int learner = 0; learner < nodeByLearner.length; learner++) {
-      if (recalled.remove(learner, NodeAddress.text(node.address()))) {
-        nodeByLearner[learner] = node;
-      }
-    }
-  }
+  void hear(RunNode node, NodeState.Prepared prepared) { strengths.put(node, prepared.strength()); loads = prepared.loads(); }
 
-  /** Keeps the backup's assignment until its nodes are known to have departed. */
-  void resume(RunBackup record) {
-    for (int learner = 0; learner < nodeByLearner.length; learner++) {
-      if (record.nodeByLearner()[learner] >= 0) {
-        recalled.put(learner, record.nodes().get(record.nodeByLearner()[learner]));
-      }
-    }
-  }
+  /** Leaves a stage on the node where a new coordinator finds it. */
+  void keep(int learner, RunNode node) { if (run.isStaged() && strengths.containsKey(node)) { nodeByLearner[learner] = node; } }
 
-  /** Forgets the nodes that are not among {@code addresses}, the remaining members. */
-  void retain(Set<String> addresses) {
-    recalled.values().retainAll(addresses);
-    strengths.keySet().removeIf(node -> !addresses.contains(NodeAddress.text(node.address())));
-  }
 
-  /**
-   * Notes that a learner has left its slot because its node is leaving. The stage is reassigned
-   * only after the node has gone: the node may be the coordinator's, whose successor would not know
-   * the new assignment.
-   */
-  void leaves(int learner) {
-    if (run.isStaged()) {
-      strengths.remove(nodeByLearner[learner]);
-    }
-  }
+
+
 
   void remove(RunNode gone) {
     strengths.remove(gone);
@@ -108,7 +78,7 @@ final class StageAffinity {
         IntStream.range(0, nodeByLearner.length)
             .filter(learner -> nodeByLearner[learner] == null)
             .toArray();
-    if (open.length == 0 || strengths.isEmpty() || !recalled.isEmpty()) {
+    if (open.length == 0 || strengths.isEmpty()) {
       return List.of();
     }
     List<RunNode> nodes =

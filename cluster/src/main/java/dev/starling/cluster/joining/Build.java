@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * The compatibility fingerprint that all nodes of a cluster must share, as named parts: the
- * version, the frame layout, the message schema, the counter layout and the number of shards. Nodes
+ * version, the frame layout, the message schema, the counter layout and the layout of the shards. Nodes
  * exchange it as a line of text, which every build can read however its message types have changed.
  */
 public record Build(Map<String, String> parts) {
@@ -57,8 +57,7 @@ public record Build(Map<String, String> parts) {
             MessageFingerprint.of(new ClusterRegistrations()),
             "counters",
             CounterTotals.layoutFingerprint(),
-            "shards",
-            Integer.toString(LearnerShards.SHARDS)));
+            "shards", "one-per-node"));
   }
 
   /** Returns the build as actor system configuration, where {@link BuildCheck} reads it. */

@@ -1,5 +1,7 @@
 package dev.starling.cluster.lane;
 
+import java.util.HashMap;
+import java.util.Map;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerLane;
 import dev.starling.actor.LearnerMessage;
@@ -52,7 +54,6 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   /** A dormant lane still discards stray frames this often. */
   private static final int DORMANT_NS = 100_000_000;
 
-  private final String node;
   private final int index;
   private final DataPlane plane;
   private final Directory directory;
@@ -70,18 +71,21 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   private volatile boolean closed;
   private volatile boolean isClosing;
   private volatile boolean isDormant;
+  private final Map<Integer, Admission> admissions = new HashMap<>();
+
+  /** The run of the admissions, which trails {@link #prepared} until the lane has seen the change. */
+  private PreparedRun admittingRun;
+
   private PreparedRun placedRun;
   private LaneRun run;
 
   Lane(
-      String node,
       int index,
       DataPlane plane,
       Directory directory,
       NanoClock clock,
       Timeline timeline,
       ErrorHandler faults) {
-    this.node = node;
     this.index = index;
     this.plane = plane;
     this.directory = directory;
@@ -183,58 +187,66 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     prepared = next;
     return ask(
         () -> {
-          if (placedRun != prepared) {
+ admissions.clear(); admittingRun = next;
+ if (placedRun != prepared) {
             closeRun();
           }
           return true;
         });
   }
 
-  @Override
-  public String node() {
-    return node;
-  }
+
 
   @Override
-  public String describeFailure(int learner, Throwable fault) {
-    return prepared.listener().onFailed(learner, fault);
-  }
+  public void onFailed(int learner, Throwable fault) { prepared.listener().onFailed(learner, fault); }
 
-  @Override
-  public boolean isPrepared(String runId) {
+
+
+  /** Loads a learner's rows of a sharded table, in order with {@link #release}. */
+  public CompletionStage<Boolean> loadRows(int learner) {
     PreparedRun known = prepared;
-    return known != null && known.description().id().equals(runId);
+    return known.assembly().shards()
+        .map(rows -> ask(() -> rows.load(learner, known.loading())).thenCompose(loading -> loading.thenApply(loaded -> true)))
+        .orElseGet(() -> CompletableFuture.completedFuture(true));
   }
 
-  @Override
-  public Optional<CompletionStage<?>> loadRows(int learner) {
-    PreparedRun known = prepared;
-    return known.assembly().shards().map(rows -> rows.load(learner, known.loading()));
+  /**
+   * Lets a learner of the prepared run take a slot.
+   *
+   * @param earlier empty for a learner that has never run
+   * @param startActor sends {@link LearnerMessage.Start} to the learner's actor; called on any thread
+   * @return the learner's update count; never completes if the learner is released before
+   */
+  public CompletionStage<Long> admit(int learner, int incarnation, Optional<LearnerImage> earlier, Runnable startActor) {
+    Admission admission = Admission.of(prepared, learner, incarnation, earlier);
+    return ask(() -> admissions.put(learner, admission)).thenCompose(done -> admission.state()).thenRun(startActor).thenCompose(done -> admission.started());
   }
 
-  @Override
-  public void releaseRows(String runId, int learner) {
+  /** Removes a learner, its admission and its rows, and returns its state if {@code keepsState}. */
+  public CompletionStage<LearnerImage> release(int learner, boolean keepsState) {
     PreparedRun known = prepared;
-    if (known.description().id().equals(runId)) {
+    return ask(() -> {
+      admissions.remove(learner);
+      LearnerSlot slot = run == null ? null : run.membership().slotOf(learner);
+      LearnerImage image = slot != null && keepsState ? run.imageOf(slot) : LearnerImage.withoutModel(0);
+      if (slot != null && keepsState && slot.isSaveable()) {
+        // The move may never complete, as when all nodes are stopped.
+        run.checkpoints().saveLast(slot);
+      }
+      if (slot != null) { slot.evict();
+      }
       known.assembly().shards().ifPresent(rows -> rows.release(learner));
+      return image;
+    });
+  }
+
+  @Override
+  public Optional<Slot> claimSlot(int learner, ActorRef<LearnerMessage> self) {
+    Admission admission = admissions.get(learner);
+    if (admission == null || !admission.state().isDone() || admittingRun != prepared) {
+      return Optional.empty();
     }
-  }
-
-  @Override
-  public CompletionStage<StartingState> find(String runId, int learner) {
-    PreparedRun known = prepared;
-    return known.description().id().equals(runId)
-        ? known.find(learner)
-        : CompletableFuture.completedFuture(StartingState.NEXT_PUSH);
-  }
-
-  @Override
-  public Slot learnerSlot(
-      String runId,
-      int learner,
-      int incarnation,
-      StartingState state,
-      ActorRef<LearnerMessage> self) {
+    admissions.remove(learner);
     if (placedRun != prepared) {
       closeRun();
       placedRun = prepared;
@@ -247,7 +259,10 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
         run.begin();
       }
     }
-    return run.take(learner, incarnation, state, self, plane, directory, index);
+    LearnerSlot slot = run.take(learner, admission.incarnation(), admission.state().join(), self, plane, directory, index);
+    slot.keep(admission.best());
+    admission.started().complete(slot.updates());
+    return Optional.of(slot);
   }
 
   /** Shows {@code watch} the frames of every run that gets its first learner here from now on. */

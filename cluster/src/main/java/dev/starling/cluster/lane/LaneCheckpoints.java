@@ -1,5 +1,6 @@
 package dev.starling.cluster.lane;
 
+import java.nio.ByteBuffer;
 import dev.starling.checkpoint.CheckpointImage;
 import dev.starling.checkpoint.CheckpointQueue;
 import dev.starling.cluster.measure.LaneLog;
@@ -105,6 +106,13 @@ final class LaneCheckpoints {
         .toCompletableFuture()
         .orTimeout(MAX_LAST_SECONDS, TimeUnit.SECONDS)
         .exceptionally(slow -> null);
+  }
+
+  /** Serializes a learner in memory, even if checkpoints are off. */
+  ByteBuffer imageOf(LearnerSlot learnerSlot) {
+    CheckpointImage image = new CheckpointImage();
+    fill(image, learnerSlot);
+    return image.finish();
   }
 
   /** Counts the writes that have failed since the last check. */

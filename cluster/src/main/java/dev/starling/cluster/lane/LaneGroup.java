@@ -18,7 +18,7 @@ import org.agrona.concurrent.NanoClock;
  */
 public final class LaneGroup implements AutoCloseable {
   /** Follows the index in the name of a learner's actor, if its run uses the extra lanes. */
-  public static final String SPREAD_MARK = "-of-";
+  public static final String SPREAD_MARK = "-spread";
 
   private static final Map<String, LaneGroup> GROUPS = new ConcurrentHashMap<>();
 
@@ -34,14 +34,12 @@ public final class LaneGroup implements AutoCloseable {
   /**
    * Starts the lanes of {@code plane}.
    *
-   * @param node name of the node, for the control plane
    * @param key the key by which the dispatcher finds the group; unique in this JVM
    * @param timeline records the lanes' activity
    * @param faults receives errors that escape a duty cycle, and must stop the node
    */
   public static LaneGroup start(
       String key,
-      String node,
       int count,
       DataPlane plane,
       Directory directory,
@@ -50,7 +48,7 @@ public final class LaneGroup implements AutoCloseable {
       ErrorHandler faults) {
     LaneGroup group = new LaneGroup(key, plane.route(0));
     for (int index = 0; index < count; index++) {
-      group.lanes.add(new Lane(node, index, plane, directory, clock, timeline, faults));
+      group.lanes.add(new Lane(index, plane, directory, clock, timeline, faults));
     }
     if (GROUPS.putIfAbsent(key, group) != null) {
       throw new IllegalStateException("lanes with the key " + key + " are already running");

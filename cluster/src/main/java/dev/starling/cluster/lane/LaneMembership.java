@@ -34,6 +34,12 @@ final class LaneMembership {
     absent.remove(slot.learnerId(), slot);
   }
 
+  /** Returns the slot of a present or absent learner; null without one. */
+  LearnerSlot slotOf(int learner) {
+    LearnerSlot present = slots.get(learner);
+    return present == null ? absent.get(learner) : present;
+  }
+
   void dismissAll() {
     slots.forEach(LearnerSlot::evict);
     List.copyOf(absent.values()).forEach(LearnerSlot::evict);
@@ -42,17 +48,15 @@ final class LaneMembership {
   /** Applies the changes for this lane, and tells present learners which peers are reachable. */
   void apply(List<LearnerChange> changes, BitSet known, LaneRun run, long nowNs) {
     for (LearnerChange change : changes) {
-      LearnerSlot present = slots.get(change.learner());
-      LearnerSlot slot = present == null ? absent.get(change.learner()) : present;
+      LearnerSlot slot = slotOf(change.learner());
       if (slot != null) {
-        apply(change, slot, present != null, run, nowNs);
+        apply(change, slot, slots.get(change.learner()) != null, run, nowNs);
       }
     }
     slots.forEach(slot -> slot.onPeersChanged(known, nowNs));
     for (LearnerChange change : changes) {
       LearnerSlot slot = slots.get(change.learner());
-      if (slot != null) {
-        boolean awaitsModel = change.kind() == LearnerChange.Kind.AWAIT_MODEL;
+      if (slot != null && change.isJoin()) { boolean awaitsModel = change.kind() == LearnerChange.Kind.AWAIT_MODEL;
         slot.beginIfNew(awaitsModel ? StartingState.NEXT_PUSH : StartingState.NEW, known, nowNs);
       }
     }

@@ -366,6 +366,21 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     }
   }
 
+  /** Reports a learner whose actor has stopped. Any thread may call this. */
+  void onLeft(int learner, long updates) { prepared.listener().onLeft(learner, updates); }
+
+  /** Serializes a learner for another node. A state that is too large stays behind. */
+  LearnerImage imageOf(LearnerSlot slot) {
+    try {
+      if (slot.isSaveable()) {
+        return LearnerImage.of(slot.updates(), slot.best(), checkpoints.imageOf(slot));
+      }
+    } catch (IllegalStateException | OutOfMemoryError tooLarge) {
+      prepared.listener().onUnfit(slot.learnerId(), "it cannot move: " + tooLarge.getMessage());
+    }
+    return LearnerImage.withoutModel(slot.updates());
+  }
+
   void noteQuarantine(int learner, String reason) {
     prepared.listener().onQuarantined(learner, reason);
   }

@@ -36,4 +36,6 @@ public record LearnerChange(int learner, Kind kind, int incarnation, double spee
   public static LearnerChange speed(int learner, double speed) {
     return new LearnerChange(learner, Kind.SPEED, 0, speed);
   }
+
+  public boolean isJoin() { return kind == Kind.START || kind == Kind.AWAIT_MODEL; }
 }

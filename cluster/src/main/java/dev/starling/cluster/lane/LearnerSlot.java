@@ -42,7 +42,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   private final LaneClock laneClock;
   private final LaneLog log;
   private final LearnerPace pace = new LearnerPace();
-  private final BestModel best = new BestModel();
+  private BestModel best = new BestModel();
   private final int incarnation;
   private final SlotInitialState beginning;
   private final SlotPresence presence;
@@ -81,13 +81,10 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     take(learner, cursor, inputLog);
   }
 
-  @Override
-  public StateSource source() {
-    return beginning.source();
-  }
 
-  @Override
-  public long updates() {
+
+  /** Returns the number of the learner's updates in its model, across all incarnations. */
+ long updates() {
     return learner.state() == LearnerState.CREATED ? beginning.updates() : learner.updatesMade();
   }
 
@@ -97,15 +94,14 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   }
 
   @Override
-  public CompletionStage<Void> handOver() {
+  public CompletionStage<Void> saveAndLeave() {
     // After the run has ended, the final checkpoints have already been saved.
     boolean continuesElsewhere = presence.isRunning() && isSaveable();
     CompletionStage<Void> safe =
         continuesElsewhere
             ? run.checkpoints().saveLast(this)
             : CompletableFuture.completedFuture(null);
-    leave();
-    return safe;
+    int id = learner.id(); long updates = updates(); leave(); return safe.thenRun(() -> run.onLeft(id, updates));
   }
 
   /** Returns whether the learner has a model that is worth saving. */
@@ -113,8 +109,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     return learner.state().isActive() || presence.stoppedActive();
   }
 
-  @Override
-  public int incarnation() {
+  int incarnation() {
     return incarnation;
   }
 
@@ -203,6 +198,9 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     run.learnerSlots().clearClocks(this);
   }
 
+  /** Continues early stopping from the learner's previous slot. */
+  void keep(BestModel earlier) { best = earlier; }
+
   BestModel best() {
     return best;
   }
@@ -255,8 +253,10 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   @Override
   public void step() {
+    // The actor's previous slot may have left a message behind.
+    boolean isDue = stepQueued;
     stepQueued = false;
-    if (isClosed || isAbsent) {
+    if (!isDue || isClosed || isAbsent) {
       return;
     }
     long before = log.track().turnTo(Occupation.STEP, learner.id(), Span.NOBODY);

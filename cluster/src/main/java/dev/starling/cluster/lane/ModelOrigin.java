@@ -5,7 +5,7 @@ public enum ModelOrigin {
   /** The learner's newest readable checkpoint. */
   CHECKPOINT,
   /**
-   * The learner's state when it left its previous node gracefully, passed on through a checkpoint.
+   * The learner's state when it left its previous node gracefully.
    */
   HANDED_OVER,
   /** The mean of the first models that peers pushed to the learner. */

@@ -228,8 +228,11 @@ public final class PreparedRun {
     /** Called when a restarted learner received no model from peers and starts from a fresh one. */
     void onFreshModel(int learner);
 
-    /** Called when a learner throws; returns a line that is safe to send to other machines. */
-    String onFailed(int learner, Throwable fault);
+  /** Called when a learner throws. */
+    void onFailed(int learner, Throwable fault);
+
+    /** Called when Akka has stopped a learner's actor, after its last checkpoint. */
+    void onLeft(int learner, long updates);
 
     /** Called when a learner is quarantined. */
     void onQuarantined(int learner, String reason);

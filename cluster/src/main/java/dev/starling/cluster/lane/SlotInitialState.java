@@ -10,7 +10,6 @@ import dev.starling.learning.message.LearnerCounters;
  * thread.
  */
 final class SlotInitialState {
-  private final StateSource source;
   private final long updates;
 
   /** Dropped once a restored learner has started, to free the checkpoint image. */
@@ -25,13 +24,9 @@ final class SlotInitialState {
   SlotInitialState(StartingState state, long updates) {
     this.state = state;
     this.updates = updates;
-    source = state.source();
   }
 
-  /** Returns the source of the model with which the learner took its slot. */
-  StateSource source() {
-    return source;
-  }
+
 
   /** Returns the update count of the initial model. */
   long updates() {

@@ -1,6 +1,5 @@
 package dev.starling.cluster.messages;
 
-import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StateSource;
 import dev.starling.algorithm.AlgorithmSettings;
@@ -94,6 +93,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registerStaleness(registry);
     registerProbes(registry);
     registerTables(registry);
+ registerSync(registry);
   }
 
   private static void registerTables(Registry registry) {
@@ -134,13 +134,10 @@ public final class ClusterRegistrations implements KryoRegistrations {
 
   private static void registerLearners(Registry registry) {
     registry
-        .record(100, LearnerMessage.Start.class)
+        .enumeration(105, LearnerMessage.Start.class)
         .enumeration(101, LearnerMessage.Step.class)
         .enumeration(102, LearnerMessage.Stop.class)
-        .record(103, LearnerEvent.Started.class)
-        .record(104, LearnerEvent.Failed.class)
-        .record(200, LearnerEvent.Left.class)
-        .enumeration(201, StateSource.class);
+        ;
   }
 
   private static void registerDescription(Registry registry) {
@@ -178,11 +175,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registry
         .record(140, CoordinatorMessage.Submit.class)
         .record(141, CoordinatorMessage.EndRun.class)
-        .record(142, CoordinatorMessage.NodePrepared.class)
         .record(396, CoordinatorMessage.SitesNamed.class)
-        .record(143, CoordinatorMessage.NodeFailed.class)
-        .record(144, CoordinatorMessage.NodeConnected.class)
-        .record(145, CoordinatorMessage.NodeFinished.class)
         .record(146, CoordinatorMessage.Reported.class)
         .record(620, LearnerUpdates.class)
         .record(147, CoordinatorMessage.Scored.class)
@@ -199,7 +192,6 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(470, NodeCapacity.class)
         .record(195, NodeDeparture.class)
         .record(196, CoordinatorMessage.Recalled.class)
-        .record(197, CoordinatorMessage.NodeHolds.class)
         .record(198, CoordinatorMessage.Resumed.class)
         .record(199, MembershipEvents.class)
         .record(205, LearnerLoss.class)
@@ -232,16 +224,10 @@ public final class ClusterRegistrations implements KryoRegistrations {
 
   private static void registerReporter(Registry registry) {
     registry
-        .record(160, ReporterMessage.Prepare.class)
-        .record(161, ReporterMessage.Connect.class)
-        .record(162, ReporterMessage.Begin.class)
-        .record(163, ReporterMessage.Stop.class)
-        .record(168, ReporterMessage.Change.class)
         .record(169, LearnerChange.class)
         .record(170, ReporterMessage.ReadModel.class)
         .record(171, ReporterMessage.Leave.class)
         .record(172, ModelPart.class)
-        .record(173, ReporterMessage.Remember.class)
         .record(174, ReporterMessage.Recall.class)
         .record(249, RunSecret.class)
         .record(250, ReporterMessage.Advanced.class)
@@ -288,4 +274,6 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(232, LinksRead.class)
         .record(233, ReporterMessage.ReadLinks.class);
   }
+
+  private static void registerSync(Registry registry) { registry.record(660, ReporterMessage.Sync.class).record(661, NodePlan.class).record(662, NodePlan.Incoming.class).record(663, NodePlan.Churn.class).record(664, RunOutcome.class).record(665, NodeState.class).record(666, NodeState.Prepared.class).record(667, NodeState.Failure.class).record(668, NodeState.Held.class).record(669, ReporterMessage.ReadState.class).record(670, ReporterMessage.StatePart.class).record(671, RunEvent.ReceiptRequest.class).record(672, CoordinatorMessage.Receipt.class); }
 }

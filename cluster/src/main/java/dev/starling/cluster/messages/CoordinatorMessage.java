@@ -49,43 +49,23 @@ public interface CoordinatorMessage extends ControlMessage {
   /** Requests the status of the cluster and its run. */
   record GetStatus(ActorRef<ClusterStatus> replyTo) implements CoordinatorMessage {}
 
-  /** Reports a node's count of suitable local samples; the node then waits for its learners. */
-  record NodeHolds(String runId, ActorRef<ReporterMessage> reporter, String node, int samples)
-      implements CoordinatorMessage {}
 
-  /**
-   * Reports that a node has loaded the data and can host learners.
-   *
-   * @param elapsedNs the node's run time, or -1 if its clocks are not running
-   * @param strength measured only to place stages or to exclude slow nodes
-   * @param loads by stage; empty without pipeline parallelism
-   */
-  record NodePrepared(
-      String runId,
-      Route route,
-      ActorRef<ReporterMessage> reporter,
-      long elapsedNs,
-      NodeStrength strength,
-      List<StageLoad> loads)
-      implements CoordinatorMessage {}
+
+
 
   /** Reports periodically that a node is alive and reading data; see {@link RunEvent.Loading}. */
   record NodeLoading(String runId, String node, double share) implements CoordinatorMessage {}
 
-  /** Returns a node's stored backup to a new coordinator. */
-  record Recalled(ActorRef<ReporterMessage> reporter, ReporterMessage.Remember kept)
-      implements CoordinatorMessage {}
-
   /**
-   * Reports that a node has failed.
+   * Answers {@link ReporterMessage.Recall}.
    *
-   * @param cause one line for other machines; never the raw message of an exception, unless the
-   *     node was started with full errors
-   * @param isOfData whether the data are unreadable or unsuitable
+   * @param term the highest term that the node has accepted
+   * @param isAccepted whether the node has accepted {@code askedTerm}
+   * @param kept the node's newest sync; empty without one
    */
-  record NodeFailed(
-      String runId, ActorRef<ReporterMessage> reporter, String node, String cause, boolean isOfData)
-      implements CoordinatorMessage {}
+  record Recalled(long askedTerm, long term, boolean isAccepted, List<ReporterMessage.Sync> kept, NodeState state) implements CoordinatorMessage {}
+
+
 
   /**
    * Reports the progress of a node's final evaluation.
@@ -94,17 +74,12 @@ public interface CoordinatorMessage extends ControlMessage {
    */
   record Scoring(String runId, String node, int scores) implements CoordinatorMessage {}
 
-  /** Reports that a node's streams are open. */
-  record NodeConnected(String runId, String node) implements CoordinatorMessage {}
 
-  /**
-   * Reports that all learners that a node knows it hosts have made their updates.
-   *
-   * @param learners a superset of those learners, as {@link java.util.BitSet#toLongArray}
-   */
-  record NodeFinished(String runId, String node, long[] learners) implements CoordinatorMessage {}
 
-  /** Reports that lost or migrated learners have resumed on a node. Repeated after a failover. */
+  /** Confirms that a client has received the final event of its run. */
+  record Receipt(ActorRef<RunEvent> client) implements CoordinatorMessage {}
+
+  /** Reports that lost or migrated learners have resumed on a node. Repeated while the backup lists them as missing. */
   record Resumed(String runId, String node, List<ResumedLearner> learners)
       implements CoordinatorMessage {
     public Resumed {

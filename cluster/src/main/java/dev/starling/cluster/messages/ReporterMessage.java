@@ -1,5 +1,6 @@
 package dev.starling.cluster.messages;
 
+import java.util.Comparator;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.aeron.Route;
@@ -15,65 +16,43 @@ import java.util.List;
 public interface ReporterMessage extends ControlMessage {
 
   /**
-   * Loads the run's data and prepares to host learners. An already prepared node confirms again,
-   * and reports to this coordinator from then on.
+   * The coordinator's whole state, sent once per second and after each change. A node stores the newest one for a successor, works towards the plan, and answers with its {@link NodeState}. Each list has at most one element.
    *
-   * @param secret the key that encrypts the run's frames, or none
-   */
-  record Prepare(RunDescription run, RunSecret secret, ActorRef<CoordinatorMessage> coordinator)
-      implements ReporterMessage {}
-
-  /**
-   * Opens the streams to all nodes and sets the placement. Sent again after each change.
-   *
-   * @param nodeByLearner per learner, the index of its node in {@code routes}, or -1
-   */
-  record Connect(String runId, List<Route> routes, int[] nodeByLearner) implements ReporterMessage {
-    public Connect {
-      routes = List.copyOf(routes);
-    }
-  }
-
-  /**
-   * Stores a backup for coordinator failover.
-   *
-   * @param record the backup; empty once the run is over
+   * @param term increases with each coordinator; a node ignores earlier ones
+   * @param sequence increases within a term
+   * @param backup the run in progress
+   * @param plan the receiver's part in that run
+   * @param outcome the last run, if none is in progress
    * @param isLast whether the cluster is to shut down after the run
    */
-  record Remember(List<RunBackup> record, boolean isLast) implements ReporterMessage {
-    public static final Remember NOTHING = new Remember(List.of(), false);
+  record Sync(long term, long sequence, ActorRef<CoordinatorMessage> coordinator, List<RunBackup> backup, List<NodePlan> plan, List<RunOutcome> outcome, boolean isLast) implements ReporterMessage {
+    public static final Comparator<Sync> BY_AGE = Comparator.comparingLong(Sync::term).thenComparingLong(Sync::sequence);
 
-    public Remember {
-      record = List.copyOf(record);
+    /** Returns the number of learners, with which the size of the message grows. */
+    public int learners() {
+      return backup.stream().mapToInt(run -> run.run().learners()).sum() + outcome.stream().mapToInt(RunOutcome::learners).sum();
     }
   }
 
-  /** Requests the stored backup for a new coordinator. */
-  record Recall(ActorRef<CoordinatorMessage> coordinator) implements ReporterMessage {}
+
+
+
+
+  /** Asks a node for its stored sync and its state, and to obey no coordinator of an earlier term. */
+  record Recall(long term, ActorRef<CoordinatorMessage> coordinator) implements ReporterMessage {}
 
   /**
-   * Starts the clocks, unless they are already running.
+   * Requests a part of the state of a moving learner.
    *
-   * @param elapsedNs the current run time of the other nodes
+   * @param incarnation the incarnation that will start from the state
    */
-  record Begin(String runId, long elapsedNs) implements ReporterMessage {}
+  record ReadState(String runId, int learner, int incarnation, int offset, ActorRef<ReporterMessage> replyTo) implements ReporterMessage {}
 
-  /**
-   * Applies churn events.
-   *
-   * @param changes in time order
-   * @param live the live learners afterwards, as {@link java.util.BitSet#toLongArray}
-   * @param known the learners that peers believe to be live afterwards, in the same form
-   */
-  record Change(String runId, List<LearnerChange> changes, long[] live, long[] known)
-      implements ReporterMessage {
-    public Change {
-      changes = List.copyOf(changes);
-    }
-  }
+  /** Answers {@link ReadState}. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  record StatePart(String runId, int learner, int incarnation, int offset, int totalBytes, byte[] bytes) implements ReporterMessage {}
 
-  /** Stops the clocks, drains frames in flight, and requests the final scores. */
-  record Stop(String runId) implements ReporterMessage {}
+
 
   /** Requests a chunk of a local learner's parameters, starting at index {@code from}. */
   record ReadModel(String runId, int learner, int from, ActorRef<ModelPart> replyTo)

@@ -14,14 +14,15 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The state from which a new coordinator takes over a running run. Every node stores a copy.
+ * The state from which a new coordinator takes over a run. Every node stores a copy.
  *
- * @param sequence increases with each backup of a run
+ * @param elapsedNs the run time; -1 before the clocks have started
  * @param secret the key that encrypts the run's frames, or none
  * @param submitter the current receiver of the run's events
+ * @param isEndRequested whether the clocks are to stop once no learner is moving
  * @param ending whether the clocks have been stopped
- * @param end why they were stopped; meaningless unless {@code ending}
- * @param incarnations per learner, the incarnation with which it is started next
+ * @param end why they stop; meaningless unless {@code isEndRequested}
+ * @param incarnations per learner, the first incarnation that has not been used
  * @param lives per learner, the incarnation with which it last took a slot
  * @param updates per learner, the updates in its last report
  * @param accuracies per learner, the accuracy at its last evaluation; NaN without one
@@ -34,11 +35,11 @@ import java.util.stream.IntStream;
  * @param spared addresses of the slow nodes that get no learners
  */
 public record RunBackup(
-    long sequence,
+    long elapsedNs,
     RunDescription run,
     RunSecret secret,
     ActorRef<RunEvent> submitter,
-    boolean ending,
+    boolean isEndRequested, boolean ending,
     RunEnd end,
     int[] incarnations,
     int[] lives,
@@ -60,46 +61,21 @@ public record RunBackup(
     counted = List.copyOf(counted);
   }
 
-  /** Returns the indexes of the nodes whose addresses are not in {@code present}. */
-  public BitSet nodesBeside(Set<String> present) {
-    BitSet absent = new BitSet();
-    IntStream.range(0, nodes.size())
-        .filter(node -> !present.contains(nodes.get(node)))
-        .forEach(absent::set);
-    return absent;
-  }
 
-  /** Returns the learners that were on one of {@code someNodes}, or on no node. */
-  public IntStream learnersOnNoneBut(BitSet someNodes) {
-    return IntStream.range(0, nodeByLearner.length)
-        .filter(learner -> nodeByLearner[learner] < 0 || someNodes.get(nodeByLearner[learner]));
-  }
 
-  private LearnerLoss loss(int learner, int node, boolean isHandedOver, double atSeconds) {
-    return new LearnerLoss(
-        learner,
-        names.get(node),
-        isHandedOver,
-        lives[learner],
-        updates[learner],
-        accuracies[learner],
-        scoredSeconds[learner],
-        atSeconds);
-  }
+
 
   /**
-   * Returns the last known state of a node's learners, except those that join by the churn plan.
+   * Returns the last known state of a learner that had a node.
    *
-   * @param isHandedOver whether they left the node gracefully
-   * @param atSeconds run time of the loss; NaN if this coordinator did not observe it
+   * @param isHandedOver whether it left the node gracefully
+   * @param atSeconds run time of the loss; NaN if unknown
    */
-  public List<LearnerLoss> losses(int node, boolean isHandedOver, double atSeconds) {
-    BitSet liveAtFirst = run.churn().liveAtFirst(nodeByLearner.length);
-    return learnersOn(node).stream()
-        .filter(liveAtFirst::get)
-        .mapToObj(learner -> loss(learner, node, isHandedOver, atSeconds))
-        .toList();
+  public LearnerLoss loss(int learner, boolean isHandedOver, double atSeconds) {
+    return new LearnerLoss(learner, names.get(nodeByLearner[learner]), isHandedOver, lives[learner], updates[learner], accuracies[learner], scoredSeconds[learner], atSeconds);
   }
+
+
 
   /** Returns the learners that were on the node with this index. */
   public BitSet learnersOn(int node) {

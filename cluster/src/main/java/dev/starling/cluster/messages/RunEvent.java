@@ -1,5 +1,6 @@
 package dev.starling.cluster.messages;
 
+import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
 import dev.starling.measure.RunProgress;
 import dev.starling.summary.NodeArrival;
@@ -120,4 +121,7 @@ public sealed interface RunEvent extends ControlMessage {
 
   /** The run has failed; {@code cause} is one line. */
   record Failed(String cause) implements RunEvent {}
+
+  /** Precedes the final event, which is repeated until the client confirms it. Listeners do not see this request. */
+  record ReceiptRequest(ActorRef<CoordinatorMessage> coordinator) implements RunEvent {}
 }

@@ -1,5 +1,6 @@
 package dev.starling.cluster.node;
 
+import dev.starling.cluster.messages.ReporterMessage;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
@@ -57,6 +58,7 @@ public final class ClusterNode implements AutoCloseable {
   private final LaneGroup lanes;
   private final ActorSystem<Void> system;
   private final Membership membership;
+ private final ActorRef<ReporterMessage> reporter;
   private final ActorRef<CoordinatorMessage> coordinator;
 
   /** The first fatal error; null if there has been none. */
@@ -66,14 +68,12 @@ public final class ClusterNode implements AutoCloseable {
       NodeTransport transport,
       LaneGroup lanes,
       ActorSystem<Void> system,
-      Membership membership,
-      ActorRef<CoordinatorMessage> coordinator,
+      NodeStart start,
       AtomicReference<Throwable> fault) {
     this.transport = transport;
     this.lanes = lanes;
     this.system = system;
-    this.membership = membership;
-    this.coordinator = coordinator;
+    membership = start.membership(); coordinator = start.coordinator(); reporter = start.reporter();
     this.fault = fault;
   }
 
@@ -122,7 +122,6 @@ public final class ClusterNode implements AutoCloseable {
       lanes =
           LaneGroup.start(
               lanesKey,
-              settings.name(),
               settings.lanes(),
               transport.plane(),
               directory,
@@ -133,7 +132,7 @@ public final class ClusterNode implements AutoCloseable {
       system = start.createSystem(lanesKey);
       start.join(system);
       return new ClusterNode(
-          transport, lanes, system, start.membership(), start.coordinator(), fault);
+          transport, lanes, system, start, fault);
     } catch (Exception cause) {
       if (cause instanceof InterruptedException) {
         Thread.currentThread().interrupt();
@@ -269,11 +268,8 @@ public final class ClusterNode implements AutoCloseable {
     return system.getWhenTerminated().thenApply(done -> NodeEnd.of(system));
   }
 
-  /** Leaves the cluster gracefully, so that others take over at once; see {@link #whenEnded}. */
-  public void leave() {
-    Cluster cluster = Cluster.get(system);
-    cluster.manager().tell(Leave.create(cluster.selfMember().address()));
-  }
+  /** Hands the learners to other nodes, and then leaves the cluster; see {@link #whenEnded}. */
+  public void leave() { reporter.tell(new ReporterMessage.Leave(false)); }
 
   /** Stops the actors, then the lanes and the transport, and releases all resources. */
   @Override

@@ -1,5 +1,7 @@
 package dev.starling.cluster.node;
 
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.placement.LearnerShards;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -35,7 +37,6 @@ import dev.starling.cluster.membership.PortAnswer;
 import dev.starling.cluster.membership.SplitHealer;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.TableMessage;
-import dev.starling.cluster.placement.LearnerPlacement;
 import dev.starling.cluster.probe.ProbeResponder;
 import dev.starling.cluster.reporter.NodeContext;
 import dev.starling.cluster.reporter.NodeReporter;
@@ -69,6 +70,8 @@ final class NodeStart {
   private final CompletableFuture<ActorRef<CoordinatorMessage>> coordinator =
       new CompletableFuture<>();
   private final CompletableFuture<SelfUp> up = new CompletableFuture<>();
+
+  private volatile ActorRef<ReporterMessage> reporter;
 
   NodeStart(
       NodeSettings settings,
@@ -126,6 +129,9 @@ final class NodeStart {
     return coordinator.join();
   }
 
+  /** Valid once {@link #join} has returned. */
+  ActorRef<ReporterMessage> reporter() { return reporter; }
+
   Membership membership() {
     return membership;
   }
@@ -140,7 +146,7 @@ final class NodeStart {
     return Behaviors.setup(
         context -> {
           ActorSystem<Void> system = context.getSystem();
-          LearnerPlacement learners = LearnerPlacement.init(system, lanes);
+          LearnerShards shards = new LearnerShards(system, lanes);
           context.spawn(membership.watcher(), "membership");
           context.spawn(LostNodeRemover.create(membership, PortAnswer::of), "ended-nodes");
           Cluster cluster = Cluster.get(system);
@@ -150,8 +156,7 @@ final class NodeStart {
           NodeContext parts =
               new NodeContext(
                   settings.name(),
-                  transport.route(),
-                  lanes,
+                  transport.route(), lanes, shards,
                   transport.plane(),
                   directory,
                   SystemNanoClock.INSTANCE,
@@ -161,7 +166,7 @@ final class NodeStart {
                   membership,
                   () -> cluster.manager().tell(Leave.create(cluster.selfMember().address())),
                   () -> NodeEnd.endAtOnce(system, CoordinatedShutdown.clusterLeavingReason()));
-          context.spawn(NodeReporter.create(parts), "node-reporter");
+          reporter = context.spawn(NodeReporter.create(parts), "node-reporter");
           context.spawn(TableReader.create(system, settings.data()), TableMessage.READER);
           ActorRef<CoordinatorMessage> singleton =
               ClusterSingleton.get(system)
@@ -170,7 +175,7 @@ final class NodeStart {
                           // A restart is safe: the nodes hold all that the coordinator knows of a
                           // run.
                           Behaviors.supervise(
-                                  RunCoordinator.create(learners, membership, parts.clock()))
+                                  RunCoordinator.create(membership, parts.clock()))
                               .onFailure(
                                   SupervisorStrategy.restart()
                                       .withLimit(MAX_COORDINATOR_FAULTS, Duration.ofMinutes(1))),

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * gone, learners are placed greedily, since restoring the blocks would move most of them. Not
  * thread-safe.
  */
-final class LaneBalance {
+final class LaneBalance implements Balance {
   private static final int NOWHERE = -1;
 
   private final int[] lanes;
@@ -32,14 +32,12 @@ final class LaneBalance {
     laneLoads = Arrays.stream(lanes).mapToObj(int[]::new).toArray(int[][]::new);
   }
 
-  /** Records the node of a learner that had none. */
-  void put(int learner, int node) {
+  @Override public void put(int learner, int node) {
     nodeByLearner[learner] = node;
     count(learner, node, 1);
   }
 
-  /** Returns the best node for a learner that has none. */
-  int nodeFor(int learner) {
+  @Override public int nodeFor(int learner) {
     int[] blocks = blocks();
     boolean areBlocksIntact =
         IntStream.range(0, blocks.length)
@@ -54,7 +52,7 @@ final class LaneBalance {
    *
    * @return the new node of each moved learner
    */
-  Map<Integer, Integer> rebalance(int limit) {
+  @Override public Map<Integer, Integer> rebalance(int limit) {
     Map<Integer, Integer> moves = new HashMap<>();
     if (Arrays.stream(nodeByLearner).noneMatch(node -> node == NOWHERE)) {
       // Learners that share a lane go first, because their moves add speed.

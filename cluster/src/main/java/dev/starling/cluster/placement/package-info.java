@@ -1,7 +1,2 @@
-/**
- * Places learners on nodes, as entities of Akka Cluster Sharding.
- *
- * <p>A learner whose data every node can read may run on any node ({@code LearnerShards}); a
- * learner with node-local data is pinned to that node ({@code PinnedShards}).
- */
+/** The rules that choose a learner's node, and the Akka Cluster Sharding entities that host learners there. */
 package dev.starling.cluster.placement;

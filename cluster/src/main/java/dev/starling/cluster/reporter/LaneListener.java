@@ -1,5 +1,6 @@
 package dev.starling.cluster.reporter;
 
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.lane.ResumedLearner;
 import java.util.function.Consumer;
@@ -9,25 +10,28 @@ import org.slf4j.Logger;
 /** Forwards events of the lanes to the node's reporter, or to the log. */
 record LaneListener(
     String runId,
-    IntConsumer whenFinished,
-    Consumer<ResumedLearner> whenResumed,
+    RunHost.Listener run, Consumer<Runnable> asReporter,
     ErrorReports errors,
     Logger log)
     implements PreparedRun.Listener {
   @Override
   public void onFinished(int learner) {
-    whenFinished.accept(learner);
+    asReporter.accept(() -> run.onFinished(learner));
   }
 
   @Override
   public void onResumed(ResumedLearner learner) {
-    whenResumed.accept(learner);
+    asReporter.accept(() -> run.onResumed(learner));
   }
 
   @Override
-  public String onFailed(int learner, Throwable fault) {
-    return errors.ofLearner(runId, learner, fault);
+  public void onFailed(int learner, Throwable fault) {
+    String cause = "learner " + learner + " failed: " + errors.ofLearner(runId, learner, fault);
+    asReporter.accept(() -> run.onFailed(new NodeState.Failure(cause, false)));
   }
+
+  @Override
+  public void onLeft(int learner, long updates) { asReporter.accept(() -> run.onLeft(learner, updates)); }
 
   @Override
   public void onQuarantined(int learner, String reason) {

@@ -1,5 +1,6 @@
 package dev.starling.cluster.reporter;
 
+import dev.starling.cluster.placement.LearnerShards;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.Route;
@@ -35,7 +36,7 @@ import org.agrona.concurrent.NanoClock;
 public record NodeContext(
     String name,
     Route route,
-    LaneGroup lanes,
+    LaneGroup lanes, LearnerShards shards,
     DataPlane plane,
     Directory directory,
     NanoClock clock,
@@ -56,10 +57,10 @@ public record NodeContext(
   }
 
   /** Opens the streams to all nodes of a run and publishes its placement; blocks. */
-  boolean openRoutes(ReporterMessage.Connect connect) {
-    plane.setRoutes(connect.routes());
-    int[] indices = connect.routes().stream().mapToInt(plane::addRoute).toArray();
-    int[] nodeByLearner = connect.nodeByLearner().clone();
+  boolean openRoutes(List<Route> routes, int[] routeByLearner) {
+    plane.setRoutes(routes);
+    int[] indices = routes.stream().mapToInt(plane::addRoute).toArray();
+    int[] nodeByLearner = routeByLearner.clone();
     for (int learner = 0; learner < nodeByLearner.length; learner++) {
       nodeByLearner[learner] =
           nodeByLearner[learner] < 0 ? Directory.UNKNOWN : indices[nodeByLearner[learner]];

@@ -18,6 +18,9 @@ final class RunTasks {
   private final Consumer<Throwable> onFault;
   private String runId = "";
 
+  /** Counts the runs, because a resumed run keeps its id. */
+ private int runs;
+
   /**
    * Creates the scheduler.
    *
@@ -41,6 +44,7 @@ final class RunTasks {
   void reset(String nextRunId) {
     cancelTimed();
     runId = nextRunId;
+ runs++;
   }
 
   /** Cancels all delayed and periodic tasks. */
@@ -50,29 +54,29 @@ final class RunTasks {
 
   /** Runs {@code next} when {@code stage} completes. */
   <T> void whenDone(CompletionStage<T> stage, Consumer<T> next) {
-    String asked = runId;
+    int asked = runs;
     context.pipeToSelf(
         stage,
         (value, fault) ->
             fault == null
-                ? new OfRun(asked, () -> next.accept(value))
-                : new OfRun(asked, () -> onFault.accept(fault)));
+                ? taskOf(asked, () -> next.accept(value))
+                : taskOf(asked, () -> onFault.accept(fault)));
   }
 
   /** Runs {@code next} once, after a delay. */
   void later(Runnable next, Duration delay) {
-    timers.startSingleTimer(new OfRun(runId, next), delay);
+    timers.startSingleTimer(taskOf(runs, next), delay);
   }
 
   /** Runs {@code task} periodically until {@link #cancelTimed}. */
   void every(Duration interval, Runnable task) {
-    timers.startTimerWithFixedDelay(new OfRun(runId, task), interval);
+    timers.startTimerWithFixedDelay(taskOf(runs, task), interval);
   }
 
   /** Returns an executor with which other threads run tasks on the reporter's thread. */
   Consumer<Runnable> asReporter() {
-    String asked = runId;
-    return task -> context.getSelf().tell(new OfRun(asked, task));
+    int asked = runs;
+    return task -> context.getSelf().tell(taskOf(asked, task));
   }
 
   /** Runs {@code task} now if {@code ofRun} is the current run. */
@@ -82,7 +86,9 @@ final class RunTasks {
     }
   }
 
+  private Task taskOf(int run, Runnable action) { return new Task(() -> { if (run == runs) { action.run(); } }); }
+
   /** A task; it never leaves the JVM. */
-  record OfRun(String runId, Runnable task)
+  record Task(Runnable action)
       implements ReporterMessage, NoSerializationVerificationNeeded {}
 }

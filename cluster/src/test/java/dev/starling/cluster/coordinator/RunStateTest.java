@@ -1,5 +1,8 @@
 package dev.starling.cluster.coordinator;
 
+import java.util.List;
+import java.util.Arrays;
+import dev.starling.cluster.messages.NodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -58,9 +61,9 @@ class RunStateTest {
   void shouldNotEndBeforeALearnerHasMadeItsUpdatesWhereItHasMovedTo() {
     run.handOver(1, 5);
     run.learnerSlot(1, second, 5.1);
-    assertThat(run.finish(second, learners(2))).as("told before it knew of learner 1").isFalse();
-    assertThat(run.finish(first, learners(0, 1))).as("1 lives there no more").isFalse();
-    assertThat(run.finish(second, learners(1, 2))).isTrue();
+    assertThat(finish(second, 2)).as("told before it knew of learner 1").isFalse();
+    assertThat(finish(first, 0, 1)).as("1 lives there no more").isFalse();
+    assertThat(finish(second, 1, 2)).isTrue();
   }
 
   @Test
@@ -70,16 +73,17 @@ class RunStateTest {
     run.remove(second, 8);
     assertThat(membershipLog.list().missing())
         .containsExactly(new LearnerLoss(2, "second", false, 0, 41, 0.75, 6, 8));
-    RunBackup record = run.record();
+    RunBackup record = run.record(0);
     assertThat(record.membershipEvents().missing()).hasSize(1);
     assertThat(record.accuracies()[2]).isEqualTo(0.75f);
   }
 
   @Test
   void shouldRememberAsWhoALearnerLivedAlsoAfterTwoChangesOfCoordinator() {
-    run.learnerSlots().noteLife(2, 4);
+for (int life = 1; life <= 4; life++) { run.release(2, life); run.learnerSlot(2, second, life); }
+ run.learnerSlots().noteLife(2, 4);
     RunState next = follow(follow(run));
-    assertThat(next.learnerSlots().incarnations()[2])
+    assertThat(next.churn().incarnations()[2])
         .as("never again as who it was")
         .isGreaterThan(4);
     RunNode home = node(next, "third", 3);
@@ -88,8 +92,8 @@ class RunStateTest {
     assertThat(membershipLog.list().missing())
         .extracting(LearnerLoss::learner, LearnerLoss::incarnation)
         .containsExactly(tuple(2, 4));
-    RunBackup record = run.record();
-    assertThat(record.losses(record.nodeByLearner()[2], false, 9))
+    RunBackup record = run.record(0);
+    assertThat(List.of(record.loss(2, false, 9)))
         .extracting(LearnerLoss::learner, LearnerLoss::incarnation)
         .contains(tuple(2, 4));
   }
@@ -125,35 +129,9 @@ class RunStateTest {
         .isZero();
   }
 
-  @Test
-  void shouldLetAFollowerKnowThatAllNodesAreToEndAlsoWhenTheRunIsOver() {
-    BackupSender records = new BackupSender(run, () -> 0);
-    records.send();
-    assertThat(recalled().isLast()).isFalse();
-    run.becomesLast();
-    records.send();
-    BackupQuery underWay = recalled();
-    assertThat(underWay.isLast()).isTrue();
-    assertThat(underWay.conclude()).isPresent();
-    records.clear();
-    BackupQuery over = recalled();
-    assertThat(over.isLast()).isTrue();
-    assertThat(over.conclude()).as("a run to go on with").isEmpty();
-  }
 
-  /** What a coordinator that follows hears of the first node. */
-  private BackupQuery recalled() {
-    ReporterMessage.Remember last = null;
-    while (inbox.hasMessages()) {
-      last = (ReporterMessage.Remember) inbox.receiveMessage();
-    }
-    BackupQuery backupQuery = new BackupQuery();
-    ActorRef<CoordinatorMessage> coordinator = TestInbox.<CoordinatorMessage>create().getRef();
-    backupQuery.ask(Set.of(inbox.getRef()), coordinator);
-    assertThat(backupQuery.hear(new CoordinatorMessage.Recalled(inbox.getRef(), last))).isTrue();
-    inbox.receiveMessage();
-    return backupQuery;
-  }
+
+
 
   /** The run as the coordinator that follows has it. */
   private RunState follow(RunState before) {
@@ -164,7 +142,7 @@ class RunStateTest {
             TestInbox.<RunEvent>create().getRef(),
             membershipLog,
             MessageParts.NONE);
-    next.resume(before.record());
+    next.resume(before.record(0));
     return next;
   }
 
@@ -197,11 +175,11 @@ class RunStateTest {
         .build();
   }
 
-  private static BitSet learners(int... ids) {
-    BitSet set = new BitSet();
-    for (int id : ids) {
-      set.set(id);
-    }
-    return set;
+  private long states;
+
+  private boolean finish(RunNode node, int... learners) {
+    List<NodeState.Held> held = Arrays.stream(learners).mapToObj(id -> new NodeState.Held(id, 0, NodeState.Status.FINISHED, 100)).toList();
+    node.accept(new NodeState(node.reporter(), node.name(), ++states, 1, 1, -1, List.of(), List.of(), 0, true, false, false, held));
+    return run.haveAllFinished(state -> true);
   }
 }

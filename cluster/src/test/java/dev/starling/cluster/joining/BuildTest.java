@@ -113,7 +113,7 @@ class BuildTest {
   @Test
   void shouldCompareWhatTheClusterCannotDoWithout() {
     assertThat(new BuildCheck().check(changed("shards", "7").config(), OURS.config()).toString())
-        .contains("shards 100 here and 7 there");
+        .contains("shards one-per-node here and 7 there");
     assertThat(new BuildCheck().check(ConfigFactory.empty(), OURS.config()).toString())
         .contains("version", "frames", "messages", "shards", "none there");
     assertThat(

@@ -257,10 +257,9 @@ final class FuzzedLane implements AutoCloseable {
     @Override
     public void onFreshModel(int learner) {}
 
-    @Override
-    public String onFailed(int learner, Throwable fault) {
-      return fault.toString();
-    }
+  @Override public void onFailed(int learner, Throwable fault) {}
+
+ @Override public void onLeft(int learner, long updates) {}
 
     @Override
     public void onUnfit(int learner, String reason) {}

@@ -2,7 +2,6 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.StateSource;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
@@ -30,7 +29,7 @@ class LaneReturnTest {
       rig.awaitOnEachLane(LearnerCounter.UPDATES, 20);
       rig.stop(1);
       assertThat(rig.stateOf(1)).as("of one that has left").isNull();
-      assertThat(rig.comeBack(1, 1)).isEqualTo(started(1, StateSource.NEXT_PUSH, 0));
+      assertThat(rig.comeBack(1, 1)).isEqualTo(0);
       rig.awaitMore(LearnerCounter.PUSHES_MIXED, 400);
       rig.awaitResumed(1);
       assertThat(rig.stateOf(1)).isEqualTo(LearnerState.RUNNING);
@@ -49,7 +48,7 @@ class LaneReturnTest {
     try (LaneRig rig = new LaneRig(1, LaneRig.describe(2, PACED, 200))) {
       rig.learnerSlot();
       rig.stop(0);
-      assertThat(rig.comeBack(0, 1)).isEqualTo(started(0, StateSource.NEXT_PUSH, 0));
+      assertThat(rig.comeBack(0, 1)).isEqualTo(0);
       assertThat(rig.stateOf(0)).isEqualTo(LearnerState.CREATED);
       rig.begin();
       rig.awaitMore(LearnerCounter.PUSHES_MIXED, 20);
@@ -64,7 +63,7 @@ class LaneReturnTest {
       rig.begin();
       rig.awaitOnEachLane(LearnerCounter.UPDATES, 20);
       long handedOver = rig.stop(1);
-      assertThat(rig.comeBack(1, 1)).isEqualTo(started(1, StateSource.CHECKPOINT, handedOver));
+      assertThat(rig.comeBack(1, 1)).isEqualTo(handedOver);
       assertThat(rig.stateOf(1)).isEqualTo(LearnerState.RUNNING);
       assertThat(onlyOf(rig))
           .isEqualTo(
@@ -94,9 +93,9 @@ class LaneReturnTest {
       Path newest = rig.newestFile(0);
       byte[] bytes = Files.readAllBytes(newest);
       Files.write(newest, Arrays.copyOf(bytes, bytes.length / 2));
-      LearnerEvent.Started back = rig.comeBack(0, 1);
-      assertThat(back.source()).isEqualTo(StateSource.CHECKPOINT);
-      assertThat(back.updates()).isPositive().isLessThan(handedOver);
+      long updates = rig.comeBack(0, 1);
+      assertThat(rig.resumed.element().origin()).isEqualTo(ModelOrigin.CHECKPOINT);
+      assertThat(updates).isPositive().isLessThan(handedOver);
       assertThat(rig.unfit)
           .singleElement()
           .asString()
@@ -115,7 +114,5 @@ class LaneReturnTest {
     return new Checkpoints(folder.toString(), 0.2);
   }
 
-  private static LearnerEvent.Started started(int learner, StateSource source, long updates) {
-    return new LearnerEvent.Started(LaneRig.RUN, learner, "node", 1, source, updates);
-  }
+
 }

@@ -1,5 +1,8 @@
 package dev.starling.cluster.lane;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -10,7 +13,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import dev.starling.actor.LearnerActor;
-import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StateSource;
 import dev.starling.algorithm.AlgorithmSettings;
@@ -63,7 +65,7 @@ public final class LaneRig implements AutoCloseable {
   final AtomicReference<Throwable> fault = new AtomicReference<>();
   final LaneGroup lanes;
   final PreparedRun run;
-  final TestProbe<LearnerEvent> events;
+  final TestProbe<Long> left;
 
   /** Messages reported about checkpoints. */
   final Queue<String> unfit = new ConcurrentLinkedQueue<>();
@@ -74,7 +76,7 @@ public final class LaneRig implements AutoCloseable {
   private final EmbeddedDriver driver;
   private final DataPlane plane;
   private final ActorTestKit akka;
-  private final List<ActorRef<LearnerMessage>> learners = new ArrayList<>();
+  private final Map<Integer, ActorRef<LearnerMessage>> learners = new HashMap<>();
 
   public LaneRig(int laneCount, RunDescription description) {
     this(laneCount, description, Timeline.NONE);
@@ -96,7 +98,6 @@ public final class LaneRig implements AutoCloseable {
     lanes =
         LaneGroup.start(
             key,
-            "node",
             laneCount,
             plane,
             directory,
@@ -110,7 +111,7 @@ public final class LaneRig implements AutoCloseable {
             .withFallback(ConfigFactory.parseResources("starling-akka.conf"))
             .withFallback(ConfigFactory.load());
     akka = ActorTestKit.create(RUN, config);
-    events = akka.createTestProbe(LearnerEvent.class);
+    left = akka.createTestProbe(Long.class);
     run =
         new PreparedRun(RunAssembly.open(description), RunSecret.NONE, InputLogs.NONE, new Notes());
   }
@@ -119,7 +120,7 @@ public final class LaneRig implements AutoCloseable {
   void learnerSlot() {
     lanes.all().forEach(lane -> lane.prepare(run));
     for (int learner = 0; learner < run.description().learners(); learner++) {
-      learners.add(spawn(learner, 0));
+      spawn(learner, 0);
     }
   }
 
@@ -143,14 +144,11 @@ public final class LaneRig implements AutoCloseable {
 
   void restart(int learner, int incarnation) {
     stop(learner);
-    learners.set(learner, spawn(learner, incarnation));
+    spawn(learner, incarnation);
   }
 
-  /** A learner that has left its slot takes one again, from what is left of it. */
-  LearnerEvent.Started comeBack(int learner, int incarnation) {
-    learners.set(learner, start(learner, incarnation, true));
-    return (LearnerEvent.Started) events.receiveMessage(TIMEOUT);
-  }
+  /** Starts a stopped learner again, and returns the updates of its model. */
+  long comeBack(int learner, int incarnation) { return start(learner, incarnation, Optional.of(LearnerImage.withoutModel(0))); }
 
   /** The lane of a learner answers, without the learner that has left. */
   LearnerState stateOf(int learner) throws Exception {
@@ -184,10 +182,8 @@ public final class LaneRig implements AutoCloseable {
   /** Returns the updates that the learner says it leaves with. */
   long stop(int learner) {
     learners.get(learner).tell(LearnerMessage.Stop.INSTANCE);
-    LearnerEvent.Left left = (LearnerEvent.Left) events.receiveMessage(TIMEOUT);
-    assertThat(left.learner()).isEqualTo(learner);
-    events.expectTerminated(learners.get(learner), TIMEOUT);
-    return left.updates();
+    long updates = left.receiveMessage(TIMEOUT); left.expectTerminated(learners.get(learner), TIMEOUT);
+    return updates;
   }
 
   CounterTotals totals() throws Exception {
@@ -309,21 +305,15 @@ public final class LaneRig implements AutoCloseable {
     return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
   }
 
-  private ActorRef<LearnerMessage> spawn(int learner, int incarnation) {
-    ActorRef<LearnerMessage> actor = start(learner, incarnation, false);
-    assertThat(events.receiveMessage(TIMEOUT))
-        .isEqualTo(new LearnerEvent.Started(RUN, learner, "node", incarnation, StateSource.NEW, 0));
-    return actor;
-  }
+  private void spawn(int learner, int incarnation) { assertThat(start(learner, incarnation, Optional.empty())).isZero(); }
 
-  private ActorRef<LearnerMessage> start(int learner, int incarnation, boolean returns) {
+  long start(int learner, int incarnation, Optional<LearnerImage> earlier) {
     ActorRef<LearnerMessage> actor =
         akka.spawn(
             LearnerActor.create(learner, lanes.laneOf(learner, false)),
             Integer.toString(nameOf(learner, incarnation)),
             DispatcherSelector.fromConfig("starling.lane-dispatcher"));
-    actor.tell(new LearnerMessage.Start(RUN, incarnation, returns, 0, events.ref()));
-    return actor;
+    learners.put(learner, actor); return lanes.laneOf(learner, false).admit(learner, incarnation, earlier, () -> actor.tell(LearnerMessage.Start.INSTANCE)).toCompletableFuture().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   /**
@@ -349,10 +339,9 @@ public final class LaneRig implements AutoCloseable {
     @Override
     public void onFreshModel(int learner) {}
 
-    @Override
-    public String onFailed(int learner, Throwable fault) {
-      return fault.toString();
-    }
+  @Override public void onFailed(int learner, Throwable cause) { fault.set(cause); }
+
+ @Override public void onLeft(int learner, long updates) { left.ref().tell(updates); }
 
     @Override
     public void onUnfit(int learner, String reason) {

@@ -1,0 +1,370 @@
+package dev.starling.cluster.reporter;
+
+import dev.starling.cluster.NodeName;
+import java.util.Optional;
+import dev.starling.cluster.lane.LearnerChange;
+import java.util.function.LongConsumer;
+import dev.starling.cluster.lane.LearnerImage;
+import dev.starling.cluster.messages.NodeState;
+import dev.starling.run.NodeCapacity;
+import dev.starling.cluster.seal.RunSecret;
+import akka.actor.NoSerializationVerificationNeeded;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import akka.actor.typed.receptionist.Receptionist;
+import akka.actor.typed.receptionist.ServiceKey;
+import akka.cluster.typed.Cluster;
+import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.churn.SilentLinkDetector;
+import dev.starling.cluster.lane.Lane;
+import dev.starling.cluster.lane.PreparedRun;
+import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.MessageParts;
+import dev.starling.cluster.messages.ModelPart;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.WholeMessages;
+import dev.starling.data.LoadProgress;
+import dev.starling.measure.NodeMemory;
+import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+
+/**
+ * Runs a node's part of a run on its lanes, and reports their measurements. Never blocks: lanes answer asynchronously, and slow work (loading data, opening streams) runs
+ * on the blocking dispatcher. Used by the reporter's thread.
+ */
+final class LaneHost implements RunHost {
+  private static final Duration CONNECT_CHECK = Duration.ofMillis(10);
+  private static final Duration TELL_LINKS = Duration.ofSeconds(1);
+  private static final Duration TELL_LOADING = Duration.ofSeconds(3);
+  private static final Duration CHECK_LINKS = Duration.ofMillis(250);
+  private static final Duration TELL_PROGRESS = Duration.ofMillis(250);
+  private static final double NANOS = 1e9;
+  private static final Duration START_AGAIN = Duration.ofSeconds(2);
+
+  private final NodeContext node;
+  private final Cluster cluster;
+  private final RunTasks tasks;
+  private final Executor blocking;
+  private final SerialExecutor openingRoutes;
+  private final Logger log;
+  private final ErrorReports errors;
+  private final StalenessExchange exchange;
+
+  /** The admitted learners whose actors have not taken their slots yet. */
+  private final BitSet starting = new BitSet();
+
+  private Listener listener;
+  private LoadProgress loading = new LoadProgress();
+  private PreparedRun run;
+  private Readiness readiness;
+  private NodeAccumulator accumulator;
+  private SilentLinkDetector links;
+  private BitSet live = new BitSet();
+  private PeriodicReports reports;
+  private boolean running;
+  private boolean hasEnded;
+  private int connections;
+
+  LaneHost(ActorContext<ReporterMessage> context, TimerScheduler<ReporterMessage> timers, NodeContext node) {
+    this.node = node;
+    cluster = Cluster.get(context.getSystem());
+    tasks = new RunTasks(context, timers, this::giveUp);
+    log = context.getLog();
+    errors = new ErrorReports(node.name(), node.redactsErrors(), log);
+    exchange = new StalenessExchange(context.getSelf(), MessageParts.of(context.getSystem()));
+    blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+    openingRoutes = new SerialExecutor(blocking);
+  }
+
+  StalenessExchange exchange() { return exchange; }
+
+  @Override
+  public void open(RunDescription description, RunSecret secret, Listener next) {
+    listener = next;
+    tasks.reset(description.id());
+    loading.cancel();
+    loading = new LoadProgress();
+    tasks.every(TELL_LOADING, this::tellLoading);
+    tasks.every(START_AGAIN, () -> starting.stream().forEach(learner -> starter(learner).run()));
+    starting.clear();
+    hasEnded = false;
+    connections = 0;
+    run = null;
+    endReports();
+    if (description.data().placement().isUndivided()) {
+      tasks.whenDone(load(() -> RunAssembly.countOwn(description, node.data())), listener::onCounted);
+      return;
+    }
+    LaneListener fromLanes = new LaneListener(description.id(), listener, tasks.asReporter(), errors, log);
+    tasks.whenDone(load(() -> new PreparedRun(assemble(description), secret, node.inputLogs(), fromLanes)), this::onOpened);
+  }
+
+  private RunAssembly assemble(RunDescription description) {
+    RunAssembly assembly = RunAssembly.open(description, node.data());
+    // A joining node that fails here is dismissed, whereas a learner that fails ends the run.
+    assembly.shards().ifPresent(rows -> rows.requireHeapFor(1));
+    return assembly;
+  }
+
+  private <T> CompletableFuture<T> load(Supplier<T> reader) {
+    LoadProgress progress = loading;
+    return CompletableFuture.supplyAsync(() -> progress.during(reader), blocking);
+  }
+
+  private void tellLoading() {
+    if (loading.isActive()) {
+      listener.report(new CoordinatorMessage.NodeLoading(tasks.runId(), node.name(), loading.share()));
+    }
+  }
+
+
+
+  private void onOpened(PreparedRun opened) {
+    run = opened;
+    loading = opened.loading();
+    readiness = null;
+    accumulator = exchange.prepare(run, node.name());
+    live = run.liveAtFirst();
+    node.directory().reset(run.description().learners());
+    boolean hasOtherHosts = hasOtherHosts();
+    // Measure after the lanes have freed the learners of the previous run.
+    tasks.whenDone(
+        node.prepare(opened)
+            .thenApplyAsync(
+                done -> Readiness.measure(opened.assembly(), node, hasOtherHosts), blocking),
+        this::onMeasured);
+  }
+
+  private boolean hasOtherHosts() {
+    return cluster
+        .state()
+        .members()
+        .exists(member -> !member.address().host().equals(cluster.selfMember().address().host()));
+  }
+
+  private void onMeasured(Readiness measured) {
+    readiness = measured;
+
+    listener.onPrepared(new NodeState.Prepared(node.route(), measured.strength(), measured.loads()), run.assembly().partitions().siteNames());
+  }
+
+
+
+  @Override
+  public void connect(List<Route> routes, int[] nodeByLearner, Runnable done) {
+    int connection = ++connections;
+    tasks.whenDone(openingRoutes.run(() -> node.openRoutes(routes, nodeByLearner)), opened -> { expect(live); awaitConnection(connection, routes, node.clock().nanoTime(), done); });
+  }
+
+  /**
+   * Polls until the streams are open. A later connection supersedes the wait, as after a departure.
+   */
+  private void awaitConnection(int connection, List<Route> routes, long sinceNs, Runnable done) {
+    if (connection != connections) {
+      return;
+    }
+    if (node.plane().isConnectedTo(routes)) {
+      done.run();
+      return;
+    }
+    long nowNs = node.clock().nanoTime();
+    // During an outage of the own media driver, the network is not to blame.
+    boolean isOverdue = nowNs - sinceNs > UnansweredRoutes.TIMEOUT.toNanos();
+    boolean isDown = node.plane().isDown();
+    if (isOverdue && !isDown) {
+      reportUnanswered(routes);
+    }
+    long nextSinceNs = isOverdue || isDown ? nowNs : sinceNs;
+    tasks.later(() -> awaitConnection(connection, routes, nextSinceNs, done), CONNECT_CHECK);
+  }
+
+  /** Gives up a run that has not begun here. A running node only warns: the peer is a newcomer. */
+  private void reportUnanswered(List<Route> routes) {
+    List<Route> silent =
+        routes.stream()
+            .filter(
+                route -> !route.equals(node.route()) && !node.plane().isConnectedTo(List.of(route)))
+            .toList();
+    if (silent.isEmpty()) {
+      return;
+    }
+    String line = UnansweredRoutes.describe(silent, routes.size() - 1);
+    if (running) {
+      log.warn("run {}: {}", tasks.runId(), line);
+    } else {
+      connections++;
+      giveUp(new DataPlaneException(line, null));
+    }
+  }
+
+  @Override public void begin(long elapsedNs) { long startNs = node.clock().nanoTime() - elapsedNs;
+    running = true;
+    String runId = tasks.runId();
+    links =
+        new SilentLinkDetector(node.name(), startNs, line -> log.warn("run {}: {}", runId, line));
+    checkLinks();
+    accumulator.begin(startNs, new RunOutages(node.name(), node.plane()), links);
+    // A resumed run is measured from the point of resumption.
+    run.beginMeasuring(startNs + (long) (run.description().checkpoints().fromSeconds() * NANOS));
+    expect(live);
+    node.lanes().all().forEach(Lane::begin);
+    Duration interval =
+        Duration.ofNanos((long) (run.description().measuring().evaluationSeconds() * NANOS));
+    reports = new PeriodicReports(node, tasks, run, accumulator, listener::report);
+    tasks.every(interval, reports::next);
+    tasks.every(exchange.interval(), () -> exchange.tellVersions(node.clock().nanoTime()));
+    tasks.every(TELL_LINKS, () -> exchange.tellLinks(node.hosted(live)));
+    tasks.every(CHECK_LINKS, this::checkLinks);
+    if (run.isSealed()) {
+      tasks.every(TELL_PROGRESS, this::tellProgress);
+    }
+  }
+
+  private void checkLinks() {
+    links.update(node.plane().links(), node.clock().nanoTime());
+  }
+
+  /** Records that another node answers on the control plane. */
+  private void hearFrom(ActorRef<ReporterMessage> reporter) {
+    // During an outage of the own media driver, no link is to blame.
+    if (running && !node.plane().isDown()) {
+      String name = node.membership().nameOf(NodeAddress.text(reporter.path().address()));
+      links.hear(name, node.clock().nanoTime());
+    }
+  }
+
+  private void tellProgress() {
+    tasks.whenDone(
+        node.onEachLane(Lane::progress),
+        lanes -> lanes.forEach(each -> exchange.tellProgress(each, node.clock().nanoTime())));
+  }
+
+  /** Makes grid rows wait for all live learners, and cover the holders on this node. */
+  private void expect(BitSet expected) {
+    if (running) {
+      run.grid().expect(expected, node.hosted(expected));
+    }
+  }
+
+  @Override
+  public void change(List<LearnerChange> changes, BitSet nowLive, BitSet known) {
+    live = nowLive;
+    // Not earlier: a row recorded without the joining learners would never complete.
+    tasks.whenDone(node.onEachLane(lane -> lane.change(changes, known)), done -> expect(nowLive));
+  }
+
+  @Override
+  public void loadRows(int learner, Runnable done) { tasks.whenDone(node.laneOf(learner).loadRows(learner), loaded -> done.run()); }
+
+  @Override
+  public void start(int learner, int incarnation, Optional<LearnerImage> earlier, LongConsumer done) {
+    starting.set(learner);
+    tasks.whenDone(node.laneOf(learner).admit(learner, incarnation, earlier, starter(learner)), updates -> { starting.clear(learner); done.accept(updates); });
+  }
+
+  private Runnable starter(int learner) {
+    boolean usesExtraLanes = NodeCapacity.isSpread(run.description());
+    return () -> node.shards().start(learner, usesExtraLanes);
+  }
+
+  @Override
+  public void save(int learner, Consumer<LearnerImage> done) { tasks.whenDone(node.laneOf(learner).release(learner, true), done); }
+
+  @Override
+  public void discard(int learner) { starting.clear(learner); tasks.whenDone(node.laneOf(learner).release(learner, false), none -> {}); }
+
+
+
+
+
+
+
+  @Override
+  public void stop(boolean isUnfinished, Consumer<CoordinatorMessage.NodeEnded> done) {
+    loading.cancel();
+    connections++;
+    tasks.cancelTimed();
+    if (running) {
+      endReports();
+      new RunShutdown(node, tasks, blocking, run, accumulator, readiness.memory(), listener::report, ended -> { hasEnded = true; done.accept(ended); }).begin(isUnfinished);
+    }
+  }
+
+  @Override
+  public void leave() { node.leave().run(); }
+
+
+
+  private void endReports() {
+    if (running) {
+      running = false;
+      reports.end();
+      // Otherwise the rows of this run would stay in memory while the next run loads.
+      reports = null;
+    }
+  }
+
+  void onLinkTraffic(ReporterMessage.LinkTraffic traffic) {
+    hearFrom(traffic.from());
+    tasks.ifOf(traffic.runId(), () -> exchange.hear(traffic));
+  }
+
+  void onAdvanced(ReporterMessage.Advanced advanced) { tasks.ifOf(advanced.runId(), () -> exchange.hear(advanced, node.clock().nanoTime())); }
+
+  void onRecorded(ReporterMessage.Recorded recorded) {
+    hearFrom(recorded.from());
+    node.membership().hear(recorded.from().path().address());
+    tasks.ifOf(recorded.runId(), () -> exchange.hear(recorded, node.clock().nanoTime()));
+  }
+
+
+
+
+
+  void onReadModel(ReporterMessage.ReadModel read) {
+    int learner = read.learner();
+    if (run == null || !read.runId().equals(tasks.runId()) || !hasEnded) { read.replyTo().tell(ModelPart.none(learner)); return;
+    }
+    tasks.whenDone(
+        node.laneOf(learner).parameters(learner, read.from(), ModelPart.MAX_PARAMETERS),
+        values ->
+            read.replyTo()
+                .tell(
+                    values == null
+                        ? ModelPart.none(learner)
+                        : new ModelPart(learner, read.from(), values)));
+  }
+
+
+
+  private void giveUp(Throwable fault) {
+    if (ErrorLine.unwrapped(fault) instanceof CancellationException) {
+      return;
+    }
+    String cause = errors.ofNode(tasks.runId(), fault);
+    listener.onFailed(new NodeState.Failure(NodeName.before(node.name(), cause), ErrorLine.isOfData(fault)));
+  }
+
+
+
+
+}

@@ -1,0 +1,130 @@
+package dev.starling.cluster.reporter;
+
+import java.util.stream.Stream;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.MessageParts;
+import dev.starling.cluster.messages.Timers;
+import java.time.Duration;
+import akka.actor.typed.ActorRef;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.NodeState;
+import org.agrona.concurrent.NanoClock;
+import dev.starling.cluster.messages.NodePlan;
+import java.util.List;
+import dev.starling.cluster.messages.RunBackup;
+
+/**
+ * A node's side of the coordinator's protocol. It stores the newest sync for a successor, follows the plan in it, and answers with the node's state. Time, the network and the lanes are ports, so the protocol also runs in virtual time. Used by one thread.
+ */
+public final class NodeProtocol {
+  /** Time for the submitter to fetch models and links after its run, before a node exits. */
+  public static final Duration FETCHING = Duration.ofSeconds(5);
+
+  /** Leaves time for the shutdown within the 60 s that the supplied service files allow. */
+  private static final Duration MAX_HAND_OVER = Duration.ofSeconds(40);
+
+  private final String name;
+  private final ActorRef<ReporterMessage> self;
+  private final RunHost host;
+  private final MessageParts parts;
+  private final Timers timers;
+  private final NanoClock clock;
+
+  private long term;
+  private ActorRef<CoordinatorMessage> coordinator;
+
+  /** The newest sync; null before the first. */
+  private ReporterMessage.Sync kept;
+
+  /** The current or the last run; null before the first. */
+  private NodeRun run;
+
+  private long states;
+  private boolean isStateDue;
+  private boolean isLeaving;
+  private boolean hasLeft;
+
+  public NodeProtocol(String name, ActorRef<ReporterMessage> self, RunHost host, MessageParts parts, Timers timers, NanoClock clock) {
+    this.name = name; this.self = self; this.host = host; this.parts = parts; this.timers = timers; this.clock = clock;
+  }
+
+  /** Handles a message of the protocol, and ignores all others. */
+  public void receive(ReporterMessage message) {
+    if (message instanceof ReporterMessage.Sync sync) {
+      onSync(sync);
+    } else if (message instanceof ReporterMessage.Recall recall) {
+      onRecall(recall);
+    } else if (run != null && message instanceof ReporterMessage.ReadState read) {
+      run.learners().answer(read);
+    } else if (run != null && message instanceof ReporterMessage.StatePart part) {
+      run.learners().onPart(part);
+    }
+  }
+
+  /** Leaves the cluster once other nodes have taken over the learners. Idempotent. */
+  public void leave() {
+    if (kept == null || kept.backup().isEmpty()) {
+      leaveNow();
+    } else if (!isLeaving) {
+      timers.after(MAX_HAND_OVER, this::leaveNow);
+      onChanged();
+    }
+    isLeaving = true;
+  }
+
+  private void leaveNow() { if (!hasLeft) { hasLeft = true; host.leave(); } }
+
+  private void onRecall(ReporterMessage.Recall recall) {
+    // A restarted coordinator has the same address, but must not reuse the term of its syncs.
+    boolean isRepeated = recall.term() == term && recall.coordinator().equals(coordinator) && (kept == null || kept.term() < term);
+    boolean isAccepted = recall.term() > term || isRepeated;
+    if (isAccepted) { term = recall.term(); coordinator = recall.coordinator(); }
+    parts.tell(recall.coordinator(), new CoordinatorMessage.Recalled(recall.term(), term, isAccepted, Stream.ofNullable(kept).toList(), state()), learners());
+  }
+
+  private void onSync(ReporterMessage.Sync sync) {
+    if (sync.term() < term || (kept != null && ReporterMessage.Sync.BY_AGE.compare(sync, kept) <= 0)) { return; }
+    boolean isNewCoordinator = kept != null && kept.term() < sync.term();
+    term = sync.term();
+    coordinator = sync.coordinator();
+    kept = sync;
+    if (sync.backup().isEmpty()) { onRunOver(); } else { follow(sync.plan().get(0), sync.backup().get(0)); }
+    if (isNewCoordinator && run != null) { run.tellSites(); }
+    tell(state());
+  }
+
+  private void onRunOver() {
+    if (run != null) { run.stop(); }
+    if (isLeaving) { timers.after(FETCHING, this::leaveNow); }
+  }
+
+  private void follow(NodePlan plan, RunBackup backup) {
+    if (run == null || !run.description().equals(backup.run())) {
+      run = new NodeRun(backup.run(), this, host, clock);
+      host.open(backup.run(), backup.secret(), run);
+    }
+    run.follow(plan, backup);
+    if (plan.leaves()) { leaveNow(); }
+  }
+
+  /** Sends the state soon, without waiting for the next sync. */
+  void onChanged() {
+    if (!isStateDue) {
+      isStateDue = true;
+      timers.afterBurst(learners(), () -> { isStateDue = false; run.applyChurn(); tell(state()); });
+    }
+  }
+
+  private NodeState state() {
+    if (kept != null && !kept.backup().isEmpty()) { return run.state(++states, kept, isLeaving); }
+    return new NodeState(self, name, ++states, kept == null ? 0 : kept.term(), kept == null ? 0 : kept.sequence(), -1, List.of(), List.of(), -1, false, false, isLeaving, List.of());
+  }
+
+  void tell(CoordinatorMessage message) { parts.tell(coordinator, message, learners()); }
+
+  private int learners() { return kept == null ? 0 : kept.learners(); }
+
+  String name() { return name; }
+
+  ActorRef<ReporterMessage> self() { return self; }
+}

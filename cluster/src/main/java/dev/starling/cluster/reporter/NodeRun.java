@@ -1,0 +1,175 @@
+package dev.starling.cluster.reporter;
+
+import dev.starling.cluster.messages.ReporterMessage;
+import java.util.Arrays;
+import dev.starling.cluster.lane.ResumedLearner;
+import java.util.stream.Stream;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import java.util.BitSet;
+import dev.starling.cluster.messages.RunBackup;
+import dev.starling.run.RunDescription;
+import dev.starling.cluster.churn.MembershipEvents;
+import dev.starling.cluster.lane.LearnerChange;
+import org.agrona.concurrent.NanoClock;
+import java.util.List;
+import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.NodePlan;
+/** One node's progress through one run: works towards the latest plan. Used by the reporter's thread. */
+final class NodeRun implements RunHost.Listener {
+  private final RunDescription description;
+  private final NodeProtocol protocol;
+  private final RunHost host;
+  private final NanoClock clock;
+  private final HostedLearners learners;
+
+  private int localSamples = -1;
+  private List<NodeState.Prepared> prepared = List.of();
+  private List<NodeState.Failure> failure = List.of();
+  private List<String> sites = List.of();
+
+  /** The latest plan, and the ones whose placement and live learners the host has; null before the first. */
+  private NodePlan plan;
+
+  private NodePlan connected;
+  private NodePlan changed;
+  private boolean isConnected;
+  private boolean hasBegun;
+  private long startNs;
+  private boolean hasStopped;
+  private CoordinatorMessage.NodeEnded end;
+
+  NodeRun(RunDescription description, NodeProtocol protocol, RunHost host, NanoClock clock) {
+    this.description = description;
+    this.protocol = protocol;
+    this.host = host;
+    this.clock = clock;
+    learners = new HostedLearners(description.id(), host, protocol.self(), clock, protocol::onChanged);
+  }
+
+  RunDescription description() { return description; }
+
+  HostedLearners learners() { return learners; }
+
+  void follow(NodePlan next, RunBackup backup) {
+    if (end != null && next.repeatsResult()) {
+      report(end);
+    }
+    MembershipEvents events = backup.membershipEvents();
+    tellResumed(learners.resumedAmong(Stream.concat(events.missing().stream(), events.unlisted().losses().stream())));
+    if (prepared.isEmpty() || hasStopped) {
+      return;
+    }
+    plan = next;
+    if (plan.goal().includes(NodePlan.Goal.CONNECT)) {
+      connect();
+    }
+    if (plan.goal().includes(NodePlan.Goal.RUN) && !hasBegun) {
+      hasBegun = true;
+      startNs = clock.nanoTime() - backup.elapsedNs();
+      host.begin(backup.elapsedNs());
+    }
+    applyChurn();
+    learners.follow(plan);
+    if (plan.goal() == NodePlan.Goal.STOP) {
+      stop();
+    }
+  }
+
+  private void connect() {
+    if (connected == null || !connected.routes().equals(plan.routes()) || !Arrays.equals(connected.nodeByLearner(), plan.nodeByLearner())) {
+      connected = plan;
+      isConnected = false;
+      host.connect(plan.routes(), plan.nodeByLearner(), () -> {
+        isConnected = true;
+        protocol.onChanged();
+      });
+    }
+  }
+
+  /** Passes on what the lanes lack of the churn plan, also to learners that have just taken a slot. */
+  void applyChurn() {
+    if (!hasBegun || hasStopped) {
+      return;
+    }
+    // The lanes start with the learners that are live at first.
+    long[] first = description.churn().liveAtFirst(description.learners()).toLongArray();
+    boolean isNew = changed == null
+        ? !Arrays.equals(first, plan.live()) || !Arrays.equals(first, plan.known())
+        : !Arrays.equals(changed.live(), plan.live()) || !Arrays.equals(changed.known(), plan.known());
+    List<LearnerChange> changes = learners.takeChurn(plan.churn());
+    boolean hasOtherLearners = changed != null && !Arrays.equals(changed.hosted(), plan.hosted());
+    changed = plan;
+    if (isNew || hasOtherLearners || !changes.isEmpty()) {
+      host.change(changes, BitSet.valueOf(plan.live()), BitSet.valueOf(plan.known()));
+    }
+  }
+
+  /** Stops the run on this node in any phase. Idempotent. */
+  void stop() {
+    if (!hasStopped) {
+      hasStopped = true;
+      learners.cancelMoves();
+      host.stop(hasBegun && learners.hasUnfinished(BitSet.valueOf(plan.live())), ended -> {
+        end = ended;
+        report(ended);
+      });
+    }
+  }
+
+  NodeState state(long sequence, ReporterMessage.Sync applied, boolean isLeaving) {
+    return new NodeState(protocol.self(), protocol.name(), sequence, applied.term(), applied.sequence(), localSamples, prepared, failure, hasBegun ? clock.nanoTime() - startNs : -1, isConnected, end != null, isLeaving, learners.list());
+  }
+
+  void tellSites() {
+    CoordinatorMessage.SitesNamed named = new CoordinatorMessage.SitesNamed(description.id(), sites);
+    if (named.isWorthSending()) {
+      report(named);
+    }
+  }
+
+  @Override
+  public void onCounted(int samples) {
+    localSamples = samples;
+    protocol.onChanged();
+  }
+
+  @Override
+  public void onPrepared(NodeState.Prepared measured, List<String> siteByLearner) {
+    prepared = List.of(measured);
+    sites = siteByLearner;
+    tellSites();
+    protocol.onChanged();
+  }
+
+  @Override
+  public void onFailed(NodeState.Failure first) {
+    if (failure.isEmpty()) {
+      failure = List.of(first);
+      protocol.onChanged();
+    }
+  }
+
+  @Override
+  public void onFinished(int learner) { learners.onFinished(learner); }
+
+  @Override
+  public void onResumed(ResumedLearner back) {
+    learners.onResumed(back);
+    tellResumed(List.of(back));
+  }
+
+  private void tellResumed(List<ResumedLearner> resumed) {
+    if (!resumed.isEmpty()) {
+      report(new CoordinatorMessage.Resumed(description.id(), protocol.name(), resumed));
+    }
+  }
+
+  @Override
+  public void onLeft(int learner, long updates) {
+    protocol.leave();
+    learners.onLeft(learner, updates);
+  }
+
+  @Override
+  public void report(CoordinatorMessage message) { protocol.tell(message); }
+}

@@ -1,0 +1,79 @@
+package dev.starling.cluster.reporter;
+
+import dev.starling.cluster.lane.ResumedLearner;
+import java.util.function.LongConsumer;
+import java.util.function.Consumer;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import java.util.Optional;
+import java.util.BitSet;
+import dev.starling.cluster.seal.RunSecret;
+import dev.starling.run.RunDescription;
+import dev.starling.cluster.lane.LearnerChange;
+import java.util.List;
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.lane.LearnerImage;
+/**
+ * The data, streams and lanes of a node, as {@link NodeProtocol} sees them. No method blocks. Callbacks run later on the protocol's thread, and not after another run has been opened. Requests for one learner take effect in the order of the calls, and before a later {@link #stop}.
+ */
+public interface RunHost {
+  /** Discards the previous run, and loads the data, or counts the node's own if the learners are not divided yet. */
+  void open(RunDescription run, RunSecret secret, Listener listener);
+
+  /** Opens the streams and sets the placement. A later call cancels {@code done}. */
+  void connect(List<Route> routes, int[] nodeByLearner, Runnable done);
+
+  /** Starts the clocks at this run time. Called once per run. */
+  void begin(long elapsedNs);
+
+  /** Applies churn events to learners that have a slot, and sets the live and the reachable learners. */
+  void change(List<LearnerChange> changes, BitSet live, BitSet known);
+
+  void loadRows(int learner, Runnable done);
+
+  /**
+   * Gives a learner a slot.
+   *
+   * @param earlier empty for a learner that has never run
+   * @param done receives the learner's update count
+   */
+  void start(int learner, int incarnation, Optional<LearnerImage> earlier, LongConsumer done);
+
+  /** Removes a learner, and passes its state on. */
+  void save(int learner, Consumer<LearnerImage> done);
+
+  /** Removes a learner, also one that is still loading or starting. */
+  void discard(int learner);
+
+  /**
+   * Cancels any loading. If the clocks are running, stops them and evaluates the models.
+   *
+   * @param isUnfinished whether to write checkpoints, so that the run can be resumed
+   */
+  void stop(boolean isUnfinished, Consumer<CoordinatorMessage.NodeEnded> done);
+
+  /** Leaves the cluster now. */
+  void leave();
+
+  /** Receives the events of one run, on the protocol's thread. */
+  interface Listener {
+    void onCounted(int localSamples);
+
+    /**
+     * @param sites each learner's site; empty if the data name none
+     */
+    void onPrepared(NodeState.Prepared prepared, List<String> sites);
+
+    void onFailed(NodeState.Failure failure);
+
+    void onFinished(int learner);
+
+    void onResumed(ResumedLearner learner);
+
+    /** A learner has lost its slot, because the node shuts down. */
+    void onLeft(int learner, long updates);
+
+    /** Sends a measurement to the coordinator, at most once. */
+    void report(CoordinatorMessage message);
+  }
+}
