@@ -10,9 +10,11 @@ public final class NodeAddress {
   private final Address self;
 
   public NodeAddress(ActorSystem<?> system) {
-    this(Cluster.get(system).selfMember().address()); }
+    this(Cluster.get(system).selfMember().address());
+  }
 
- public NodeAddress(Address self) { this.self = self;
+  public NodeAddress(Address self) {
+    this.self = self;
   }
 
   /** Returns the address of the node that hosts {@code actor}. */

@@ -9,12 +9,12 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import java.util.concurrent.CancellationException;
 
 /**
  * The Akka actor of one learner. It takes a slot on its lane (worker thread) when a run starts, and
  * releases the slot on that thread however the actor ends, because a frame that reached a freed θ
- * would crash the JVM. Supervision never restarts it: a failure is reported to the lane, and stops the actor.
+ * would crash the JVM. Supervision never restarts it: a failure is reported to the lane, and stops
+ * the actor.
  */
 public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
   private final int learner;

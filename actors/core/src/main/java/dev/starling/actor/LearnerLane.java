@@ -23,14 +23,18 @@ public interface LearnerLane {
 
   /** A learner's slot on its lane. */
   interface Slot {
-    /** Whether the learner still holds the slot; the lane reclaims it for a move or for the next run. */
+    /**
+     * Whether the learner still holds the slot; the lane reclaims it for a move or for the next
+     * run.
+     */
     boolean isTaken();
 
     /** Runs the mini-batch that is due. */
     void step();
 
     /**
-     * Releases the slot like {@link #leave}, writes a checkpoint if they are enabled, and then tells the node. Does not block.
+     * Releases the slot like {@link #leave}, writes a checkpoint if they are enabled, and then
+     * tells the node. Does not block.
      *
      * @return a stage that completes on any thread and never exceptionally
      */

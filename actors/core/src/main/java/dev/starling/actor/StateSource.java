@@ -6,6 +6,8 @@ public enum StateSource {
   NEW,
   /** The learner's newest readable checkpoint. */
   CHECKPOINT,
+  /** The state with which the learner has just left another node. */
+  HANDED_OVER,
   /** The next model received: the learner has run before but has no checkpoint. */
   NEXT_PUSH
 }

@@ -171,6 +171,14 @@ public final class Learner implements LearnerView, AutoCloseable {
     if (versions.isCatchingUp()) {
       silence.begin(elapsedNs - updates.elapsedNs(nowNs), nowNs);
     }
+    continueAfterMove(elapsedNs, nowNs);
+  }
+
+  /**
+   * Replaces {@link #catchUpWithRun} for a learner that has only paused to move. It keeps its
+   * model, which holds progress that no peer has, and gossips at once.
+   */
+  public void continueAfterMove(long elapsedNs, long nowNs) {
     updates.startBy(nowNs - elapsedNs);
   }
 

@@ -1,7 +1,7 @@
 package dev.starling.run;
 
-import java.nio.ByteBuffer;
 import dev.starling.params.ParameterVector;
+import java.nio.ByteBuffer;
 
 /**
  * Keeps a copy of the model with which one learner had its lowest validation loss, so that early

@@ -365,11 +365,24 @@ public final class RunAssembly {
 
   /** Creates learner {@code id} on its partition. Close it before the workspace. */
   public Learner newLearner(int id, int incarnation, Workspace workspace) {
+    return learnerWithAccountOf(incarnation, id, incarnation, workspace);
+  }
+
+  /**
+   * Creates a learner that the caller must restore from a state that counts all its steps. Under
+   * DP-SGD that count caps the remaining steps, so the learner needs no ledger.
+   */
+  public Learner newMovedLearner(int id, int incarnation, Workspace workspace) {
+    return learnerWithAccountOf(0, id, incarnation, workspace);
+  }
+
+  private Learner learnerWithAccountOf(
+      int accountIncarnation, int id, int incarnation, Workspace workspace) {
     LocalTask task =
         privacyPlans.isPresent()
             ? privateTask(
                 id,
-                privacyPlans.get().accountOf(id, incarnation),
+                privacyPlans.get().accountOf(id, accountIncarnation),
                 Optional.of(NoiseSource.secure()),
                 workspace)
             : plainTask(id, incarnation, workspace);

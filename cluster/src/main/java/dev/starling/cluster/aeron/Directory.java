@@ -3,8 +3,8 @@ package dev.starling.cluster.aeron;
 import java.util.Arrays;
 
 /**
- * The routing table from learners to their host nodes. The control plane writes it as shards move,
- * and every lane reads it for each push. A stale entry costs one dropped frame, which gossip
+ * The routing table from learners to their host nodes. The control plane writes it as learners
+ * move, and every lane reads it for each push. A stale entry costs one dropped frame, which gossip
  * tolerates. The table is replaced as a whole, so readers need no lock.
  */
 public final class Directory {

@@ -39,6 +39,11 @@ public final class ReturnLog {
     }
   }
 
+  /** Returns the loss from which a learner has not recovered yet. */
+  public Optional<LearnerLoss> lossOf(int learner) {
+    return Optional.ofNullable(missing.get(learner));
+  }
+
   public void onLost(LearnerLoss loss) {
     missing.putIfAbsent(loss.learner(), loss);
   }

@@ -1,34 +1,38 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.HashMap;
-import java.util.Map;
-import dev.starling.run.RunDescription;
-import dev.starling.cluster.messages.NodeState;
-import java.util.List;
-import java.util.LinkedHashMap;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.cluster.messages.RunBackup;
-import java.util.HashSet;
+import dev.starling.run.RunDescription;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-
 /**
- * The first step of a new coordinator: wins a term from every node, and collects their stored syncs and their states. A node that has accepted the term ignores late messages of earlier coordinators, as in the first phase of Paxos. Used by one thread.
+ * The first step of a new coordinator: wins a term from every node, and collects their stored syncs
+ * and their states. A node that has accepted the term ignores late messages of earlier
+ * coordinators, as in the first phase of Paxos. Used by one thread.
  */
 final class BackupQuery {
   private final CoordinatorContext coordinator;
-  private final Map<ActorRef<ReporterMessage>, CoordinatorMessage.Recalled> answers = new LinkedHashMap<>();
+  private final Map<ActorRef<ReporterMessage>, CoordinatorMessage.Recalled> answers =
+      new LinkedHashMap<>();
   private final Map<ActorRef<ReporterMessage>, Long> answeredNs = new HashMap<>();
   private long term = 1;
 
-  BackupQuery(CoordinatorContext coordinator) { this.coordinator = coordinator; }
+  BackupQuery(CoordinatorContext coordinator) {
+    this.coordinator = coordinator;
+  }
 
   /** Asks the nodes that have not answered. */
   void ask(Set<ActorRef<ReporterMessage>> nodes) {
-    nodes.stream().filter(node -> !answers.containsKey(node)).forEach(node -> node.tell(new ReporterMessage.Recall(term, coordinator.self())));
+    nodes.stream()
+        .filter(node -> !answers.containsKey(node))
+        .forEach(node -> node.tell(new ReporterMessage.Recall(term, coordinator.self())));
   }
 
   /** Records an answer. After a refusal, asks all {@code nodes} again with a higher term. */
@@ -43,17 +47,31 @@ final class BackupQuery {
     }
   }
 
-  boolean isAnsweredBy(Set<ActorRef<ReporterMessage>> nodes) { return !nodes.isEmpty() && answers.keySet().containsAll(nodes); }
+  boolean isAnsweredBy(Set<ActorRef<ReporterMessage>> nodes) {
+    return !nodes.isEmpty() && answers.keySet().containsAll(nodes);
+  }
 
-  long term() { return term; }
+  long term() {
+    return term;
+  }
 
-  Optional<ReporterMessage.Sync> newest() { return answers.values().stream().flatMap(answer -> answer.kept().stream()).max(ReporterMessage.Sync.BY_AGE); }
+  Optional<ReporterMessage.Sync> newest() {
+    return answers.values().stream()
+        .flatMap(answer -> answer.kept().stream())
+        .max(ReporterMessage.Sync.BY_AGE);
+  }
 
-  /** Returns the states of those of {@code nodes} that take part in a run, with their run times as of now. */
+  /**
+   * Returns the states of those of {@code nodes} that take part in a run, with their run times as
+   * of now.
+   */
   List<NodeState> statesIn(RunDescription run, Set<ActorRef<ReporterMessage>> nodes) {
     return answers.values().stream()
-        .filter(answer -> answer.kept().stream().flatMap(sync -> sync.backup().stream()).anyMatch(backup -> backup.run().equals(run)))
-        .map(CoordinatorMessage.Recalled::state).filter(state -> nodes.contains(state.reporter())).map(this::asOfNow).toList();
+        .filter(answer -> answer.kept().stream().anyMatch(sync -> sync.run().contains(run)))
+        .map(CoordinatorMessage.Recalled::state)
+        .filter(state -> nodes.contains(state.reporter()))
+        .map(this::asOfNow)
+        .toList();
   }
 
   private NodeState asOfNow(NodeState state) {

@@ -1,17 +1,15 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.TreeMap;
-import dev.starling.cluster.messages.NodePlan;
 import dev.starling.cluster.lane.LearnerChange;
-import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.NodePlan;
 import dev.starling.run.ChurnEvent;
 import dev.starling.run.ChurnPlan;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Executes a run's churn plan: tracks the live learners, and what to tell the nodes when. Times are
@@ -71,7 +69,9 @@ final class ChurnSchedule {
       if (!notices.isEmpty() && notices.peek().seconds() <= nextSeconds()) {
         Notice notice = notices.poll();
         known.set(notice.learner(), notice.isPresent() && !lost.get(notice.learner()));
-      } else { apply(next++); }
+      } else {
+        apply(next++);
+      }
     }
     return isDue;
   }
@@ -90,7 +90,8 @@ final class ChurnSchedule {
     int incarnation = Math.max(1, incarnations[learner]);
     incarnations[learner] = incarnation + 1;
     if (planned.get(learner)) {
-      presence.computeIfPresent(learner, (id, join) -> new NodePlan.Churn(join.event(), coming(learner, incarnation)));
+      presence.computeIfPresent(
+          learner, (id, join) -> new NodePlan.Churn(join.event(), coming(learner, incarnation)));
     }
     return incarnation;
   }
@@ -105,14 +106,20 @@ final class ChurnSchedule {
 
   /** Returns the changes that bring these learners up to date, whatever their node has missed. */
   List<NodePlan.Churn> latestOf(BitSet learners) {
-    return Stream.concat(speeds.values().stream(), presence.values().stream()).filter(churn -> learners.get(churn.change().learner())).toList();
+    return Stream.concat(speeds.values().stream(), presence.values().stream())
+        .filter(churn -> learners.get(churn.change().learner()))
+        .toList();
   }
 
   /** Returns the learners that peers believe to be live; the caller must not modify the set. */
-  BitSet known() { return known; }
+  BitSet known() {
+    return known;
+  }
 
   /** Returns a copy of each learner's first unused incarnation. */
-  int[] incarnations() { return incarnations.clone(); }
+  int[] incarnations() {
+    return incarnations.clone();
+  }
 
   /** Returns whether a node starts a learner in a new slot at once, and the plan keeps it there. */
   boolean beginsAtOnce(int learner) {
@@ -147,7 +154,8 @@ final class ChurnSchedule {
     switch (event.kind()) {
       case JOIN -> {
         if (!planned.get(learner)) {
-          presence.put(learner, new NodePlan.Churn(index, coming(learner, incarnations[learner]++)));
+          presence.put(
+              learner, new NodePlan.Churn(index, coming(learner, incarnations[learner]++)));
           planned.set(learner);
           live.set(learner, !lost.get(learner));
           giveNotice(event);
@@ -158,10 +166,16 @@ final class ChurnSchedule {
           presence.put(learner, new NodePlan.Churn(index, LearnerChange.leaving(learner)));
           planned.clear(learner);
           live.clear(learner);
-          if (event.kind() == ChurnEvent.Kind.CRASH) { giveNotice(event); } else { known.clear(learner); }
+          if (event.kind() == ChurnEvent.Kind.CRASH) {
+            giveNotice(event);
+          } else {
+            known.clear(learner);
+          }
         }
       }
-      case SPEED -> speeds.put(learner, new NodePlan.Churn(index, LearnerChange.speed(learner, event.speed())));
+      case SPEED ->
+          speeds.put(
+              learner, new NodePlan.Churn(index, LearnerChange.speed(learner, event.speed())));
     }
   }
 

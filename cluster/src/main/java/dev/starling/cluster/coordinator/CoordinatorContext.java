@@ -1,12 +1,11 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.messages.Timers;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.javadsl.TimerScheduler;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
+import dev.starling.cluster.messages.Timers;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -17,7 +16,14 @@ import org.slf4j.event.Level;
  * @param parts sends messages whose size grows with the number of learners
  * @param membership cluster membership as this node observes it
  */
-record CoordinatorContext(ActorRef<CoordinatorMessage> self, Timers timers, MessageParts parts, NodeAddress addresses, Membership membership, NanoClock clock, Logger log) {
+record CoordinatorContext(
+    ActorRef<CoordinatorMessage> self,
+    Timers timers,
+    MessageParts parts,
+    NodeAddress addresses,
+    Membership membership,
+    NanoClock clock,
+    Logger log) {
   /** Describes a node for the log. */
   String whois(RunNode node) {
     return membership.whois(NodeAddress.text(node.address()));

@@ -1,35 +1,41 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.churn.MembershipEvents;
-import dev.starling.cluster.reporter.NodeProtocol;
-import dev.starling.cluster.messages.CoordinatorMessage;
-import java.util.HashSet;
-import dev.starling.cluster.messages.RunBackup;
-import dev.starling.cluster.messages.ReporterMessage;
-import java.util.ArrayDeque;
-import dev.starling.cluster.messages.RunOutcome;
-import dev.starling.run.RunDescription;
-import dev.starling.cluster.messages.RunEvent;
-import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.seal.RunSecret;
 import akka.actor.typed.ActorRef;
-import dev.starling.cluster.messages.NodeState;
-import java.util.Deque;
-import java.util.Set;
-import java.util.List;
-import dev.starling.cluster.messages.Timers;
+import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.MembershipLog;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunBackup;
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunOutcome;
+import dev.starling.cluster.messages.Timers;
+import dev.starling.cluster.reporter.NodeProtocol;
+import dev.starling.cluster.seal.RunSecret;
+import dev.starling.run.RunDescription;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
 /**
- * The decisions of the coordinator, which drives one run at a time. It accepts submissions, and forwards the nodes' messages to the run's {@link RunLifecycle}. Any node may join or leave
- * meanwhile, including this one, and any message may be lost or late. Nothing is retried singly: each tick sends every node the whole state, and each node answers with its own. Time and the network are ports, so the protocol also runs in virtual time. Used by one thread.
+ * The decisions of the coordinator, which drives one run at a time. It accepts submissions, and
+ * forwards the nodes' messages to the run's {@link RunLifecycle}. Any node may join or leave
+ * meanwhile, including this one, and any message may be lost or late. Nothing is retried singly:
+ * each tick sends every node the whole state, and each node answers with its own. Time and the
+ * network are ports, so the protocol also runs in virtual time. Used by one thread.
  */
 final class CoordinatorProtocol {
   static final Duration TICK = Duration.ofSeconds(1);
 
   private final CoordinatorContext coordinator;
 
-  /** Run ids with part numbers; two runs with one id would share their directory and their frames. */
+  /**
+   * Run ids with part numbers; two runs with one id would share their directory and their frames.
+   */
   private final Set<String> used = new HashSet<>();
 
   /** Requests that wait for the takeover, or for the last run's outcome to be stored. */
@@ -54,36 +60,74 @@ final class CoordinatorProtocol {
 
   CoordinatorProtocol(CoordinatorContext ports) {
     // A timer of the run may end it.
-    Timers timers = (delay, task) -> ports.timers().after(delay, () -> { task.run(); advance(); });
-    coordinator = new CoordinatorContext(ports.self(), timers, ports.parts(), ports.addresses(), ports.membership(), ports.clock(), ports.log());
+    Timers timers =
+        (delay, task) ->
+            ports
+                .timers()
+                .after(
+                    delay,
+                    () -> {
+                      task.run();
+                      advance();
+                    });
+    coordinator =
+        new CoordinatorContext(
+            ports.self(),
+            timers,
+            ports.parts(),
+            ports.addresses(),
+            ports.membership(),
+            ports.clock(),
+            ports.log());
     query = new BackupQuery(coordinator);
     timers.after(TICK, this::tick);
   }
 
   /** Sets the reporters of the reachable members, and those of all members. */
-  void onNodes(Set<ActorRef<ReporterMessage>> reachableNow, Set<ActorRef<ReporterMessage>> members) {
+  void onNodes(
+      Set<ActorRef<ReporterMessage>> reachableNow, Set<ActorRef<ReporterMessage>> members) {
     reachable = reachableNow;
     all = members;
-    if (query != null) { query.ask(reachable); } else if (lifecycle != null) { lifecycle.onNodes(reachable, all); }
+    if (query != null) {
+      query.ask(reachable);
+    } else if (lifecycle != null) {
+      lifecycle.onNodes(reachable, all);
+    }
     advance();
   }
 
   void receive(CoordinatorMessage message) {
-    if (isRequest(message)) { deferred.add(message);
-    } else if (query != null && message instanceof CoordinatorMessage.Recalled recalled) { query.hear(recalled, reachable);
-    } else if (lifecycle != null) { lifecycle.receive(message);
-    } else if (last != null && message instanceof NodeState state) { last.hear(state, reachable);
-    } else if (last != null && message instanceof CoordinatorMessage.Receipt receipt) { last.onReceipt(receipt.client()); }
+    if (isRequest(message)) {
+      deferred.add(message);
+    } else if (query != null && message instanceof CoordinatorMessage.Recalled recalled) {
+      query.hear(recalled, reachable);
+    } else if (lifecycle != null) {
+      lifecycle.receive(message);
+    } else if (last != null && message instanceof NodeState state) {
+      last.hear(state, reachable);
+    } else if (last != null && message instanceof CoordinatorMessage.Receipt receipt) {
+      last.onReceipt(receipt.client());
+    }
     advance();
   }
 
   private static boolean isRequest(CoordinatorMessage message) {
-    return message instanceof CoordinatorMessage.Submit || message instanceof CoordinatorMessage.Follow || message instanceof CoordinatorMessage.GetStatus || message instanceof CoordinatorMessage.EndRun || message instanceof CoordinatorMessage.StopNodes;
+    return message instanceof CoordinatorMessage.Submit
+        || message instanceof CoordinatorMessage.Follow
+        || message instanceof CoordinatorMessage.GetStatus
+        || message instanceof CoordinatorMessage.EndRun
+        || message instanceof CoordinatorMessage.StopNodes;
   }
 
   private void tick() {
     coordinator.timers().after(TICK, this::tick);
-    if (query != null) { query.ask(reachable); } else if (lifecycle != null) { lifecycle.tick(); } else if (last != null) { last.repeat(reachable); }
+    if (query != null) {
+      query.ask(reachable);
+    } else if (lifecycle != null) {
+      lifecycle.tick();
+    } else if (last != null) {
+      last.repeat(reachable);
+    }
   }
 
   /** Takes the steps that the last event has made possible. */
@@ -101,25 +145,38 @@ final class CoordinatorProtocol {
   }
 
   private void continueFrom(ReporterMessage.Sync newest) {
-    if (newest.isLast()) { syncs.shutDownAfterRun(); }
+    if (newest.isLast()) {
+      syncs.shutDownAfterRun();
+    }
     newest.outcome().forEach(this::conclude);
     for (RunBackup backup : newest.backup()) {
-      coordinator.log().warn("run {}: taking over from the previous coordinator", backup.run().id());
-      open(backup.run(), backup.secret(), backup.submitter(), backup.membershipEvents());
-      lifecycle.takeOver(backup, query.statesIn(backup.run(), all), reachable, all);
+      RunDescription run = newest.run().get(0);
+      coordinator.log().warn("run {}: taking over from the previous coordinator", run.id());
+      open(run, backup.secret(), backup.submitter(), backup.membershipEvents());
+      lifecycle.takeOver(backup, query.statesIn(run, all), reachable, all);
     }
   }
 
-  private void open(RunDescription run, RunSecret secret, ActorRef<RunEvent> client, MembershipEvents before) {
+  private void open(
+      RunDescription run, RunSecret secret, ActorRef<RunEvent> client, MembershipEvents before) {
     membershipLog = new MembershipLog(before);
-    lifecycle = new RunLifecycle(coordinator, syncs, new RunState(run, secret, client, membershipLog, coordinator.parts()));
+    lifecycle =
+        new RunLifecycle(
+            coordinator,
+            syncs,
+            new RunState(run, secret, client, membershipLog, coordinator.parts()));
     last = null;
   }
 
   private void concludeIfOver() {
     if (lifecycle != null && lifecycle.finalEvent().isPresent()) {
       RunState run = lifecycle.run();
-      conclude(new RunOutcome(partOf(run.description()), run.size(), lifecycle.finalEvent().get(), List.of(run.listener().follower())));
+      conclude(
+          new RunOutcome(
+              partOf(run.description()),
+              run.size(),
+              lifecycle.finalEvent().get(),
+              List.of(run.listener().follower())));
     }
   }
 
@@ -128,16 +185,34 @@ final class CoordinatorProtocol {
     used.add(outcome.part());
     last = new RunConclusion(coordinator, syncs, outcome);
     last.repeat(reachable);
-    if (syncs.isLast()) { coordinator.timers().after(NodeProtocol.FETCHING, this::stopAll); }
+    if (syncs.isLast()) {
+      coordinator.timers().after(NodeProtocol.FETCHING, this::stopAll);
+    }
   }
 
   private void answer(CoordinatorMessage request) {
-    if (request instanceof CoordinatorMessage.Submit submit) { onSubmit(submit);
-    } else if (request instanceof CoordinatorMessage.Follow follow) { onFollow(follow);
-    } else if (request instanceof CoordinatorMessage.StopNodes stop) { onStopNodes(stop);
+    if (request instanceof CoordinatorMessage.Submit submit) {
+      onSubmit(submit);
+    } else if (request instanceof CoordinatorMessage.Follow follow) {
+      onFollow(follow);
+    } else if (request instanceof CoordinatorMessage.StopNodes stop) {
+      onStopNodes(stop);
     } else if (request instanceof CoordinatorMessage.GetStatus asked) {
-      asked.replyTo().tell(StatusAnswer.ofCoordinator(lifecycle == null ? null : lifecycle.run(), reachable, coordinator.addresses(), coordinator.membership(), membershipLog, coordinator.clock().nanoTime()));
-    } else if (lifecycle != null && request instanceof CoordinatorMessage.EndRun end && (end.runId().isEmpty() || end.runId().equals(lifecycle.run().id()))) { lifecycle.stop(); }
+      asked
+          .replyTo()
+          .tell(
+              StatusAnswer.ofCoordinator(
+                  lifecycle == null ? null : lifecycle.run(),
+                  reachable,
+                  coordinator.addresses(),
+                  coordinator.membership(),
+                  membershipLog,
+                  coordinator.clock().nanoTime()));
+    } else if (lifecycle != null
+        && request instanceof CoordinatorMessage.EndRun end
+        && (end.runId().isEmpty() || end.runId().equals(lifecycle.run().id()))) {
+      lifecycle.stop();
+    }
   }
 
   private void onSubmit(CoordinatorMessage.Submit submit) {
@@ -145,14 +220,22 @@ final class CoordinatorProtocol {
     if (syncs.isLast()) {
       submit.submitter().tell(new RunEvent.Refused("the cluster is shutting down"));
     } else if (lifecycle != null) {
-      String refusal = "run " + lifecycle.run().id() + " is in progress: stop it or wait for it to finish";
+      String refusal =
+          "run " + lifecycle.run().id() + " is in progress: stop it or wait for it to finish";
       submit.submitter().tell(new RunEvent.Refused(refusal));
     } else if (used.contains(partOf(run))) {
-      String refusal = "run id " + run.id() + " has already been used on this cluster: choose another id";
+      String refusal =
+          "run id " + run.id() + " has already been used on this cluster: choose another id";
       submit.submitter().tell(new RunEvent.Refused(refusal));
     } else {
-      open(run, submit.isSealed() ? RunSecret.draw() : RunSecret.NONE, submit.submitter(), MembershipEvents.NONE);
-      coordinator.log().info("run {}: {} learners on {} nodes", run.id(), run.learners(), reachable.size());
+      open(
+          run,
+          submit.isSealed() ? RunSecret.draw() : RunSecret.NONE,
+          submit.submitter(),
+          MembershipEvents.NONE);
+      coordinator
+          .log()
+          .info("run {}: {} learners on {} nodes", run.id(), run.learners(), reachable.size());
       lifecycle.onNodes(reachable, all);
     }
   }
@@ -163,23 +246,36 @@ final class CoordinatorProtocol {
       coordinator.log().info("run {}: a new client has attached", follow.runId());
       lifecycle.follow(follow.follower());
     } else if (last != null && part.equals(last.outcome().part())) {
-      coordinator.parts().tell(follow.follower(), last.outcome().finalEventOn(reachable), last.outcome().learners());
-    } else { follow.follower().tell(new RunEvent.Unknown(follow.runId())); }
+      coordinator
+          .parts()
+          .tell(
+              follow.follower(), last.outcome().finalEventOn(reachable), last.outcome().learners());
+    } else {
+      follow.follower().tell(new RunEvent.Unknown(follow.runId()));
+    }
   }
 
   private void onStopNodes(CoordinatorMessage.StopNodes request) {
     if (request.node().isEmpty()) {
       syncs.shutDownAfterRun();
-      if (lifecycle == null) { stopAll(); } else { lifecycle.stop(); }
+      if (lifecycle == null) {
+        stopAll();
+      } else {
+        lifecycle.stop();
+      }
       return;
     }
     for (ActorRef<ReporterMessage> reporter : reachable) {
       String address = NodeAddress.text(coordinator.addresses().of(reporter));
-      if (List.of(address, coordinator.membership().nameOf(address)).contains(request.node())) { reporter.tell(new ReporterMessage.Leave(false)); }
+      if (List.of(address, coordinator.membership().nameOf(address)).contains(request.node())) {
+        reporter.tell(new ReporterMessage.Leave(false));
+      }
     }
   }
 
-  private void stopAll() { reachable.forEach(reporter -> reporter.tell(new ReporterMessage.Leave(true))); }
+  private void stopAll() {
+    reachable.forEach(reporter -> reporter.tell(new ReporterMessage.Leave(true)));
+  }
 
   private static String partOf(RunDescription run) {
     return partOf(run.id(), run.checkpoints().part());
@@ -189,5 +285,4 @@ final class CoordinatorProtocol {
   private static String partOf(String runId, int part) {
     return runId + "/" + part;
   }
-
 }

@@ -1,14 +1,11 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.run.DataPlacement;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -38,8 +35,7 @@ final class DataAffinity {
    * @throws IllegalArgumentException with a one-line message if the learners cannot be divided
    *     among the nodes
    */
-  Optional<DataPlacement> hear(
-      RunNode node, int localSamples, Collection<RunNode> all) {
+  Optional<DataPlacement> hear(RunNode node, int localSamples, Collection<RunNode> all) {
     samples.put(node, localSamples);
     if (!placement.isUndivided() || !samples.keySet().containsAll(all)) {
       return Optional.empty();
@@ -54,8 +50,6 @@ final class DataAffinity {
     placement = DataPlacement.divide(learners, byName);
     return Optional.of(placement);
   }
-
-
 
   /** Returns the learners pinned to {@code node}; empty before the assignment. */
   BitSet of(RunNode node) {

@@ -1,8 +1,9 @@
 package dev.starling.cluster.coordinator;
 
 import java.time.Duration;
-import org.agrona.concurrent.NanoClock;
 import java.util.List;
+import org.agrona.concurrent.NanoClock;
+
 /** The time by which a run must leave its phase, or show progress. Used by one thread. */
 final class PhaseDeadline {
   private static final Duration SHORT = Duration.ofMinutes(1);
@@ -12,9 +13,15 @@ final class PhaseDeadline {
   private final NanoClock clock;
   private long sinceNs;
 
-  PhaseDeadline(RunState run, NanoClock clock) { this.run = run; this.clock = clock; restart(); }
+  PhaseDeadline(RunState run, NanoClock clock) {
+    this.run = run;
+    this.clock = clock;
+    restart();
+  }
 
-  void restart() { sinceNs = clock.nanoTime(); }
+  void restart() {
+    sinceNs = clock.nanoTime();
+  }
 
   /** While the clocks run, the deadline concerns the moves that delay the end. */
   boolean hasPassed() {
@@ -24,12 +31,15 @@ final class PhaseDeadline {
 
   /** Says what has timed out, and names the nodes or learners that have not answered. */
   String describe() {
-    return "timed out " + switch (run.phase()) {
-      case PREPARING -> "loading the data on every node" + nodesBelow(RunNode.State.PREPARED);
-      case SEATING, RUNNING -> "starting the learners" + missingLearners(run.missing().toArray());
-      case CONNECTING -> "opening the streams between the nodes" + nodesBelow(RunNode.State.CONNECTED);
-      case ENDING -> "collecting the scores of every node" + nodesBelow(RunNode.State.ENDED);
-    };
+    return "timed out "
+        + switch (run.phase()) {
+          case PREPARING -> "loading the data on every node" + nodesBelow(RunNode.State.PREPARED);
+          case SEATING, RUNNING ->
+              "starting the learners" + missingLearners(run.missing().toArray());
+          case CONNECTING ->
+              "opening the streams between the nodes" + nodesBelow(RunNode.State.CONNECTED);
+          case ENDING -> "collecting the scores of every node" + nodesBelow(RunNode.State.ENDED);
+        };
   }
 
   private static String missingLearners(int[] missing) {

@@ -1,10 +1,9 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.cluster.messages.NodePlan;
 import akka.actor.typed.ActorRef;
-import dev.starling.actor.LearnerMessage;
 import dev.starling.cluster.churn.LearnerLoss;
+import dev.starling.cluster.messages.NodePlan;
+import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.measure.LearnerScore;
 import java.util.Arrays;
@@ -66,8 +65,6 @@ final class PlacementTable {
     return nodeByLearner[learner];
   }
 
-
-
   /** Records a learner's node, and returns whether it has changed. */
   boolean learnerSlot(int learner, RunNode node) {
     boolean isNew = nodeByLearner[learner] != node;
@@ -92,14 +89,20 @@ final class PlacementTable {
 
   /** Returns the order for a learner's next node, where {@code source} keeps its state. */
   NodePlan.Incoming order(int learner, List<ActorRef<ReporterMessage>> source) {
-    int incarnation = nodeByLearner[learner] == null ? incarnations[learner] : NodePlan.Incoming.NOT_YET;
-    return new NodePlan.Incoming(learner, incarnation, returning.get(learner), updates[learner], source);
+    int incarnation =
+        nodeByLearner[learner] == null ? incarnations[learner] : NodePlan.Incoming.NOT_YET;
+    return new NodePlan.Incoming(
+        learner, incarnation, returning.get(learner), updates[learner], source);
   }
 
-  int nextIncarnation(int learner) { return incarnations[learner]; }
+  int nextIncarnation(int learner) {
+    return incarnations[learner];
+  }
 
   /** Returns the incarnation with which a learner last took a slot. */
-  int life(int learner) { return lives[learner]; }
+  int life(int learner) {
+    return lives[learner];
+  }
 
   /** Returns a copy of the next incarnations. */
   int[] incarnations() {

@@ -1,13 +1,17 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.BitSet;
-import dev.starling.cluster.messages.NodeState;
-import java.util.Set;
 import dev.starling.cluster.messages.NodePlan;
-import java.util.List;
-import java.util.HashSet;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.RunBackup;
-/** Sends each node of a run its plan, together with the backup. Used by the coordinator's thread. */
+import dev.starling.run.RunDescription;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Sends each node of a run its plan, together with the backup. Used by the coordinator's thread.
+ */
 final class PlanPublisher {
   private final RunState run;
   private final RunClock clock;
@@ -21,8 +25,16 @@ final class PlanPublisher {
   private long changedRound;
   private boolean hasChanges;
 
+  /** The description of all rounds since {@link #describedRound}; null before the first. */
+  private RunDescription described;
+
+  private long describedRound;
+
   PlanPublisher(RunState run, RunClock clock, SyncSender syncs, LearnerMoves moves) {
-    this.run = run; this.clock = clock; this.syncs = syncs; this.moves = moves;
+    this.run = run;
+    this.clock = clock;
+    this.syncs = syncs;
+    this.moves = moves;
     firstRound = syncs.nextRound();
   }
 
@@ -35,19 +47,42 @@ final class PlanPublisher {
   }
 
   /** Returns whether a state is about this run, and not about an earlier part with the same id. */
-  boolean isAnswer(NodeState state) { return syncs.hasApplied(state, firstRound); }
+  boolean isAnswer(NodeState state) {
+    return syncs.hasApplied(state, firstRound);
+  }
 
   /** Returns whether a node knew of all changes when it sent this state. */
-  boolean isCurrent(NodeState state) { return !hasChanges && syncs.hasApplied(state, changedRound); }
+  boolean isCurrent(NodeState state) {
+    return !hasChanges && syncs.hasApplied(state, changedRound);
+  }
 
-  void askForResult(RunNode node) { lackingResult.add(node); }
+  void askForResult(RunNode node) {
+    lackingResult.add(node);
+  }
 
   void publish() {
     long round = syncs.nextRound();
-    if (hasChanges) { hasChanges = false; changedRound = round; }
+    if (hasChanges) {
+      hasChanges = false;
+      changedRound = round;
+    }
+    if (!run.description().equals(described)) {
+      described = run.description();
+      describedRound = round;
+    }
     RunBackup backup = run.record(clock.elapsedNs());
     int[] nodeByLearner = run.nodeByLearner();
-    run.nodes().forEach(node -> syncs.send(node.reporter(), backup, planOf(node, nodeByLearner)));
+    run.nodes()
+        .forEach(
+            node ->
+                syncs.send(
+                    node.reporter(), descriptionFor(node), backup, planOf(node, nodeByLearner)));
+  }
+
+  private List<RunDescription> descriptionFor(RunNode node) {
+    boolean isKnown =
+        node.latest().filter(state -> syncs.hasApplied(state, describedRound)).isPresent();
+    return isKnown ? List.of() : List.of(described);
   }
 
   private NodePlan planOf(RunNode node, int[] nodeByLearner) {
@@ -55,12 +90,27 @@ final class PlanPublisher {
     List<NodePlan.Incoming> incoming = moves.incoming(node);
     BitSet expected = (BitSet) hosted.clone();
     incoming.forEach(order -> expected.set(order.learner()));
-    return new NodePlan(goalOf(node), run.routes(), nodeByLearner, hosted.toLongArray(), moves.outgoing(node).toLongArray(), incoming, run.churn().live().toLongArray(), run.churn().known().toLongArray(), run.churn().latestOf(expected), lackingResult.remove(node) && !node.isAtLeast(RunNode.State.ENDED), node.isLeaving() && moves.mayLeave(node));
+    return new NodePlan(
+        goalOf(node),
+        run.routes(),
+        nodeByLearner,
+        hosted.toLongArray(),
+        moves.outgoing(node).toLongArray(),
+        incoming,
+        run.churn().live().toLongArray(),
+        run.churn().known().toLongArray(),
+        run.churn().latestOf(expected),
+        lackingResult.remove(node) && !node.isAtLeast(RunNode.State.ENDED),
+        node.isLeaving() && moves.mayLeave(node));
   }
 
   private NodePlan.Goal goalOf(RunNode node) {
-    if (node.isAtLeast(RunNode.State.RUNNING)) { return run.phase() == RunPhase.ENDING ? NodePlan.Goal.STOP : NodePlan.Goal.RUN; }
+    if (node.isAtLeast(RunNode.State.RUNNING)) {
+      return run.phase() == RunPhase.ENDING ? NodePlan.Goal.STOP : NodePlan.Goal.RUN;
+    }
     boolean connects = run.phase() == RunPhase.CONNECTING || run.isRunning();
-    return connects && node.isAtLeast(RunNode.State.PREPARED) ? NodePlan.Goal.CONNECT : NodePlan.Goal.LOAD;
+    return connects && node.isAtLeast(RunNode.State.PREPARED)
+        ? NodePlan.Goal.CONNECT
+        : NodePlan.Goal.LOAD;
   }
 }

@@ -1,15 +1,18 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.cluster.messages.RunOutcome;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
-import java.util.Set;
-import java.util.List;
+import dev.starling.cluster.messages.RunOutcome;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
 /**
- * Makes the end of a run final. The nodes store the outcome first, so that no successor continues a run whose client has heard of its end. The client then gets the final event until it confirms. Used by the coordinator's thread.
+ * Makes the end of a run final. The nodes store the outcome first, so that no successor continues a
+ * run whose client has heard of its end. The client then gets the final event until it confirms.
+ * Used by the coordinator's thread.
  */
 final class RunConclusion {
   /** A client that stays silent for so many ticks has exited, and may attach again. */
@@ -23,32 +26,46 @@ final class RunConclusion {
   private int deliveries;
 
   RunConclusion(CoordinatorContext coordinator, SyncSender syncs, RunOutcome outcome) {
-    this.coordinator = coordinator; this.syncs = syncs; this.outcome = outcome;
+    this.coordinator = coordinator;
+    this.syncs = syncs;
+    this.outcome = outcome;
     firstRound = syncs.nextRound();
   }
 
-  RunOutcome outcome() { return outcome; }
+  RunOutcome outcome() {
+    return outcome;
+  }
 
   /** Returns whether the client has been sent the final event. */
-  boolean isAnnounced() { return deliveries > 0 || outcome.client().isEmpty(); }
+  boolean isAnnounced() {
+    return deliveries > 0 || outcome.client().isEmpty();
+  }
 
   /** Sends whatever is unconfirmed. */
   void repeat(Set<ActorRef<ReporterMessage>> reachable) {
     syncs.nextRound();
-    reachable.stream().filter(node -> !storing.contains(node)).forEach(node -> syncs.send(node, outcome));
+    reachable.stream()
+        .filter(node -> !storing.contains(node))
+        .forEach(node -> syncs.send(node, outcome));
     deliverIfStored(reachable);
   }
 
   void hear(NodeState state, Set<ActorRef<ReporterMessage>> reachable) {
-    if (syncs.hasApplied(state, firstRound) && storing.add(state.reporter()) && deliveries == 0) { deliverIfStored(reachable); }
+    if (syncs.hasApplied(state, firstRound) && storing.add(state.reporter()) && deliveries == 0) {
+      deliverIfStored(reachable);
+    }
   }
 
   private void deliverIfStored(Set<ActorRef<ReporterMessage>> reachable) {
-    if (outcome.client().isEmpty() || (deliveries == 0 && !storing.containsAll(reachable))) { return; }
+    if (outcome.client().isEmpty() || (deliveries == 0 && !storing.containsAll(reachable))) {
+      return;
+    }
     ActorRef<RunEvent> client = outcome.client().get(0);
     client.tell(new RunEvent.ReceiptRequest(coordinator.self()));
     coordinator.parts().tell(client, outcome.finalEvent(), outcome.learners());
-    if (++deliveries == MAX_DELIVERIES) { onReceipt(client); }
+    if (++deliveries == MAX_DELIVERIES) {
+      onReceipt(client);
+    }
   }
 
   void onReceipt(ActorRef<RunEvent> client) {

@@ -1,19 +1,15 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.Optional;
-import dev.starling.cluster.lane.ResumedLearner;
-import dev.starling.run.NodeCapacity;
-import dev.starling.cluster.messages.NodeState;
-import dev.starling.summary.NodeDeparture;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.TransportBudget;
-import dev.starling.cluster.churn.MembershipLog;
+import dev.starling.cluster.lane.ModelOrigin;
+import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
@@ -21,16 +17,23 @@ import dev.starling.data.DataException;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.measure.ScoredModels;
+import dev.starling.run.NodeCapacity;
+import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.RunEnd;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state machine of one run: prepares every node, starts the learners and then the clocks, follows membership changes, detects the end, and collects the result. Each event updates the {@link RunState}, and {@link #reconcile} then takes all steps that the state allows. Used only by the coordinator's thread.
+ * The state machine of one run: prepares every node, starts the learners and then the clocks,
+ * follows membership changes, detects the end, and collects the result. Each event updates the
+ * {@link RunState}, and {@link #reconcile} then takes all steps that the state allows. Used only by
+ * the coordinator's thread.
  */
 final class RunLifecycle {
   /** One on the validation set and one on the test set. */
@@ -45,6 +48,8 @@ final class RunLifecycle {
 
   /** The number of final evaluations completed so far, by node. */
   private final Map<String, Integer> scores = new HashMap<>();
+
+  private final Set<String> nodesThatLostState = new HashSet<>();
 
   /** The run time for which a timer is pending; NaN without one. */
   private double awaitedSeconds = Double.NaN;
@@ -61,8 +66,15 @@ final class RunLifecycle {
     plans = new PlanPublisher(run, clock, syncs, moves);
   }
 
-  /** Continues the run of a previous coordinator. A run whose clocks have not started is placed anew. */
-  void takeOver(RunBackup backup, List<NodeState> states, Set<ActorRef<ReporterMessage>> reachable, Set<ActorRef<ReporterMessage>> all) {
+  /**
+   * Continues the run of a previous coordinator. A run whose clocks have not started is placed
+   * anew.
+   */
+  void takeOver(
+      RunBackup backup,
+      List<NodeState> states,
+      Set<ActorRef<ReporterMessage>> reachable,
+      Set<ActorRef<ReporterMessage>> all) {
     if (backup.elapsedNs() >= 0) {
       run.resume(backup);
       clock.adopt(backup.elapsedNs());
@@ -77,20 +89,33 @@ final class RunLifecycle {
       Takeover takeover = new Takeover(run, backup, clock);
       takeover.findLearners(moves);
       takeover.logDepartures(coordinator.membership()::absenceOf);
-      if (backup.ending()) { run.end(); }
+      if (backup.ending()) {
+        run.end();
+      }
     } else if (run.isPinned()) {
-      List<String> present = all.stream().map(coordinator.addresses()::of).map(NodeAddress::text).toList();
-      backup.nodes().stream().filter(address -> !present.contains(address)).findFirst().ifPresent(gone -> failForPinned(backup.names().get(backup.nodes().indexOf(gone))));
+      List<String> present =
+          all.stream().map(coordinator.addresses()::of).map(NodeAddress::text).toList();
+      backup.nodes().stream()
+          .filter(address -> !present.contains(address))
+          .findFirst()
+          .ifPresent(gone -> failForPinned(backup.names().get(backup.nodes().indexOf(gone))));
     }
     onNodes(reachable, all);
   }
 
-  RunState run() { return run; }
+  RunState run() {
+    return run;
+  }
 
   /** Returns the result or the failure; empty while the run is in progress. */
-  Optional<RunEvent> finalEvent() { return Optional.ofNullable(finalEvent); }
+  Optional<RunEvent> finalEvent() {
+    return Optional.ofNullable(finalEvent);
+  }
 
-  /** Invites the reachable nodes, and removes those that are not among {@code all}, the remaining members. */
+  /**
+   * Invites the reachable nodes, and removes those that are not among {@code all}, the remaining
+   * members.
+   */
   void onNodes(Set<ActorRef<ReporterMessage>> reachable, Set<ActorRef<ReporterMessage>> all) {
     reachable.forEach(this::welcome);
     run.nodesBeside(all).forEach(this::removeNode);
@@ -100,9 +125,15 @@ final class RunLifecycle {
 
   private void welcome(ActorRef<ReporterMessage> reporter) {
     String address = NodeAddress.text(coordinator.addresses().of(reporter));
-    if (run.hasNotBegun() && coordinator.membership().isLeaving(address)) { return; }
-    run.add(reporter, coordinator.addresses().of(reporter)).ifPresent(node -> {
-              coordinator.log().info("run {}: node {} takes part", run.id(), coordinator.whois(node));
+    if (run.hasNotBegun() && coordinator.membership().isLeaving(address)) {
+      return;
+    }
+    run.add(reporter, coordinator.addresses().of(reporter))
+        .ifPresent(
+            node -> {
+              coordinator
+                  .log()
+                  .info("run {}: node {} takes part", run.id(), coordinator.whois(node));
               node.arrives(coordinator.membership().nameOf(address), clock.nowSeconds());
               onChanged();
             });
@@ -111,51 +142,95 @@ final class RunLifecycle {
   private void removeNode(RunNode node) {
     double nowSeconds = clock.nowSeconds();
     BitSet displaced = run.remove(node, nowSeconds);
-    Membership.Absence absence = node.dated(coordinator.membership().absenceOf(NodeAddress.text(node.address())));
+    Membership.Absence absence =
+        node.dated(coordinator.membership().absenceOf(NodeAddress.text(node.address())));
     coordinator.logDeparture(run.id(), node, absence, displaced.cardinality());
     if (!run.hasNotBegun()) {
-      run.membershipLog().addDeparture(node.name(), absence, clock::secondsAt, nowSeconds, displaced).map(RunEvent.Departed::new).ifPresent(run::tell);
+      run.membershipLog()
+          .addDeparture(node.name(), absence, clock::secondsAt, nowSeconds, displaced)
+          .map(RunEvent.Departed::new)
+          .ifPresent(run::tell);
     }
     onChanged();
-    if (run.nodes().isEmpty()) { fail("no node is left", false); } else if (run.isPinned() && run.hasNotBegun()) { failForPinned(node.name()); }
+    if (run.nodes().isEmpty()) {
+      fail("no node is left", false);
+    } else if (run.isPinned() && run.hasNotBegun()) {
+      failForPinned(node.name());
+    }
   }
 
-  private void failForPinned(String node) { fail("node " + node + ", which holds local data, left before training started", false); }
+  private void failForPinned(String node) {
+    fail("node " + node + ", which holds local data, left before training started", false);
+  }
 
   /** Handles a message of a node, unless it concerns another run. */
   void receive(CoordinatorMessage message) {
     String id = run.id();
     if (message instanceof NodeState state && plans.isAnswer(state)) {
-      run.node(state.reporter()).filter(node -> node.accept(state)).ifPresent(node -> onState(node, state));
-    } else if (message instanceof CoordinatorMessage.Reported reported && id.equals(reported.report().runId())) { onReported(reported);
-    } else if (message instanceof CoordinatorMessage.Scored scored && id.equals(scored.runId())) { onScored(scored);
-    } else if (message instanceof CoordinatorMessage.Resumed resumed && id.equals(resumed.runId())) { onResumed(resumed);
-    } else if (message instanceof CoordinatorMessage.NodeLoading loading && id.equals(loading.runId())) { onLoading(loading);
-    } else if (message instanceof CoordinatorMessage.SitesNamed named && id.equals(named.runId())) { run.nameSites(named.sites());
-    } else if (message instanceof CoordinatorMessage.Scoring scoring && id.equals(scoring.runId())) { onScoring(scoring);
-    } else if (message instanceof CoordinatorMessage.NodeEnded ended && id.equals(ended.report().runId()) && run.phase() == RunPhase.ENDING) {
-      run.node(ended.report().node()).filter(node -> node.isAtLeast(RunNode.State.RUNNING)).ifPresent(node -> run.addEnd(node, ended));
+      run.node(state.reporter())
+          .filter(node -> node.accept(state))
+          .ifPresent(node -> onState(node, state));
+    } else if (message instanceof CoordinatorMessage.Reported reported
+        && id.equals(reported.report().runId())) {
+      onReported(reported);
+    } else if (message instanceof CoordinatorMessage.Scored scored && id.equals(scored.runId())) {
+      onScored(scored);
+    } else if (message instanceof CoordinatorMessage.Resumed resumed
+        && id.equals(resumed.runId())) {
+      onResumed(resumed);
+    } else if (message instanceof CoordinatorMessage.NodeLoading loading
+        && id.equals(loading.runId())) {
+      onLoading(loading);
+    } else if (message instanceof CoordinatorMessage.SitesNamed named && id.equals(named.runId())) {
+      run.nameSites(named.sites());
+    } else if (message instanceof CoordinatorMessage.Scoring scoring
+        && id.equals(scoring.runId())) {
+      onScoring(scoring);
+    } else if (message instanceof CoordinatorMessage.NodeEnded ended
+        && id.equals(ended.report().runId())
+        && run.phase() == RunPhase.ENDING) {
+      run.node(ended.report().node())
+          .filter(node -> node.isAtLeast(RunNode.State.RUNNING))
+          .ifPresent(node -> run.addEnd(node, ended));
       reconcile();
     }
   }
 
   /** Repeats the plans, and checks the deadline of the phase. */
   void tick() {
-    if (!run.isRunning() && deadline.hasPassed()) { fail(deadline.describe(), false); }
+    if (!run.isRunning() && deadline.hasPassed()) {
+      fail(deadline.describe(), false);
+    }
     reconcile();
     publish();
   }
 
-  private void onChanged() { if (plans.invalidate()) { coordinator.timers().afterBurst(run.size(), this::publish); } }
+  private void onChanged() {
+    if (plans.invalidate()) {
+      coordinator.timers().afterBurst(run.size(), this::publish);
+    }
+  }
 
-  private void publish() { if (finalEvent == null) { plans.publish(); } }
+  private void publish() {
+    if (finalEvent == null) {
+      plans.publish();
+    }
+  }
 
   private void onState(RunNode node, NodeState state) {
     noteProgress(node, state);
     state.failure().forEach(failure -> onFailure(node, failure));
-    if (run.phase() != RunPhase.ENDING) { moves.hear(node, state.learners()); } else if (state.hasEnded()) { plans.askForResult(node); }
+    if (run.phase() != RunPhase.ENDING) {
+      moves.hear(node, state.learners());
+    } else if (state.hasEnded()) {
+      plans.askForResult(node);
+    }
     if (node.state() == RunNode.State.PREPARED && state.isConnected()) {
-      if (run.isRunning() && !node.isLeaving()) { beginOnJoiner(node); } else if (run.phase() == RunPhase.CONNECTING && plans.isCurrent(state)) { node.reach(RunNode.State.CONNECTED); }
+      if (run.isRunning() && !node.isLeaving()) {
+        beginOnJoiner(node);
+      } else if (run.phase() == RunPhase.CONNECTING && plans.isCurrent(state)) {
+        node.reach(RunNode.State.CONNECTED);
+      }
     }
     reconcile();
   }
@@ -163,14 +238,29 @@ final class RunLifecycle {
   private void noteProgress(RunNode node, NodeState state) {
     node.named(state.node());
     node.heard(coordinator.clock().nanoTime());
-    if (state.localSamples() >= 0) { noteLocalSamples(node, state.localSamples()); }
-    if (!node.isAtLeast(RunNode.State.PREPARED) && !node.isUnfit()) { state.prepared().forEach(prepared -> onPrepared(node, prepared, state.elapsedNs() < 0)); }
-    if (state.elapsedNs() >= 0 && !run.hasNotBegun()) { node.reach(RunNode.State.RUNNING); clock.adopt(state.elapsedNs()); }
-    if (state.isLeaving() || coordinator.membership().isLeaving(NodeAddress.text(node.address()))) { onLeaving(node); }
+    if (state.localSamples() >= 0) {
+      noteLocalSamples(node, state.localSamples());
+    }
+    if (!node.isAtLeast(RunNode.State.PREPARED) && !node.isUnfit()) {
+      state.prepared().forEach(prepared -> onPrepared(node, prepared, state.elapsedNs() < 0));
+    }
+    if (state.elapsedNs() >= 0 && !run.hasNotBegun()) {
+      node.reach(RunNode.State.RUNNING);
+      clock.adopt(state.elapsedNs());
+    }
+    if (state.isLeaving() || coordinator.membership().isLeaving(NodeAddress.text(node.address()))) {
+      onLeaving(node);
+    }
   }
 
   private void noteLocalSamples(RunNode node, int samples) {
-    try { if (run.hold(node, samples)) { onChanged(); } } catch (IllegalArgumentException unfit) { fail(unfit.getMessage(), unfit instanceof DataException); }
+    try {
+      if (run.hold(node, samples)) {
+        onChanged();
+      }
+    } catch (IllegalArgumentException unfit) {
+      fail(unfit.getMessage(), unfit instanceof DataException);
+    }
   }
 
   private void onPrepared(RunNode node, NodeState.Prepared prepared, boolean isJoining) {
@@ -178,7 +268,12 @@ final class RunLifecycle {
       // Streams that do not fit in shared memory would make the running nodes fail.
       List<Route> routes = new ArrayList<>(run.routes());
       routes.add(prepared.route());
-      try { TransportBudget.requireAtEachNode(routes); } catch (DataPlaneException tooSmall) { dismiss(node, tooSmall.getMessage()); return; }
+      try {
+        TransportBudget.requireAtEachNode(routes);
+      } catch (DataPlaneException tooSmall) {
+        dismiss(node, tooSmall.getMessage());
+        return;
+      }
     }
     node.prepared(prepared.route());
     run.stageAffinity().hear(node, prepared);
@@ -189,21 +284,35 @@ final class RunLifecycle {
 
   private void onLeaving(RunNode node) {
     run.stageAffinity().remove(node);
-    if (!node.isLeaving()) { node.markLeaving(); onChanged(); }
-    if (run.isPinned() && run.hasNotBegun()) { failForPinned(node.name()); }
+    if (!node.isLeaving()) {
+      node.markLeaving();
+      onChanged();
+    }
+    if (run.isPinned() && run.hasNotBegun()) {
+      failForPinned(node.name());
+    }
   }
 
   /**
-   * Dismisses a failed node that has no learners, and the run continues. The run fails if it has not begun or if the node has learners: the cause, such as a full driver directory, may
-   * affect all nodes, and they must not be dismissed one after another.
+   * Dismisses a failed node that has no learners, and the run continues. The run fails if it has
+   * not begun or if the node has learners: the cause, such as a full driver directory, may affect
+   * all nodes, and they must not be dismissed one after another.
    */
   private void onFailure(RunNode node, NodeState.Failure failure) {
-    if (run.hasNotBegun() || !run.learnerSlots().on(node).isEmpty() || run.nodes().stream().allMatch(other -> other.equals(node) || other.isLeaving())) { fail(failure.cause(), failure.isOfData()); } else { dismiss(node, failure.cause()); }
+    if (run.hasNotBegun()
+        || !run.learnerSlots().on(node).isEmpty()
+        || run.nodes().stream().allMatch(other -> other.equals(node) || other.isLeaving())) {
+      fail(failure.cause(), failure.isOfData());
+    } else {
+      dismiss(node, failure.cause());
+    }
   }
 
   private void dismiss(RunNode node, String cause) {
     if (node.becomesUnfit()) {
-      coordinator.log().warn("run {}: node {} failed and is told to leave: {}", run.id(), node.name(), cause);
+      coordinator
+          .log()
+          .warn("run {}: node {} failed and is told to leave: {}", run.id(), node.name(), cause);
       run.stageAffinity().remove(node);
       onChanged();
     }
@@ -211,7 +320,11 @@ final class RunLifecycle {
 
   private void beginOnJoiner(RunNode node) {
     node.reach(RunNode.State.RUNNING);
-    run.membershipLog().arrivals().add(node.name(), node.arrivedSeconds(), clock.nowSeconds()).map(RunEvent.Arrived::new).ifPresent(run::tell);
+    run.membershipLog()
+        .arrivals()
+        .add(node.name(), node.arrivedSeconds(), clock.nowSeconds())
+        .map(RunEvent.Arrived::new)
+        .ifPresent(run::tell);
     coordinator.log().info("run {}: node {} begins", run.id(), coordinator.whois(node));
     tellUnused();
     onChanged();
@@ -219,16 +332,29 @@ final class RunLifecycle {
 
   /** Takes every step that the state and the time allow. Idempotent. */
   private void reconcile() {
-    if (finalEvent != null) { return; }
+    if (finalEvent != null) {
+      return;
+    }
     moves.plan();
-    if (run.revertIfLearnerIsMissing()) { deadline.restart(); }
-    while (finalEvent == null && run.advance()) { enterPhase(); }
+    if (run.revertIfLearnerIsMissing()) {
+      deadline.restart();
+    }
+    while (finalEvent == null && run.advance()) {
+      enterPhase();
+    }
     if (run.isRunning()) {
       followClock();
-      if (run.haveAllFinished(plans::isCurrent)) { requestEnd(RunEnd.UPDATES); }
-      if (run.isEndRequested() && (!moves.isModelUnderWay() || deadline.hasPassed())) { run.end(); enterPhase(); }
+      if (run.haveAllFinished(plans::isCurrent)) {
+        requestEnd(RunEnd.UPDATES);
+      }
+      if (run.isEndRequested() && (!moves.isModelUnderWay() || deadline.hasPassed())) {
+        run.end();
+        enterPhase();
+      }
     }
-    if (run.isOver()) { finish(); }
+    if (run.isOver()) {
+      finish();
+    }
   }
 
   private void enterPhase() {
@@ -237,13 +363,17 @@ final class RunLifecycle {
     switch (run.phase()) {
       case SEATING -> {
         coordinator.log().info("run {}: starting its learners", run.id());
-        run.stageAffinity().refusal(run.nodes()).ifPresentOrElse(cause -> fail(cause, false), this::placeLearners);
+        run.stageAffinity()
+            .refusal(run.nodes())
+            .ifPresentOrElse(cause -> fail(cause, false), this::placeLearners);
       }
       case CONNECTING -> coordinator.log().info("run {}: connecting", run.id());
       case RUNNING -> {
         coordinator.log().info("run {}: clocks start", run.id());
         clock.start(run.description().checkpoints().fromSeconds());
-        run.nodes().stream().filter(node -> node.isAtLeast(RunNode.State.PREPARED)).forEach(node -> node.reach(RunNode.State.RUNNING));
+        run.nodes().stream()
+            .filter(node -> node.isAtLeast(RunNode.State.PREPARED))
+            .forEach(node -> node.reach(RunNode.State.RUNNING));
         run.nodes().forEach(node -> node.arrives(node.name(), clock.nowSeconds()));
         tellUnused();
         tellBegun();
@@ -288,31 +418,55 @@ final class RunLifecycle {
     }
   }
 
-  /** Applies the churn events and the time limit that are due, and sets a timer if the next one is near. */
+  /**
+   * Applies the churn events and the time limit that are due, and sets a timer if the next one is
+   * near.
+   */
   private void followClock() {
     double limit = run.description().limits().seconds();
-    if (limit > 0 && clock.nowSeconds() >= limit) { requestEnd(RunEnd.SECONDS); }
-    if (run.isEndRequested()) { return; }
-    if (run.churn().advance(clock.nowSeconds())) { onChanged(); }
-    double dueSeconds = Math.min(run.churn().nextSeconds(), limit > 0 ? limit : Double.POSITIVE_INFINITY);
-    if (dueSeconds != awaitedSeconds && dueSeconds - clock.nowSeconds() < 2 * CoordinatorProtocol.TICK.toSeconds()) {
+    if (limit > 0 && clock.nowSeconds() >= limit) {
+      requestEnd(RunEnd.SECONDS);
+    }
+    if (run.isEndRequested()) {
+      return;
+    }
+    if (run.churn().advance(clock.nowSeconds())) {
+      onChanged();
+    }
+    double dueSeconds =
+        Math.min(run.churn().nextSeconds(), limit > 0 ? limit : Double.POSITIVE_INFINITY);
+    if (dueSeconds != awaitedSeconds
+        && dueSeconds - clock.nowSeconds() < 2 * CoordinatorProtocol.TICK.toSeconds()) {
       awaitedSeconds = dueSeconds;
-      coordinator.timers().after(clock.until(dueSeconds), () -> { awaitedSeconds = awaitedSeconds == dueSeconds ? Double.NaN : awaitedSeconds; reconcile(); });
+      coordinator
+          .timers()
+          .after(
+              clock.until(dueSeconds),
+              () -> {
+                awaitedSeconds = awaitedSeconds == dueSeconds ? Double.NaN : awaitedSeconds;
+                reconcile();
+              });
     }
   }
 
-  private void tellBegun() { run.tell(new RunEvent.Begun(run.nodes().size(), run.size())); }
+  private void tellBegun() {
+    run.tell(new RunEvent.Begun(run.nodes().size(), run.size()));
+  }
 
   /** Sends the run's events to {@code follower} from now on. */
   void follow(ActorRef<RunEvent> follower) {
     run.listener().pass(run.id(), follower);
-    if (!run.hasNotBegun()) { tellBegun(); }
+    if (!run.hasNotBegun()) {
+      tellBegun();
+    }
     publish();
   }
 
   /** Restarts the deadline, so that a live node may read for as long as it needs. */
   private void onLoading(CoordinatorMessage.NodeLoading loading) {
-    if (run.hasNotBegun()) { deadline.restart(); }
+    if (run.hasNotBegun()) {
+      deadline.restart();
+    }
     run.tell(new RunEvent.Loading(loading.node(), loading.share()));
   }
 
@@ -322,12 +476,36 @@ final class RunLifecycle {
     for (ResumedLearner back : resumed.learners()) {
       // The move of an older incarnation has been cancelled.
       if (back.incarnation() >= run.learnerSlots().nextIncarnation(back.learner())) {
+        tellIfStateWasLost(back);
         for (NodeDeparture each : run.membershipLog().onResumed(resumed.node(), back, nowSeconds)) {
           coordinator.log().warn("run {}: {}", run.id(), each.text());
           run.tell(new RunEvent.Recovered(each));
         }
         run.learnerSlots().noteScore(back.learner(), back.updates(), back.accuracy(), nowSeconds);
       }
+    }
+  }
+
+  /** The departure of a node that left gracefully does not mention its learners. */
+  private void tellIfStateWasLost(ResumedLearner back) {
+    if (back.origin() != ModelOrigin.CHECKPOINT) {
+      run.membershipLog()
+          .returns()
+          .lossOf(back.learner())
+          .filter(
+              loss -> loss.isHandedOver() && !run.isPinned() && nodesThatLostState.add(loss.node()))
+          .ifPresent(
+              loss -> {
+                String line =
+                    "node "
+                        + loss.node()
+                        + " could not hand over the state of all its learners: learner "
+                        + back.learner()
+                        + " restarts "
+                        + (back.origin() == ModelOrigin.PUSH ? "from a peer's model" : "untrained");
+                coordinator.log().warn("run {}: {}", run.id(), line);
+                run.tell(new RunEvent.Placed(line, clock.nowSeconds()));
+              });
     }
   }
 
@@ -360,11 +538,26 @@ final class RunLifecycle {
   }
 
   /** Ends the run on request. */
-  void stop() { if (run.hasNotBegun()) { fail("stopped before training started", false); } else { end(RunEnd.STOPPED); publish(); } }
+  void stop() {
+    if (run.hasNotBegun()) {
+      fail("stopped before training started", false);
+    } else {
+      end(RunEnd.STOPPED);
+      publish();
+    }
+  }
 
-  private void end(RunEnd reason) { requestEnd(reason); reconcile(); }
+  private void end(RunEnd reason) {
+    requestEnd(reason);
+    reconcile();
+  }
 
-  private void requestEnd(RunEnd reason) { if (!run.isEndRequested()) { run.requestEnd(reason); deadline.restart(); } }
+  private void requestEnd(RunEnd reason) {
+    if (!run.isEndRequested()) {
+      run.requestEnd(reason);
+      deadline.restart();
+    }
+  }
 
   /** Extends the timeout while evaluation makes progress, since thousands of learners take long. */
   private void onScoring(CoordinatorMessage.Scoring scoring) {
@@ -379,14 +572,21 @@ final class RunLifecycle {
   }
 
   private void finish() {
-    if (run.learnerSlots().missing().count() < run.size()) { finalEvent = new RunEvent.Finished(run.result()); } else { fail("every node that had a learner has gone", false); }
+    if (run.learnerSlots().missing().count() < run.size()) {
+      finalEvent = new RunEvent.Finished(run.result());
+    } else {
+      fail("every node that had a learner has gone", false);
+    }
   }
 
   /** Ends the run without a result; {@code cause} is one line. */
   private void fail(String cause, boolean isOfData) {
     if (finalEvent == null) {
       coordinator.log().warn("run {} failed: {}", run.id(), cause);
-      finalEvent = run.phase() == RunPhase.PREPARING ? new RunEvent.Refused(cause, isOfData) : new RunEvent.Failed(cause);
+      finalEvent =
+          run.phase() == RunPhase.PREPARING
+              ? new RunEvent.Refused(cause, isOfData)
+              : new RunEvent.Failed(cause);
     }
   }
 }

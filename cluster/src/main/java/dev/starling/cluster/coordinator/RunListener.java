@@ -38,6 +38,4 @@ final class RunListener {
   void tell(RunEvent event) {
     parts.tell(follower, event, learners);
   }
-
-
 }

@@ -1,13 +1,13 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.Optional;
-import dev.starling.cluster.messages.NodeState;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.membership.Membership;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
+import java.util.Optional;
 
 /** The coordinator's view of one node. Used by one thread. */
 final class RunNode {
@@ -25,7 +25,10 @@ final class RunNode {
   private State state = State.PREPARING;
   private long heardNs = Membership.NEVER;
   private double arrivedSeconds;
-  private boolean isUnfit; private boolean isLeaving; private boolean isReachable = true; private NodeState latest;
+  private boolean isUnfit;
+  private boolean isLeaving;
+  private boolean isReachable = true;
+  private NodeState latest;
 
   RunNode(ActorRef<ReporterMessage> reporter, Address address) {
     this.reporter = reporter;
@@ -146,25 +149,37 @@ final class RunNode {
     return isUnfit ? absence.heardAt(heardNs).of("failed") : absence.heardAt(heardNs);
   }
 
+  boolean isUnfit() {
+    return isUnfit;
+  }
 
+  void markLeaving() {
+    isLeaving = true;
+  }
 
-  boolean isUnfit() { return isUnfit; }
+  boolean isLeaving() {
+    return isLeaving || isUnfit;
+  }
 
-  void markLeaving() { isLeaving = true; }
+  void setReachable(boolean reachable) {
+    isReachable = reachable;
+  }
 
-  boolean isLeaving() { return isLeaving || isUnfit; }
-
-  void setReachable(boolean reachable) { isReachable = reachable; }
-
-  boolean isReachable() { return isReachable; }
+  boolean isReachable() {
+    return isReachable;
+  }
 
   /** Keeps a state unless a newer one has overtaken it, and returns whether it was kept. */
   boolean accept(NodeState next) {
     boolean isNewer = latest == null || next.sequence() > latest.sequence();
-    if (isNewer) { latest = next; }
+    if (isNewer) {
+      latest = next;
+    }
     return isNewer;
   }
 
   /** Returns the node's newest state; empty before the first. */
-  Optional<NodeState> latest() { return Optional.ofNullable(latest); }
+  Optional<NodeState> latest() {
+    return Optional.ofNullable(latest);
+  }
 }

@@ -1,7 +1,5 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.function.Predicate;
-import dev.starling.cluster.messages.NodeState;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
@@ -9,6 +7,7 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
@@ -21,16 +20,15 @@ import dev.starling.metrics.ReportAggregator;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -58,8 +56,6 @@ final class RunState {
   private List<String> sites = List.of();
   private RunPhase phase = RunPhase.PREPARING;
   private RunEnd reason;
-
-
 
   /**
    * Creates the state of a run in its first phase.
@@ -149,26 +145,44 @@ final class RunState {
     }
     phase = RunPhase.RUNNING;
     slots.resume(record);
-    spared.resume(record); churn.resume(record.incarnations());
+    spared.resume(record);
+    churn.resume(record.incarnations());
   }
-
-
-
-
-
-
 
   /** Returns a backup for a successor. */
   RunBackup record(long elapsedNs) {
     List<RunNode> all = List.copyOf(nodes.values());
-    return new RunBackup(hasNotBegun() ? -1 : elapsedNs, description, secret, listener.follower(), isEndRequested(), phase == RunPhase.ENDING, isEndRequested() ? reason : RunEnd.STOPPED, churn.incarnations(), slots.lives(), slots.updates(), slots.accuracies(), slots.scoredSeconds(),
-        all.stream().map(node -> NodeAddress.text(node.address())).toList(), slots.indicesIn(all), all.stream().map(RunNode::name).toList(), all.stream().map(node -> statistics.counted(node.name())).toList(), statistics.countedByGone(), membershipLog.list(), spared.addresses());
+    return new RunBackup(
+        hasNotBegun() ? -1 : elapsedNs,
+        secret,
+        listener.follower(),
+        isEndRequested(),
+        phase == RunPhase.ENDING,
+        isEndRequested() ? reason : RunEnd.STOPPED,
+        churn.incarnations(),
+        slots.lives(),
+        slots.updates(),
+        slots.accuracies(),
+        slots.scoredSeconds(),
+        all.stream().map(node -> NodeAddress.text(node.address())).toList(),
+        slots.indicesIn(all),
+        all.stream().map(RunNode::name).toList(),
+        all.stream().map(node -> statistics.counted(node.name())).toList(),
+        statistics.countedByGone(),
+        membershipLog.list(),
+        spared.addresses());
   }
 
-  MembershipLog membershipLog() { return membershipLog; }
+  MembershipLog membershipLog() {
+    return membershipLog;
+  }
 
   /** Returns the node for a stage or for a learner with local data; empty while it has none. */
-  Optional<RunNode> requiredHome(int learner) { return description.isStaged() ? stageAffinity.home(learner) : dataAffinity.home(learner, nodes.values()); }
+  Optional<RunNode> requiredHome(int learner) {
+    return description.isStaged()
+        ? stageAffinity.home(learner)
+        : dataAffinity.home(learner, nodes.values());
+  }
 
   /** Adds a node; empty if it already takes part or the run is ending. */
   Optional<RunNode> add(ActorRef<ReporterMessage> reporter, Address address) {
@@ -203,8 +217,7 @@ final class RunState {
    *     among the nodes
    */
   boolean hold(RunNode node, int localSamples) {
-    Optional<DataPlacement> known =
-        dataAffinity.hear(node, localSamples, nodes.values());
+    Optional<DataPlacement> known = dataAffinity.hear(node, localSamples, nodes.values());
     known.ifPresent(placement -> description = description.withPlacement(placement));
     return known.isPresent();
   }
@@ -218,8 +231,6 @@ final class RunState {
   IntStream missing() {
     return slots.missing().filter(learner -> !dataAffinity.isAbsent(learner, nodes.values()));
   }
-
-
 
   /**
    * Removes a departed node and releases the slots of its learners.
@@ -245,7 +256,9 @@ final class RunState {
           case PREPARING -> allNodesAre(RunNode.State.PREPARED);
           case SEATING -> missing().findAny().isEmpty();
           // A node that is still loading joins later.
- case CONNECTING -> nodesThatAre(RunNode.State.PREPARED).stream().allMatch(node -> node.isAtLeast(RunNode.State.CONNECTED));
+          case CONNECTING ->
+              nodesThatAre(RunNode.State.PREPARED).stream()
+                  .allMatch(node -> node.isAtLeast(RunNode.State.CONNECTED));
           case RUNNING, ENDING -> false;
         };
     if (complete) {
@@ -254,16 +267,17 @@ final class RunState {
     return complete;
   }
 
-
-
   /**
-   * Returns from connecting to starting the learners if one has lost its slot, so that the clocks start only with every learner placed.
+   * Returns from connecting to starting the learners if one has lost its slot, so that the clocks
+   * start only with every learner placed.
    *
    * @return whether the phase has changed
    */
   boolean revertIfLearnerIsMissing() {
     boolean reverts = phase == RunPhase.CONNECTING && missing().findAny().isPresent();
-    if (reverts) { phase = RunPhase.SEATING; }
+    if (reverts) {
+      phase = RunPhase.SEATING;
+    }
     return reverts;
   }
 
@@ -280,9 +294,7 @@ final class RunState {
     return isNew;
   }
 
-  /**
-   * Records that a learner has left its slot gracefully.
-   */
+  /** Records that a learner has left its slot gracefully. */
   void handOver(int learner, double nowSeconds) {
     noteLoss(IntStream.of(learner), true, nowSeconds);
     release(learner, nowSeconds);
@@ -318,7 +330,9 @@ final class RunState {
   }
 
   /** Returns, per learner, the index of its node in {@link #routes}, or -1. */
-  int[] nodeByLearner() { return slots.indicesIn(nodesThatAre(RunNode.State.PREPARED)); }
+  int[] nodeByLearner() {
+    return slots.indicesIn(nodesThatAre(RunNode.State.PREPARED));
+  }
 
   /** Records a node's report, and returns whether it completes a round. */
   boolean report(RunNode node, NodeReport report) {
@@ -326,30 +340,38 @@ final class RunState {
     return round.hear(node, nodes.values(), statistics.latestProgress().isEmpty());
   }
 
-
-
-  /** Returns whether every live learner has made its updates on its present node, by the states that {@code isCurrent} accepts. */
+  /**
+   * Returns whether every live learner has made its updates on its present node, by the states that
+   * {@code isCurrent} accepts.
+   */
   boolean haveAllFinished(Predicate<NodeState> isCurrent) {
     BitSet unfinished = (BitSet) churn.live().clone();
     for (RunNode node : nodes.values()) {
-      node.latest().filter(isCurrent).stream().flatMap(state -> state.learners().stream())
-          .filter(held -> held.status() == NodeState.Status.FINISHED && node.equals(slots.home(held.learner())))
+      node.latest().filter(isCurrent).stream()
+          .flatMap(state -> state.learners().stream())
+          .filter(
+              held ->
+                  held.status() == NodeState.Status.FINISHED
+                      && node.equals(slots.home(held.learner())))
           .forEach(held -> unfinished.clear(held.learner()));
     }
-    boolean awaitsLearners = churn.live().isEmpty() && (isPinned() || description.limits().seconds() > 0);
+    boolean awaitsLearners =
+        churn.live().isEmpty() && (isPinned() || description.limits().seconds() > 0);
     return unfinished.isEmpty() && !awaitsLearners && missing().findAny().isEmpty();
   }
 
-
-
-
-
   /** Records why the clocks are to stop. */
-  void requestEnd(RunEnd why) { reason = why; }
+  void requestEnd(RunEnd why) {
+    reason = why;
+  }
 
-  boolean isEndRequested() { return reason != null; }
+  boolean isEndRequested() {
+    return reason != null;
+  }
 
-  void end() { phase = RunPhase.ENDING; }
+  void end() {
+    phase = RunPhase.ENDING;
+  }
 
   RunEnd reason() {
     return reason;
@@ -396,7 +418,6 @@ final class RunState {
   boolean isOver() {
     List<RunNode> begun = nodesThatAre(RunNode.State.RUNNING);
     return phase == RunPhase.ENDING
-        
         && begun.stream().allMatch(node -> node.isAtLeast(RunNode.State.ENDED));
   }
 
@@ -408,7 +429,10 @@ final class RunState {
     ends.addScoresTo(statistics);
     RunProgress last = measure(Long.MAX_VALUE);
     // A leaving node without learners exits before the submitter could read from it.
-    List<RunNode> readable = nodesThatAre(RunNode.State.PREPARED).stream().filter(node -> !node.isLeaving() || !slots.on(node).isEmpty()).toList();
+    List<RunNode> readable =
+        nodesThatAre(RunNode.State.PREPARED).stream()
+            .filter(node -> !node.isLeaving() || !slots.on(node).isEmpty())
+            .toList();
     return new RunResult(
         id(),
         reason,
@@ -418,11 +442,10 @@ final class RunState {
         last.consensusRms(),
         ends.validation(),
         ends.test(),
-        readable.stream().map(RunNode::reporter).toList(), slots.indicesIn(readable),
+        readable.stream().map(RunNode::reporter).toList(),
+        slots.indicesIn(readable),
         membershipLog.list());
   }
-
-
 
   RunListener listener() {
     return listener;

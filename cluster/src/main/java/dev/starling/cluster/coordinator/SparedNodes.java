@@ -1,8 +1,7 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.placement.SlowNodes;
 import dev.starling.run.NodeCapacity;

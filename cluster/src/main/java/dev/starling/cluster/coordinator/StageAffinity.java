@@ -1,10 +1,7 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.messages.NodeState;
-import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.measure.NodeStrength;
-import dev.starling.cluster.messages.CoordinatorMessage;
-import dev.starling.cluster.messages.RunBackup;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.placement.StagePlanner;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.run.RunDescription;
@@ -16,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -32,8 +28,6 @@ final class StageAffinity {
   /** The capacities of the nodes that can take stages. */
   private final Map<RunNode, NodeStrength> strengths = new HashMap<>();
 
-
-
   private List<StageLoad> loads = List.of();
 
   StageAffinity(RunDescription run) {
@@ -41,14 +35,17 @@ final class StageAffinity {
     nodeByLearner = new RunNode[run.isStaged() ? run.learners() : 0];
   }
 
-  void hear(RunNode node, NodeState.Prepared prepared) { strengths.put(node, prepared.strength()); loads = prepared.loads(); }
+  void hear(RunNode node, NodeState.Prepared prepared) {
+    strengths.put(node, prepared.strength());
+    loads = prepared.loads();
+  }
 
   /** Leaves a stage on the node where a new coordinator finds it. */
-  void keep(int learner, RunNode node) { if (run.isStaged() && strengths.containsKey(node)) { nodeByLearner[learner] = node; } }
-
-
-
-
+  void keep(int learner, RunNode node) {
+    if (run.isStaged() && strengths.containsKey(node)) {
+      nodeByLearner[learner] = node;
+    }
+  }
 
   void remove(RunNode gone) {
     strengths.remove(gone);

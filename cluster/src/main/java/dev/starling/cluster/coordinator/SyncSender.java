@@ -1,12 +1,14 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.cluster.messages.RunOutcome;
 import akka.actor.typed.ActorRef;
-import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.NodePlan;
-import java.util.List;
+import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
+import dev.starling.cluster.messages.RunOutcome;
+import dev.starling.run.RunDescription;
+import java.util.List;
+
 /** Numbers and sends the syncs of one coordinator's term. Used by the coordinator's thread. */
 final class SyncSender {
   private final CoordinatorContext coordinator;
@@ -14,26 +16,60 @@ final class SyncSender {
   private long sequence;
   private boolean isLast;
 
-  SyncSender(CoordinatorContext coordinator, long term) { this.coordinator = coordinator; this.term = term; }
+  SyncSender(CoordinatorContext coordinator, long term) {
+    this.coordinator = coordinator;
+    this.term = term;
+  }
 
   /** Starts a round of syncs, and returns its sequence number. */
-  long nextRound() { return ++sequence; }
+  long nextRound() {
+    return ++sequence;
+  }
 
   /** Returns whether a node has applied this round or a later one. */
-  boolean hasApplied(NodeState state, long round) { return state.term() == term && state.applied() >= round; }
+  boolean hasApplied(NodeState state, long round) {
+    return state.term() == term && state.applied() >= round;
+  }
 
   /** Requests a cluster shutdown once no run is in progress, also from a successor. */
-  void shutDownAfterRun() { isLast = true; }
+  void shutDownAfterRun() {
+    isLast = true;
+  }
 
-  boolean isLast() { return isLast; }
+  boolean isLast() {
+    return isLast;
+  }
 
-  void send(ActorRef<ReporterMessage> node, RunBackup backup, NodePlan plan) {
-    send(node, new ReporterMessage.Sync(term, sequence, coordinator.self(), List.of(backup), List.of(plan), List.of(), isLast));
+  void send(
+      ActorRef<ReporterMessage> node, List<RunDescription> run, RunBackup backup, NodePlan plan) {
+    send(
+        node,
+        new ReporterMessage.Sync(
+            term,
+            sequence,
+            coordinator.self(),
+            run,
+            List.of(backup),
+            List.of(plan),
+            List.of(),
+            isLast));
   }
 
   void send(ActorRef<ReporterMessage> node, RunOutcome outcome) {
-    send(node, new ReporterMessage.Sync(term, sequence, coordinator.self(), List.of(), List.of(), List.of(outcome), isLast));
+    send(
+        node,
+        new ReporterMessage.Sync(
+            term,
+            sequence,
+            coordinator.self(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(outcome),
+            isLast));
   }
 
-  private void send(ActorRef<ReporterMessage> node, ReporterMessage.Sync sync) { coordinator.parts().tell(node, sync, sync.learners()); }
+  private void send(ActorRef<ReporterMessage> node, ReporterMessage.Sync sync) {
+    coordinator.parts().tell(node, sync, sync.learners());
+  }
 }

@@ -3,7 +3,6 @@ package dev.starling.cluster.joining;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.messages.ClusterRegistrations;
-import dev.starling.cluster.placement.LearnerShards;
 import dev.starling.kryo.MessageFingerprint;
 import dev.starling.measure.CounterTotals;
 import dev.starling.wire.FrameFlyweight;
@@ -17,8 +16,9 @@ import java.util.stream.Collectors;
 
 /**
  * The compatibility fingerprint that all nodes of a cluster must share, as named parts: the
- * version, the frame layout, the message schema, the counter layout and the layout of the shards. Nodes
- * exchange it as a line of text, which every build can read however its message types have changed.
+ * version, the frame layout, the message schema, the counter layout and the layout of the shards.
+ * Nodes exchange it as a line of text, which every build can read however its message types have
+ * changed.
  */
 public record Build(Map<String, String> parts) {
   /** The path of the build in the configuration of a node's actor system. */
@@ -57,7 +57,8 @@ public record Build(Map<String, String> parts) {
             MessageFingerprint.of(new ClusterRegistrations()),
             "counters",
             CounterTotals.layoutFingerprint(),
-            "shards", "one-per-node"));
+            "shards",
+            "one-per-node"));
   }
 
   /** Returns the build as actor system configuration, where {@link BuildCheck} reads it. */

@@ -1,24 +1,30 @@
 package dev.starling.cluster.lane;
 
 import dev.starling.actor.StartingState;
-import dev.starling.checkpoint.DamagedCheckpointException;
 import dev.starling.checkpoint.Checkpoint;
-import java.util.Optional;
+import dev.starling.checkpoint.DamagedCheckpointException;
 import dev.starling.run.BestModel;
-import java.util.concurrent.CompletableFuture;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
 /**
  * A learner that may take a slot once its state has been found.
  *
  * @param started completes with the learner's update count when the slot is taken
  */
-record Admission(int incarnation, CompletableFuture<StartingState> state, BestModel best, CompletableFuture<Long> started) {
+record Admission(
+    int incarnation,
+    CompletableFuture<StartingState> state,
+    BestModel best,
+    CompletableFuture<Long> started) {
   /**
    * Starts to look for the state, without blocking.
    *
    * @param earlier empty for a learner that has never run
    */
-  static Admission of(PreparedRun run, int learner, int incarnation, Optional<LearnerImage> earlier) {
+  static Admission of(
+      PreparedRun run, int learner, int incarnation, Optional<LearnerImage> earlier) {
     if (earlier.isEmpty()) {
       return ready(incarnation, StartingState.NEW, new BestModel());
     }
@@ -27,15 +33,24 @@ record Admission(int incarnation, CompletableFuture<StartingState> state, BestMo
     if (bytes.hasRemaining()) {
       try {
         BestModel best = BestModel.read(bytes);
-        return ready(incarnation, StartingState.of(Checkpoint.of(bytes)::state).knowing(updates), best);
+        return ready(
+            incarnation,
+            StartingState.handedOver(Checkpoint.of(bytes)::state, earlier.get().hasAllSteps())
+                .knowing(updates),
+            best);
       } catch (DamagedCheckpointException damaged) {
         run.listener().onUnfit(learner, damaged.getMessage());
       }
     }
-    return new Admission(incarnation, run.find(learner).thenApply(found -> found.knowing(updates)).toCompletableFuture(), new BestModel(), new CompletableFuture<>());
+    return new Admission(
+        incarnation,
+        run.find(learner).thenApply(found -> found.knowing(updates)).toCompletableFuture(),
+        new BestModel(),
+        new CompletableFuture<>());
   }
 
   private static Admission ready(int incarnation, StartingState state, BestModel best) {
-    return new Admission(incarnation, CompletableFuture.completedFuture(state), best, new CompletableFuture<>());
+    return new Admission(
+        incarnation, CompletableFuture.completedFuture(state), best, new CompletableFuture<>());
   }
 }

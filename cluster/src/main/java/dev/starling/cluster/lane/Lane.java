@@ -1,11 +1,8 @@
 package dev.starling.cluster.lane;
 
-import java.util.HashMap;
-import java.util.Map;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerLane;
 import dev.starling.actor.LearnerMessage;
-import dev.starling.actor.StartingState;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.IdleWait;
@@ -21,7 +18,9 @@ import dev.starling.params.ParameterVector;
 import dev.starling.timeline.Timeline;
 import dev.starling.timeline.Track;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +72,9 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   private volatile boolean isDormant;
   private final Map<Integer, Admission> admissions = new HashMap<>();
 
-  /** The run of the admissions, which trails {@link #prepared} until the lane has seen the change. */
+  /**
+   * The run of the admissions, which trails {@link #prepared} until the lane has seen the change.
+   */
   private PreparedRun admittingRun;
 
   private PreparedRun placedRun;
@@ -187,26 +188,30 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     prepared = next;
     return ask(
         () -> {
- admissions.clear(); admittingRun = next;
- if (placedRun != prepared) {
+          admissions.clear();
+          admittingRun = next;
+          if (placedRun != prepared) {
             closeRun();
           }
           return true;
         });
   }
 
-
-
   @Override
-  public void onFailed(int learner, Throwable fault) { prepared.listener().onFailed(learner, fault); }
-
-
+  public void onFailed(int learner, Throwable fault) {
+    prepared.listener().onFailed(learner, fault);
+  }
 
   /** Loads a learner's rows of a sharded table, in order with {@link #release}. */
   public CompletionStage<Boolean> loadRows(int learner) {
     PreparedRun known = prepared;
-    return known.assembly().shards()
-        .map(rows -> ask(() -> rows.load(learner, known.loading())).thenCompose(loading -> loading.thenApply(loaded -> true)))
+    return known
+        .assembly()
+        .shards()
+        .map(
+            rows ->
+                ask(() -> rows.load(learner, known.loading()))
+                    .thenCompose(loading -> loading.thenApply(loaded -> true)))
         .orElseGet(() -> CompletableFuture.completedFuture(true));
   }
 
@@ -214,30 +219,38 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
    * Lets a learner of the prepared run take a slot.
    *
    * @param earlier empty for a learner that has never run
-   * @param startActor sends {@link LearnerMessage.Start} to the learner's actor; called on any thread
+   * @param startActor sends {@link LearnerMessage.Start} to the learner's actor; called on any
+   *     thread
    * @return the learner's update count; never completes if the learner is released before
    */
-  public CompletionStage<Long> admit(int learner, int incarnation, Optional<LearnerImage> earlier, Runnable startActor) {
+  public CompletionStage<Long> admit(
+      int learner, int incarnation, Optional<LearnerImage> earlier, Runnable startActor) {
     Admission admission = Admission.of(prepared, learner, incarnation, earlier);
-    return ask(() -> admissions.put(learner, admission)).thenCompose(done -> admission.state()).thenRun(startActor).thenCompose(done -> admission.started());
+    return ask(() -> admissions.put(learner, admission))
+        .thenCompose(done -> admission.state())
+        .thenRun(startActor)
+        .thenCompose(done -> admission.started());
   }
 
   /** Removes a learner, its admission and its rows, and returns its state if {@code keepsState}. */
   public CompletionStage<LearnerImage> release(int learner, boolean keepsState) {
     PreparedRun known = prepared;
-    return ask(() -> {
-      admissions.remove(learner);
-      LearnerSlot slot = run == null ? null : run.membership().slotOf(learner);
-      LearnerImage image = slot != null && keepsState ? run.imageOf(slot) : LearnerImage.withoutModel(0);
-      if (slot != null && keepsState && slot.isSaveable()) {
-        // The move may never complete, as when all nodes are stopped.
-        run.checkpoints().saveLast(slot);
-      }
-      if (slot != null) { slot.evict();
-      }
-      known.assembly().shards().ifPresent(rows -> rows.release(learner));
-      return image;
-    });
+    return ask(
+        () -> {
+          admissions.remove(learner);
+          LearnerSlot slot = run == null ? null : run.membership().slotOf(learner);
+          LearnerImage image =
+              slot != null && keepsState ? run.imageOf(slot) : LearnerImage.withoutModel(0);
+          if (slot != null && keepsState && slot.isSaveable()) {
+            // The move may never complete, as when all nodes are stopped.
+            run.checkpoints().saveLast(slot);
+          }
+          if (slot != null) {
+            slot.evict();
+          }
+          known.assembly().shards().ifPresent(rows -> rows.release(learner));
+          return image;
+        });
   }
 
   @Override
@@ -259,7 +272,15 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
         run.begin();
       }
     }
-    LearnerSlot slot = run.take(learner, admission.incarnation(), admission.state().join(), self, plane, directory, index);
+    LearnerSlot slot =
+        run.take(
+            learner,
+            admission.incarnation(),
+            admission.state().join(),
+            self,
+            plane,
+            directory,
+            index);
     slot.keep(admission.best());
     admission.started().complete(slot.updates());
     return Optional.of(slot);

@@ -1,6 +1,5 @@
 package dev.starling.cluster.lane;
 
-import java.nio.ByteBuffer;
 import dev.starling.checkpoint.CheckpointImage;
 import dev.starling.checkpoint.CheckpointQueue;
 import dev.starling.cluster.measure.LaneLog;
@@ -9,6 +8,7 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Span;
 import dev.starling.version.Version;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

@@ -56,7 +56,8 @@ final class LaneMembership {
     slots.forEach(slot -> slot.onPeersChanged(known, nowNs));
     for (LearnerChange change : changes) {
       LearnerSlot slot = slots.get(change.learner());
-      if (slot != null && change.isJoin()) { boolean awaitsModel = change.kind() == LearnerChange.Kind.AWAIT_MODEL;
+      if (slot != null && change.isJoin()) {
+        boolean awaitsModel = change.kind() == LearnerChange.Kind.AWAIT_MODEL;
         slot.beginIfNew(awaitsModel ? StartingState.NEXT_PUSH : StartingState.NEW, known, nowNs);
       }
     }

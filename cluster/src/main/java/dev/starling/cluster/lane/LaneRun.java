@@ -3,7 +3,6 @@ package dev.starling.cluster.lane;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StartingState;
-import dev.starling.actor.StateSource;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.frames.EgressLimit;
@@ -165,7 +164,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
       int lane) {
     StartingState state = asked;
     long updates = asked.knownUpdates();
-    if (asked.source() == StateSource.CHECKPOINT) {
+    if (asked.isSaved()) {
       try {
         updates = updatesIn(asked, learner, incarnation);
       } catch (IllegalArgumentException unfit) {
@@ -174,7 +173,10 @@ public final class LaneRun implements FrameRun, AutoCloseable {
       }
     }
     finished.clear(learner);
-    Learner built = prepared.assembly().newLearner(learner, incarnation, workspace);
+    Learner built =
+        state.hasAllSteps()
+            ? prepared.assembly().newMovedLearner(learner, incarnation, workspace)
+            : prepared.assembly().newLearner(learner, incarnation, workspace);
     cursors = fresh -> new FrameSender(fresh, plane, directory, lane, this, log, clock);
     if (exchanges() == null && prepared.description().gossip().control().exchanges()) {
       control.exchangeThrough(
@@ -203,7 +205,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
               laneClock,
               log,
               cursors.apply(built),
-              state.source() == StateSource.CHECKPOINT ? null : logOf(built, incarnation));
+              state.isSaved() ? null : logOf(built, incarnation));
       membership.admit(slot, isPresent);
     } catch (RuntimeException fault) {
       built.close();
@@ -367,13 +369,16 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   /** Reports a learner whose actor has stopped. Any thread may call this. */
-  void onLeft(int learner, long updates) { prepared.listener().onLeft(learner, updates); }
+  void onLeft(int learner, long updates) {
+    prepared.listener().onLeft(learner, updates);
+  }
 
   /** Serializes a learner for another node. A state that is too large stays behind. */
   LearnerImage imageOf(LearnerSlot slot) {
     try {
       if (slot.isSaveable()) {
-        return LearnerImage.of(slot.updates(), slot.best(), checkpoints.imageOf(slot));
+        return LearnerImage.of(
+            slot.updates(), slot.hasAllSteps(), slot.best(), checkpoints.imageOf(slot));
       }
     } catch (IllegalStateException | OutOfMemoryError tooLarge) {
       prepared.listener().onUnfit(slot.learnerId(), "it cannot move: " + tooLarge.getMessage());
@@ -476,7 +481,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   /** No-op effects, for a learner that is only inspected and then closed. */
-  private enum NoEffects implements LearnerEffects {
+  enum NoEffects implements LearnerEffects {
     INSTANCE;
 
     @Override

@@ -37,5 +37,7 @@ public record LearnerChange(int learner, Kind kind, int incarnation, double spee
     return new LearnerChange(learner, Kind.SPEED, 0, speed);
   }
 
-  public boolean isJoin() { return kind == Kind.START || kind == Kind.AWAIT_MODEL; }
+  public boolean isJoin() {
+    return kind == Kind.START || kind == Kind.AWAIT_MODEL;
+  }
 }

@@ -2,22 +2,28 @@ package dev.starling.cluster.lane;
 
 import dev.starling.run.BestModel;
 import java.nio.ByteBuffer;
+
 /**
  * The state that a learner takes to another node. Immutable by convention.
  *
  * @param updates the learner's last known update count
- * @param bytes the best model of early stopping, followed by a checkpoint image; empty if the learner has no model
+ * @param hasAllSteps whether the state counts every step that the learner has ever taken; only then
+ *     may DP-SGD continue without a ledger
+ * @param bytes the best model of early stopping, followed by a checkpoint image; empty if the
+ *     learner has no model
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
-public record LearnerImage(long updates, byte[] bytes) {
-  /** Returns the state of a learner that must look for a checkpoint, or else wait for a peer's model. */
+public record LearnerImage(long updates, boolean hasAllSteps, byte[] bytes) {
+  /**
+   * Returns the state of a learner that must look for a checkpoint, or else wait for a peer's
+   * model.
+   */
   public static LearnerImage withoutModel(long updates) {
-    return new LearnerImage(updates, new byte[0]);
+    return new LearnerImage(updates, false, new byte[0]);
   }
 
-  static LearnerImage of(long updates, BestModel best, ByteBuffer checkpoint) {
+  static LearnerImage of(long updates, boolean hasAllSteps, BestModel best, ByteBuffer checkpoint) {
     ByteBuffer bytes = ByteBuffer.allocate(best.bytes() + checkpoint.remaining());
     best.write(bytes);
-    return new LearnerImage(updates, bytes.put(checkpoint).array());
+    return new LearnerImage(updates, hasAllSteps, bytes.put(checkpoint).array());
   }
 }

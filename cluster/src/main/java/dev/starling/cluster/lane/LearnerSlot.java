@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerLane;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StartingState;
-import dev.starling.actor.StateSource;
 import dev.starling.cluster.frames.FrameRun;
 import dev.starling.cluster.frames.FrameSender;
 import dev.starling.cluster.measure.LaneLog;
@@ -50,6 +49,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   private LearnerInputs inputs;
   private FrameSender cursor;
 
+  private boolean hasAllSteps;
   private boolean isAbsent;
   private boolean stepQueued;
   private boolean isClosed;
@@ -71,6 +71,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
       FrameSender cursor,
       InputLog inputLog) {
     this.incarnation = incarnation;
+    hasAllSteps = incarnation == 0 || state.hasAllSteps();
     beginning = new SlotInitialState(state, updates);
     presence = new SlotPresence(clock);
     this.self = self;
@@ -81,10 +82,8 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     take(learner, cursor, inputLog);
   }
 
-
-
   /** Returns the number of the learner's updates in its model, across all incarnations. */
- long updates() {
+  long updates() {
     return learner.state() == LearnerState.CREATED ? beginning.updates() : learner.updatesMade();
   }
 
@@ -101,12 +100,20 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
         continuesElsewhere
             ? run.checkpoints().saveLast(this)
             : CompletableFuture.completedFuture(null);
-    int id = learner.id(); long updates = updates(); leave(); return safe.thenRun(() -> run.onLeft(id, updates));
+    int id = learner.id();
+    long updates = updates();
+    leave();
+    return safe.thenRun(() -> run.onLeft(id, updates));
   }
 
   /** Returns whether the learner has a model that is worth saving. */
   boolean isSaveable() {
     return learner.state().isActive() || presence.stoppedActive();
+  }
+
+  /** See {@link LearnerImage#hasAllSteps}. */
+  boolean hasAllSteps() {
+    return hasAllSteps;
   }
 
   int incarnation() {
@@ -199,7 +206,9 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   }
 
   /** Continues early stopping from the learner's previous slot. */
-  void keep(BestModel earlier) { best = earlier; }
+  void keep(BestModel earlier) {
+    best = earlier;
+  }
 
   BestModel best() {
     return best;
@@ -217,6 +226,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   /** Closes a departing learner and discards its model. */
   void markAbsent(long nowNs) {
     isAbsent = true;
+    hasAllSteps = false;
     closeLearner(nowNs);
   }
 

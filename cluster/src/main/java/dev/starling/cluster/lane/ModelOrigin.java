@@ -4,9 +4,7 @@ package dev.starling.cluster.lane;
 public enum ModelOrigin {
   /** The learner's newest readable checkpoint. */
   CHECKPOINT,
-  /**
-   * The learner's state when it left its previous node gracefully.
-   */
+  /** The learner's state when it left its previous node gracefully. */
   HANDED_OVER,
   /** The mean of the first models that peers pushed to the learner. */
   PUSH,

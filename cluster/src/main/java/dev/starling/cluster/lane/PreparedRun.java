@@ -228,7 +228,7 @@ public final class PreparedRun {
     /** Called when a restarted learner received no model from peers and starts from a fresh one. */
     void onFreshModel(int learner);
 
-  /** Called when a learner throws. */
+    /** Called when a learner throws. */
     void onFailed(int learner, Throwable fault);
 
     /** Called when Akka has stopped a learner's actor, after its last checkpoint. */

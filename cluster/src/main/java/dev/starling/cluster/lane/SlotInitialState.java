@@ -26,8 +26,6 @@ final class SlotInitialState {
     this.updates = updates;
   }
 
-
-
   /** Returns the update count of the initial model. */
   long updates() {
     return updates;
@@ -38,9 +36,9 @@ final class SlotInitialState {
     state = next;
   }
 
-  /** Returns whether the learner will resume from a checkpoint. */
+  /** Returns whether the learner will resume from a saved state. */
   boolean isRestored() {
-    return state.source() == StateSource.CHECKPOINT;
+    return state.isSaved();
   }
 
   /**
@@ -53,9 +51,13 @@ final class SlotInitialState {
     switch (state.source()) {
       case NEW -> inputs.start(nowNs);
       case NEXT_PUSH -> inputs.awaitModel(updates, elapsedNs, nowNs);
-      case CHECKPOINT -> {
+      case CHECKPOINT, HANDED_OVER -> {
         inputs.onRestored(state.saved().get(), nowNs);
-        learner.catchUpWithRun(elapsedNs, nowNs);
+        if (state.source() == StateSource.HANDED_OVER) {
+          learner.continueAfterMove(elapsedNs, nowNs);
+        } else {
+          learner.catchUpWithRun(elapsedNs, nowNs);
+        }
         restored = learner.counters().snapshot();
         state = StartingState.NEW;
       }

@@ -1,7 +1,6 @@
 package dev.starling.cluster.messages;
 
 import dev.starling.actor.LearnerMessage;
-import dev.starling.actor.StateSource;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.aeron.Route;
@@ -93,7 +92,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registerStaleness(registry);
     registerProbes(registry);
     registerTables(registry);
- registerSync(registry);
+    registerSync(registry);
   }
 
   private static void registerTables(Registry registry) {
@@ -136,8 +135,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registry
         .enumeration(105, LearnerMessage.Start.class)
         .enumeration(101, LearnerMessage.Step.class)
-        .enumeration(102, LearnerMessage.Stop.class)
-        ;
+        .enumeration(102, LearnerMessage.Stop.class);
   }
 
   private static void registerDescription(Registry registry) {
@@ -275,5 +273,20 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(233, ReporterMessage.ReadLinks.class);
   }
 
-  private static void registerSync(Registry registry) { registry.record(660, ReporterMessage.Sync.class).record(661, NodePlan.class).record(662, NodePlan.Incoming.class).record(663, NodePlan.Churn.class).record(664, RunOutcome.class).record(665, NodeState.class).record(666, NodeState.Prepared.class).record(667, NodeState.Failure.class).record(668, NodeState.Held.class).record(669, ReporterMessage.ReadState.class).record(670, ReporterMessage.StatePart.class).record(671, RunEvent.ReceiptRequest.class).record(672, CoordinatorMessage.Receipt.class); }
+  private static void registerSync(Registry registry) {
+    registry
+        .record(660, ReporterMessage.Sync.class)
+        .record(661, NodePlan.class)
+        .record(662, NodePlan.Incoming.class)
+        .record(663, NodePlan.Churn.class)
+        .record(664, RunOutcome.class)
+        .record(665, NodeState.class)
+        .record(666, NodeState.Prepared.class)
+        .record(667, NodeState.Failure.class)
+        .record(668, NodeState.Held.class)
+        .record(669, ReporterMessage.ReadState.class)
+        .record(670, ReporterMessage.StatePart.class)
+        .record(671, RunEvent.ReceiptRequest.class)
+        .record(672, CoordinatorMessage.Receipt.class);
+  }
 }

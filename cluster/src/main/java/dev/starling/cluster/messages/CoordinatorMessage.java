@@ -2,11 +2,8 @@ package dev.starling.cluster.messages;
 
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.LearnerUpdates;
-import dev.starling.cluster.measure.NodeStrength;
-import dev.starling.learning.stage.StageLoad;
 import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.NodeReport;
@@ -49,10 +46,6 @@ public interface CoordinatorMessage extends ControlMessage {
   /** Requests the status of the cluster and its run. */
   record GetStatus(ActorRef<ClusterStatus> replyTo) implements CoordinatorMessage {}
 
-
-
-
-
   /** Reports periodically that a node is alive and reading data; see {@link RunEvent.Loading}. */
   record NodeLoading(String runId, String node, double share) implements CoordinatorMessage {}
 
@@ -63,9 +56,13 @@ public interface CoordinatorMessage extends ControlMessage {
    * @param isAccepted whether the node has accepted {@code askedTerm}
    * @param kept the node's newest sync; empty without one
    */
-  record Recalled(long askedTerm, long term, boolean isAccepted, List<ReporterMessage.Sync> kept, NodeState state) implements CoordinatorMessage {}
-
-
+  record Recalled(
+      long askedTerm,
+      long term,
+      boolean isAccepted,
+      List<ReporterMessage.Sync> kept,
+      NodeState state)
+      implements CoordinatorMessage {}
 
   /**
    * Reports the progress of a node's final evaluation.
@@ -74,12 +71,13 @@ public interface CoordinatorMessage extends ControlMessage {
    */
   record Scoring(String runId, String node, int scores) implements CoordinatorMessage {}
 
-
-
   /** Confirms that a client has received the final event of its run. */
   record Receipt(ActorRef<RunEvent> client) implements CoordinatorMessage {}
 
-  /** Reports that lost or migrated learners have resumed on a node. Repeated while the backup lists them as missing. */
+  /**
+   * Reports that lost or migrated learners have resumed on a node. Repeated while the backup lists
+   * them as missing.
+   */
   record Resumed(String runId, String node, List<ResumedLearner> learners)
       implements CoordinatorMessage {
     public Resumed {

@@ -1,13 +1,15 @@
 package dev.starling.cluster.messages;
 
-import dev.starling.cluster.aeron.Route;
-import dev.starling.learning.stage.StageLoad;
 import akka.actor.typed.ActorRef;
-import io.soabase.recordbuilder.core.RecordBuilder;
-import java.util.List;
+import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.measure.NodeStrength;
+import dev.starling.learning.stage.StageLoad;
+import java.util.List;
+
 /**
- * All that the coordinator needs to know of one node. Sent in reply to each {@link ReporterMessage.Sync} and after each change. A state replaces every earlier one, so any of them may be lost. The lists of single values are empty until the value exists.
+ * All that the coordinator needs to know of one node. Sent in reply to each {@link
+ * ReporterMessage.Sync} and after each change. A state replaces every earlier one, so any of them
+ * may be lost. The lists of single values are empty until the value exists.
  *
  * @param sequence increases with each state of the node
  * @param term the term of the last sync that the node has applied
@@ -18,7 +20,21 @@ import dev.starling.cluster.measure.NodeStrength;
  * @param hasEnded whether the node has sent its final scores
  * @param isLeaving whether the node wants to hand its learners over and leave
  */
-public record NodeState(ActorRef<ReporterMessage> reporter, String node, long sequence, long term, long applied, int localSamples, List<Prepared> prepared, List<Failure> failure, long elapsedNs, boolean isConnected, boolean hasEnded, boolean isLeaving, List<Held> learners) implements CoordinatorMessage {
+public record NodeState(
+    ActorRef<ReporterMessage> reporter,
+    String node,
+    long sequence,
+    long term,
+    long applied,
+    int localSamples,
+    List<Prepared> prepared,
+    List<Failure> failure,
+    long elapsedNs,
+    boolean isConnected,
+    boolean hasEnded,
+    boolean isLeaving,
+    List<Held> learners)
+    implements CoordinatorMessage {
   /**
    * The node has loaded the data and can host learners.
    *
@@ -30,7 +46,8 @@ public record NodeState(ActorRef<ReporterMessage> reporter, String node, long se
   /**
    * The node or one of its learners has failed.
    *
-   * @param cause one line for other machines; never the raw message of an exception, unless the node was started with full errors
+   * @param cause one line for other machines; never the raw message of an exception, unless the
+   *     node was started with full errors
    * @param isOfData whether the data are unreadable or unsuitable
    */
   public record Failure(String cause, boolean isOfData) {}
@@ -57,11 +74,30 @@ public record NodeState(ActorRef<ReporterMessage> reporter, String node, long se
     /** The learner has stopped, and the node keeps its state. */
     SAVED;
 
-    public boolean hasSlot() { return this == STARTED || this == FINISHED; }
+    public boolean hasSlot() {
+      return this == STARTED || this == FINISHED;
+    }
 
-    public boolean isOutgoing() { return this == SAVING || this == SAVED; }
+    public boolean isOutgoing() {
+      return this == SAVING || this == SAVED;
+    }
   }
 
   /** Returns a copy whose run time has advanced, if the clocks have started. */
-  public NodeState laterBy(long ns) { return new NodeState(reporter, node, sequence, term, applied, localSamples, prepared, failure, elapsedNs < 0 ? elapsedNs : elapsedNs + ns, isConnected, hasEnded, isLeaving, learners); }
+  public NodeState laterBy(long ns) {
+    return new NodeState(
+        reporter,
+        node,
+        sequence,
+        term,
+        applied,
+        localSamples,
+        prepared,
+        failure,
+        elapsedNs < 0 ? elapsedNs : elapsedNs + ns,
+        isConnected,
+        hasEnded,
+        isLeaving,
+        learners);
+  }
 }

@@ -1,44 +1,59 @@
 package dev.starling.cluster.messages;
 
-import java.util.Comparator;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.measure.OwnProgress;
-import dev.starling.cluster.seal.RunSecret;
 import dev.starling.measure.LinkTotals;
 import dev.starling.measure.OwnVersions;
 import dev.starling.run.RunDescription;
+import java.util.Comparator;
 import java.util.List;
 
 /** The reporter's protocol: commands from the coordinator, and messages between reporters. */
 public interface ReporterMessage extends ControlMessage {
 
   /**
-   * The coordinator's whole state, sent once per second and after each change. A node stores the newest one for a successor, works towards the plan, and answers with its {@link NodeState}. Each list has at most one element.
+   * The coordinator's whole state, sent once per second and after each change. A node stores the
+   * newest one for a successor, works towards the plan, and answers with its {@link NodeState}.
+   * Each list has at most one element.
    *
    * @param term increases with each coordinator; a node ignores earlier ones
    * @param sequence increases within a term
-   * @param backup the run in progress
+   * @param run the description of the run in progress, which may hold a large schema; omitted once
+   *     the receiver has confirmed it
+   * @param backup the state of that run
    * @param plan the receiver's part in that run
    * @param outcome the last run, if none is in progress
    * @param isLast whether the cluster is to shut down after the run
    */
-  record Sync(long term, long sequence, ActorRef<CoordinatorMessage> coordinator, List<RunBackup> backup, List<NodePlan> plan, List<RunOutcome> outcome, boolean isLast) implements ReporterMessage {
-    public static final Comparator<Sync> BY_AGE = Comparator.comparingLong(Sync::term).thenComparingLong(Sync::sequence);
+  record Sync(
+      long term,
+      long sequence,
+      ActorRef<CoordinatorMessage> coordinator,
+      List<RunDescription> run,
+      List<RunBackup> backup,
+      List<NodePlan> plan,
+      List<RunOutcome> outcome,
+      boolean isLast)
+      implements ReporterMessage {
+    public static final Comparator<Sync> BY_AGE =
+        Comparator.comparingLong(Sync::term).thenComparingLong(Sync::sequence);
+
+    /** Returns a copy with the description that was omitted. */
+    public Sync withRun(RunDescription known) {
+      return new Sync(term, sequence, coordinator, List.of(known), backup, plan, outcome, isLast);
+    }
 
     /** Returns the number of learners, with which the size of the message grows. */
     public int learners() {
-      return backup.stream().mapToInt(run -> run.run().learners()).sum() + outcome.stream().mapToInt(RunOutcome::learners).sum();
+      return backup.stream().mapToInt(each -> each.lives().length).sum()
+          + outcome.stream().mapToInt(RunOutcome::learners).sum();
     }
   }
 
-
-
-
-
-  /** Asks a node for its stored sync and its state, and to obey no coordinator of an earlier term. */
+  /**
+   * Asks a node for its stored sync and its state, and to obey no coordinator of an earlier term.
+   */
   record Recall(long term, ActorRef<CoordinatorMessage> coordinator) implements ReporterMessage {}
 
   /**
@@ -46,13 +61,25 @@ public interface ReporterMessage extends ControlMessage {
    *
    * @param incarnation the incarnation that will start from the state
    */
-  record ReadState(String runId, int learner, int incarnation, int offset, ActorRef<ReporterMessage> replyTo) implements ReporterMessage {}
+  record ReadState(
+      String runId, int learner, int incarnation, int offset, ActorRef<ReporterMessage> replyTo)
+      implements ReporterMessage {}
 
-  /** Answers {@link ReadState}. */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  record StatePart(String runId, int learner, int incarnation, int offset, int totalBytes, byte[] bytes) implements ReporterMessage {}
-
-
+  /**
+   * Answers {@link ReadState}.
+   *
+   * @param hasAllSteps true only in the last part; see {@link
+   *     dev.starling.cluster.lane.LearnerImage}
+   */
+  record StatePart(
+      String runId,
+      int learner,
+      int incarnation,
+      int offset,
+      int totalBytes,
+      boolean hasAllSteps,
+      byte[] bytes)
+      implements ReporterMessage {}
 
   /** Requests a chunk of a local learner's parameters, starting at index {@code from}. */
   record ReadModel(String runId, int learner, int from, ActorRef<ModelPart> replyTo)

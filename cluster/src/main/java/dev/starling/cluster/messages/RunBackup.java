@@ -6,11 +6,9 @@ import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.measure.CounterTotals;
-import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -36,10 +34,10 @@ import java.util.stream.IntStream;
  */
 public record RunBackup(
     long elapsedNs,
-    RunDescription run,
     RunSecret secret,
     ActorRef<RunEvent> submitter,
-    boolean isEndRequested, boolean ending,
+    boolean isEndRequested,
+    boolean ending,
     RunEnd end,
     int[] incarnations,
     int[] lives,
@@ -61,10 +59,6 @@ public record RunBackup(
     counted = List.copyOf(counted);
   }
 
-
-
-
-
   /**
    * Returns the last known state of a learner that had a node.
    *
@@ -72,10 +66,16 @@ public record RunBackup(
    * @param atSeconds run time of the loss; NaN if unknown
    */
   public LearnerLoss loss(int learner, boolean isHandedOver, double atSeconds) {
-    return new LearnerLoss(learner, names.get(nodeByLearner[learner]), isHandedOver, lives[learner], updates[learner], accuracies[learner], scoredSeconds[learner], atSeconds);
+    return new LearnerLoss(
+        learner,
+        names.get(nodeByLearner[learner]),
+        isHandedOver,
+        lives[learner],
+        updates[learner],
+        accuracies[learner],
+        scoredSeconds[learner],
+        atSeconds);
   }
-
-
 
   /** Returns the learners that were on the node with this index. */
   public BitSet learnersOn(int node) {

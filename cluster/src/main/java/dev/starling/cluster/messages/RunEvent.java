@@ -122,6 +122,9 @@ public sealed interface RunEvent extends ControlMessage {
   /** The run has failed; {@code cause} is one line. */
   record Failed(String cause) implements RunEvent {}
 
-  /** Precedes the final event, which is repeated until the client confirms it. Listeners do not see this request. */
+  /**
+   * Precedes the final event, which is repeated until the client confirms it. Listeners do not see
+   * this request.
+   */
   record ReceiptRequest(ActorRef<CoordinatorMessage> coordinator) implements RunEvent {}
 }

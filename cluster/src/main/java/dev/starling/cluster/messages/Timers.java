@@ -1,8 +1,9 @@
 package dev.starling.cluster.messages;
 
 import akka.actor.typed.javadsl.ActorContext;
-import java.util.function.Function;
 import java.time.Duration;
+import java.util.function.Function;
+
 /** Runs tasks later on the thread of an actor, in real or in virtual time. */
 public interface Timers {
   /** The time that it takes, at most, to build and send one learner's part of a state or a plan. */
@@ -10,7 +11,9 @@ public interface Timers {
 
   void after(Duration delay, Runnable task);
 
-  /** Runs a task that reports on so many learners, late enough for it to cover a burst of changes. */
+  /**
+   * Runs a task that reports on so many learners, late enough for it to cover a burst of changes.
+   */
   default void afterBurst(int learners, Runnable task) {
     after(BATCH_PER_LEARNER.multipliedBy(learners), task);
   }

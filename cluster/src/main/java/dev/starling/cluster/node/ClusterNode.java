@@ -1,12 +1,10 @@
 package dev.starling.cluster.node;
 
-import dev.starling.cluster.messages.ReporterMessage;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.typed.Cluster;
-import akka.cluster.typed.Leave;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeException;
@@ -24,6 +22,7 @@ import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.membership.SplitHealer;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LinkTable;
@@ -58,7 +57,7 @@ public final class ClusterNode implements AutoCloseable {
   private final LaneGroup lanes;
   private final ActorSystem<Void> system;
   private final Membership membership;
- private final ActorRef<ReporterMessage> reporter;
+  private final ActorRef<ReporterMessage> reporter;
   private final ActorRef<CoordinatorMessage> coordinator;
 
   /** The first fatal error; null if there has been none. */
@@ -73,7 +72,9 @@ public final class ClusterNode implements AutoCloseable {
     this.transport = transport;
     this.lanes = lanes;
     this.system = system;
-    membership = start.membership(); coordinator = start.coordinator(); reporter = start.reporter();
+    membership = start.membership();
+    coordinator = start.coordinator();
+    reporter = start.reporter();
     this.fault = fault;
   }
 
@@ -131,8 +132,7 @@ public final class ClusterNode implements AutoCloseable {
       NodeStart start = new NodeStart(settings, transport, lanes, directory, inputLogs, opened);
       system = start.createSystem(lanesKey);
       start.join(system);
-      return new ClusterNode(
-          transport, lanes, system, start, fault);
+      return new ClusterNode(transport, lanes, system, start, fault);
     } catch (Exception cause) {
       if (cause instanceof InterruptedException) {
         Thread.currentThread().interrupt();
@@ -269,7 +269,9 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /** Hands the learners to other nodes, and then leaves the cluster; see {@link #whenEnded}. */
-  public void leave() { reporter.tell(new ReporterMessage.Leave(false)); }
+  public void leave() {
+    reporter.tell(new ReporterMessage.Leave(false));
+  }
 
   /** Stops the actors, then the lanes and the transport, and releases all resources. */
   @Override

@@ -1,7 +1,5 @@
 package dev.starling.cluster.node;
 
-import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.cluster.placement.LearnerShards;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -36,7 +34,9 @@ import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.membership.PortAnswer;
 import dev.starling.cluster.membership.SplitHealer;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.TableMessage;
+import dev.starling.cluster.placement.LearnerShards;
 import dev.starling.cluster.probe.ProbeResponder;
 import dev.starling.cluster.reporter.NodeContext;
 import dev.starling.cluster.reporter.NodeReporter;
@@ -130,7 +130,9 @@ final class NodeStart {
   }
 
   /** Valid once {@link #join} has returned. */
-  ActorRef<ReporterMessage> reporter() { return reporter; }
+  ActorRef<ReporterMessage> reporter() {
+    return reporter;
+  }
 
   Membership membership() {
     return membership;
@@ -156,7 +158,9 @@ final class NodeStart {
           NodeContext parts =
               new NodeContext(
                   settings.name(),
-                  transport.route(), lanes, shards,
+                  transport.route(),
+                  lanes,
+                  shards,
                   transport.plane(),
                   directory,
                   SystemNanoClock.INSTANCE,
@@ -174,8 +178,7 @@ final class NodeStart {
                       SingletonActor.of(
                           // A restart is safe: the nodes hold all that the coordinator knows of a
                           // run.
-                          Behaviors.supervise(
-                                  RunCoordinator.create(membership, parts.clock()))
+                          Behaviors.supervise(RunCoordinator.create(membership, parts.clock()))
                               .onFailure(
                                   SupervisorStrategy.restart()
                                       .withLimit(MAX_COORDINATOR_FAULTS, Duration.ofMinutes(1))),

@@ -1,7 +1,10 @@
 package dev.starling.cluster.placement;
 
 import java.util.Map;
-/** Chooses the nodes of learners that can run anywhere. Nodes are numbered from 0. Not thread-safe. */
+
+/**
+ * Chooses the nodes of learners that can run anywhere. Nodes are numbered from 0. Not thread-safe.
+ */
 public interface Balance {
   /**
    * Returns a balance in which no learner has a node.

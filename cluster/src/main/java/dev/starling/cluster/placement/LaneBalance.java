@@ -32,12 +32,14 @@ final class LaneBalance implements Balance {
     laneLoads = Arrays.stream(lanes).mapToObj(int[]::new).toArray(int[][]::new);
   }
 
-  @Override public void put(int learner, int node) {
+  @Override
+  public void put(int learner, int node) {
     nodeByLearner[learner] = node;
     count(learner, node, 1);
   }
 
-  @Override public int nodeFor(int learner) {
+  @Override
+  public int nodeFor(int learner) {
     int[] blocks = blocks();
     boolean areBlocksIntact =
         IntStream.range(0, blocks.length)
@@ -52,7 +54,8 @@ final class LaneBalance implements Balance {
    *
    * @return the new node of each moved learner
    */
-  @Override public Map<Integer, Integer> rebalance(int limit) {
+  @Override
+  public Map<Integer, Integer> rebalance(int limit) {
     Map<Integer, Integer> moves = new HashMap<>();
     if (Arrays.stream(nodeByLearner).noneMatch(node -> node == NOWHERE)) {
       // Learners that share a lane go first, because their moves add speed.

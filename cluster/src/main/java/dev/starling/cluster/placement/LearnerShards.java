@@ -1,30 +1,33 @@
 package dev.starling.cluster.placement;
 
-import dev.starling.cluster.NodeAddress;
-import dev.starling.actor.LearnerActor;
 import akka.actor.Address;
-import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.Behavior;
-import akka.cluster.typed.Cluster;
-import akka.cluster.sharding.typed.javadsl.Entity;
-import akka.cluster.sharding.typed.ShardingMessageExtractor;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.cluster.sharding.typed.ShardingEnvelope;
+import akka.cluster.sharding.typed.ShardingMessageExtractor;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import akka.cluster.typed.Cluster;
+import dev.starling.actor.LearnerActor;
 import dev.starling.actor.LearnerMessage;
+import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.lane.LaneGroup;
 
 /**
- * Hosts this node's learners as entities of Akka Cluster Sharding. The entity id is the learner's index and its node's address, such as
- * {@code 7@10.77.0.1:25520}. A node's learners form one shard, which {@link PinnedAllocation} places only on that node. The run's coordinator, and not Akka, moves learners,
- * because only the coordinator knows whether a node has loaded the data. Thread-safe.
+ * Hosts this node's learners as entities of Akka Cluster Sharding. The entity id is the learner's
+ * index and its node's address, such as {@code 7@10.77.0.1:25520}. A node's learners form one
+ * shard, which {@link PinnedAllocation} places only on that node. The run's coordinator, and not
+ * Akka, moves learners, because only the coordinator knows whether a node has loaded the data.
+ * Thread-safe.
  */
 public final class LearnerShards {
   private static final String AT = "@";
   private static final String LANE_DISPATCHER = "starling.lane-dispatcher";
-  private static final EntityTypeKey<LearnerMessage> TYPE = EntityTypeKey.create(LearnerMessage.class, "learner");
+  private static final EntityTypeKey<LearnerMessage> TYPE =
+      EntityTypeKey.create(LearnerMessage.class, "learner");
 
   private final ActorRef<ShardingEnvelope<LearnerMessage>> region;
   private final String address;
@@ -33,15 +36,20 @@ public final class LearnerShards {
   public LearnerShards(ActorSystem<?> system, LaneGroup lanes) {
     Address self = Cluster.get(system).selfMember().address();
     address = NodeAddress.text(self);
-    region = ClusterSharding.get(system).init(
-        Entity.of(TYPE, context -> actorOf(context.getEntityId(), lanes))
-            .withMessageExtractor(new Extractor())
-            .withEntityProps(DispatcherSelector.fromConfig(LANE_DISPATCHER))
-            .withStopMessage(LearnerMessage.Stop.INSTANCE)
-            .withAllocationStrategy(new PinnedAllocation(self)));
+    region =
+        ClusterSharding.get(system)
+            .init(
+                Entity.of(TYPE, context -> actorOf(context.getEntityId(), lanes))
+                    .withMessageExtractor(new Extractor())
+                    .withEntityProps(DispatcherSelector.fromConfig(LANE_DISPATCHER))
+                    .withStopMessage(LearnerMessage.Stop.INSTANCE)
+                    .withAllocationStrategy(new PinnedAllocation(self)));
   }
 
-  /** Asks a learner's actor on this node to take its slot. The region may drop the request while it has no shard. */
+  /**
+   * Asks a learner's actor on this node to take its slot. The region may drop the request while it
+   * has no shard.
+   */
   public void start(int learner, boolean usesExtraLanes) {
     String id = learner + (usesExtraLanes ? LaneGroup.SPREAD_MARK : "") + AT + address;
     region.tell(new ShardingEnvelope<>(id, LearnerMessage.Start.INSTANCE));
@@ -50,17 +58,25 @@ public final class LearnerShards {
   private static Behavior<LearnerMessage> actorOf(String entityId, LaneGroup lanes) {
     String name = entityId.substring(0, entityId.indexOf(AT));
     int learner = Integer.parseInt(name.replace(LaneGroup.SPREAD_MARK, ""));
-    return LearnerActor.create(learner, lanes.laneOf(learner, name.endsWith(LaneGroup.SPREAD_MARK)));
+    return LearnerActor.create(
+        learner, lanes.laneOf(learner, name.endsWith(LaneGroup.SPREAD_MARK)));
   }
 
-  private static final class Extractor extends ShardingMessageExtractor<ShardingEnvelope<LearnerMessage>, LearnerMessage> {
+  private static final class Extractor
+      extends ShardingMessageExtractor<ShardingEnvelope<LearnerMessage>, LearnerMessage> {
     @Override
-    public String entityId(ShardingEnvelope<LearnerMessage> envelope) { return envelope.entityId(); }
+    public String entityId(ShardingEnvelope<LearnerMessage> envelope) {
+      return envelope.entityId();
+    }
 
     @Override
-    public String shardId(String entityId) { return entityId.substring(entityId.indexOf(AT) + 1); }
+    public String shardId(String entityId) {
+      return entityId.substring(entityId.indexOf(AT) + 1);
+    }
 
     @Override
-    public LearnerMessage unwrapMessage(ShardingEnvelope<LearnerMessage> envelope) { return envelope.message(); }
+    public LearnerMessage unwrapMessage(ShardingEnvelope<LearnerMessage> envelope) {
+      return envelope.message();
+    }
   }
 }

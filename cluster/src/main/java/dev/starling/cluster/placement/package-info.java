@@ -1,2 +1,5 @@
-/** The rules that choose a learner's node, and the Akka Cluster Sharding entities that host learners there. */
+/**
+ * The rules that choose a learner's node, and the Akka Cluster Sharding entities that host learners
+ * there.
+ */
 package dev.starling.cluster.placement;

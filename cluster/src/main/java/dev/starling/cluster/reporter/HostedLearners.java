@@ -1,26 +1,29 @@
 package dev.starling.cluster.reporter;
 
-import java.util.Arrays;
-import dev.starling.cluster.messages.ReporterMessage;
-import java.util.stream.Stream;
-import dev.starling.cluster.lane.LearnerChange;
-import java.util.List;
-import dev.starling.cluster.lane.LearnerImage;
-import dev.starling.cluster.churn.LearnerLoss;
 import akka.actor.typed.ActorRef;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.BitSet;
-import java.util.Map;
-import org.agrona.concurrent.NanoClock;
-import dev.starling.cluster.messages.NodeState;
-import dev.starling.cluster.messages.NodePlan;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
+import dev.starling.cluster.churn.LearnerLoss;
+import dev.starling.cluster.lane.LearnerChange;
+import dev.starling.cluster.lane.LearnerImage;
 import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.cluster.messages.NodePlan;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.NodeState.Status;
+import dev.starling.cluster.messages.ReporterMessage;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.concurrent.NanoClock;
 
-/** Brings the learners of one node into line with the coordinator's plan. Used by the reporter's thread. */
+/**
+ * Brings the learners of one node into line with the coordinator's plan. Used by the reporter's
+ * thread.
+ */
 final class HostedLearners {
   private final String runId;
   private final RunHost host;
@@ -38,7 +41,14 @@ final class HostedLearners {
     Status status = Status.LOADING;
     long updates;
     StateDownload download;
-    byte[] state;
+    LearnerImage image;
+
+    /**
+     * The first incarnation that has read the whole image. It may have taken steps that the image
+     * lacks.
+     */
+    int heir = NodePlan.Incoming.NOT_YET;
+
     ResumedLearner resumed;
 
     // The indexes of the last churn events that were applied.
@@ -46,10 +56,17 @@ final class HostedLearners {
     int presenceEvent = -1;
     boolean hasSeenChurn;
 
-    NodeState.Held held() { return new NodeState.Held(order.learner(), order.incarnation(), status, updates); }
+    NodeState.Held held() {
+      return new NodeState.Held(order.learner(), order.incarnation(), status, updates);
+    }
   }
 
-  HostedLearners(String runId, RunHost host, ActorRef<ReporterMessage> self, NanoClock clock, Runnable onChanged) {
+  HostedLearners(
+      String runId,
+      RunHost host,
+      ActorRef<ReporterMessage> self,
+      NanoClock clock,
+      Runnable onChanged) {
     this.runId = runId;
     this.host = host;
     this.self = self;
@@ -61,12 +78,21 @@ final class HostedLearners {
   void follow(NodePlan plan) {
     BitSet hosted = BitSet.valueOf(plan.hosted());
     BitSet outgoing = BitSet.valueOf(plan.outgoing());
-    Map<Integer, Integer> incarnations = plan.incoming().stream().collect(Collectors.toMap(NodePlan.Incoming::learner, NodePlan.Incoming::incarnation));
-    saved.keySet().removeIf(learner -> !outgoing.get(learner) && !(hosted.get(learner) && !stays.containsKey(learner)));
+    Map<Integer, Integer> incarnations =
+        plan.incoming().stream()
+            .collect(Collectors.toMap(NodePlan.Incoming::learner, NodePlan.Incoming::incarnation));
+    saved
+        .keySet()
+        .removeIf(
+            learner ->
+                !outgoing.get(learner) && !(hosted.get(learner) && !stays.containsKey(learner)));
     for (Stay stay : List.copyOf(stays.values())) {
       int learner = stay.order.learner();
       Integer wanted = incarnations.get(learner);
-      boolean isIncoming = wanted != null && (stay.order.incarnation() == NodePlan.Incoming.NOT_YET || stay.order.incarnation() == wanted);
+      boolean isIncoming =
+          wanted != null
+              && (stay.order.incarnation() == NodePlan.Incoming.NOT_YET
+                  || stay.order.incarnation() == wanted);
       if (hosted.get(learner) && outgoing.get(learner)) {
         save(stay);
       } else if (!hosted.get(learner) && !isIncoming) {
@@ -86,7 +112,7 @@ final class HostedLearners {
 
   private void onSaved(Stay stay, LearnerImage image) {
     stay.status = Status.SAVED;
-    stay.state = image.bytes();
+    stay.image = image;
     stay.updates = image.updates();
     onChanged.run();
   }
@@ -115,19 +141,31 @@ final class HostedLearners {
       return;
     }
     if (order.source().isEmpty()) {
-      start(stay, new byte[0]);
+      start(stay, LearnerImage.withoutModel(order.updates()));
     } else if (stay.download == null) {
-      stay.download = new StateDownload(offset -> order.source().get(0).tell(new ReporterMessage.ReadState(runId, order.learner(), order.incarnation(), offset, self)), clock);
+      stay.download =
+          new StateDownload(
+              offset ->
+                  order
+                      .source()
+                      .get(0)
+                      .tell(
+                          new ReporterMessage.ReadState(
+                              runId, order.learner(), order.incarnation(), offset, self)),
+              clock);
     } else {
       stay.download.retryIfSilent();
     }
   }
 
-  private void start(Stay stay, byte[] state) {
+  private void start(Stay stay, LearnerImage image) {
     NodePlan.Incoming order = stay.order;
     stay.status = Status.STARTING;
     stay.download = null;
-    host.start(order.learner(), order.incarnation(), order.returns() ? Optional.of(new LearnerImage(order.updates(), state)) : Optional.empty(),
+    host.start(
+        order.learner(),
+        order.incarnation(),
+        order.returns() ? Optional.of(image) : Optional.empty(),
         updates -> {
           // A restored learner may have finished already.
           if (stay.status == Status.STARTING) {
@@ -140,20 +178,43 @@ final class HostedLearners {
 
   void answer(ReporterMessage.ReadState read) {
     Stay stay = saved.get(read.learner());
-    if (stay != null && stay.status == Status.SAVED && read.runId().equals(runId) && read.offset() <= stay.state.length) {
-      int end = Math.min(stay.state.length, read.offset() + StateDownload.PART_BYTES);
-      read.replyTo().tell(new ReporterMessage.StatePart(runId, read.learner(), read.incarnation(), read.offset(), stay.state.length, Arrays.copyOfRange(stay.state, read.offset(), end)));
+    if (stay == null
+        || stay.status != Status.SAVED
+        || !read.runId().equals(runId)
+        || read.incarnation() <= stay.order.incarnation()
+        || read.offset() > stay.image.bytes().length) {
+      return;
     }
+    byte[] bytes = stay.image.bytes();
+    int end = read.offset() + Math.min(bytes.length - read.offset(), StateDownload.PART_BYTES);
+    if (end == bytes.length && stay.heir == NodePlan.Incoming.NOT_YET) {
+      stay.heir = read.incarnation();
+    }
+    read.replyTo()
+        .tell(
+            new ReporterMessage.StatePart(
+                runId,
+                read.learner(),
+                read.incarnation(),
+                read.offset(),
+                bytes.length,
+                stay.image.hasAllSteps() && stay.heir == read.incarnation(),
+                Arrays.copyOfRange(bytes, read.offset(), end)));
   }
 
   void onPart(ReporterMessage.StatePart part) {
     Stay stay = stays.get(part.learner());
-    if (stay != null && stay.download != null && part.runId().equals(runId) && part.incarnation() == stay.order.incarnation()) {
-      stay.download.add(part).ifPresent(state -> start(stay, state));
+    if (stay != null
+        && stay.download != null
+        && part.runId().equals(runId)
+        && part.incarnation() == stay.order.incarnation()) {
+      stay.download
+          .add(part)
+          .ifPresent(
+              state ->
+                  start(stay, new LearnerImage(stay.order.updates(), part.hasAllSteps(), state)));
     }
   }
-
-
 
   /** Returns the changes that the learners with a slot have not had yet. */
   List<LearnerChange> takeChurn(List<NodePlan.Churn> latest) {
@@ -203,7 +264,11 @@ final class HostedLearners {
 
   /** Returns how the given learners have resumed, as far as they have done so here. */
   List<ResumedLearner> resumedAmong(Stream<LearnerLoss> missing) {
-    return missing.map(loss -> stays.get(loss.learner())).filter(stay -> stay != null && stay.resumed != null).map(stay -> stay.resumed).toList();
+    return missing
+        .map(loss -> stays.get(loss.learner()))
+        .filter(stay -> stay != null && stay.resumed != null)
+        .map(stay -> stay.resumed)
+        .toList();
   }
 
   void onLeft(int learner, long updates) {
@@ -226,7 +291,8 @@ final class HostedLearners {
   }
 
   boolean hasUnfinished(BitSet live) {
-    return stays.values().stream().anyMatch(stay -> live.get(stay.order.learner()) && stay.status != Status.FINISHED);
+    return stays.values().stream()
+        .anyMatch(stay -> live.get(stay.order.learner()) && stay.status != Status.FINISHED);
   }
 
   List<NodeState.Held> list() {

@@ -1,55 +1,45 @@
 package dev.starling.cluster.reporter;
 
-import dev.starling.cluster.NodeName;
-import java.util.Optional;
-import dev.starling.cluster.lane.LearnerChange;
-import java.util.function.LongConsumer;
-import dev.starling.cluster.lane.LearnerImage;
-import dev.starling.cluster.messages.NodeState;
-import dev.starling.run.NodeCapacity;
-import dev.starling.cluster.seal.RunSecret;
-import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.actor.typed.receptionist.Receptionist;
-import akka.actor.typed.receptionist.ServiceKey;
 import akka.cluster.typed.Cluster;
 import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.churn.SilentLinkDetector;
 import dev.starling.cluster.lane.Lane;
+import dev.starling.cluster.lane.LearnerChange;
+import dev.starling.cluster.lane.LearnerImage;
 import dev.starling.cluster.lane.PreparedRun;
-import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ModelPart;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.cluster.messages.WholeMessages;
+import dev.starling.cluster.seal.RunSecret;
 import dev.starling.data.LoadProgress;
-import dev.starling.measure.NodeMemory;
+import dev.starling.run.NodeCapacity;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Runs a node's part of a run on its lanes, and reports their measurements. Never blocks: lanes answer asynchronously, and slow work (loading data, opening streams) runs
- * on the blocking dispatcher. Used by the reporter's thread.
+ * Runs a node's part of a run on its lanes, and reports their measurements. Never blocks: lanes
+ * answer asynchronously, and slow work (loading data, opening streams) runs on the blocking
+ * dispatcher. Used by the reporter's thread.
  */
 final class LaneHost implements RunHost {
   private static final Duration CONNECT_CHECK = Duration.ofMillis(10);
@@ -84,7 +74,10 @@ final class LaneHost implements RunHost {
   private boolean hasEnded;
   private int connections;
 
-  LaneHost(ActorContext<ReporterMessage> context, TimerScheduler<ReporterMessage> timers, NodeContext node) {
+  LaneHost(
+      ActorContext<ReporterMessage> context,
+      TimerScheduler<ReporterMessage> timers,
+      NodeContext node) {
     this.node = node;
     cluster = Cluster.get(context.getSystem());
     tasks = new RunTasks(context, timers, this::giveUp);
@@ -95,7 +88,9 @@ final class LaneHost implements RunHost {
     openingRoutes = new SerialExecutor(blocking);
   }
 
-  StalenessExchange exchange() { return exchange; }
+  StalenessExchange exchange() {
+    return exchange;
+  }
 
   @Override
   public void open(RunDescription description, RunSecret secret, Listener next) {
@@ -111,11 +106,15 @@ final class LaneHost implements RunHost {
     run = null;
     endReports();
     if (description.data().placement().isUndivided()) {
-      tasks.whenDone(load(() -> RunAssembly.countOwn(description, node.data())), listener::onCounted);
+      tasks.whenDone(
+          load(() -> RunAssembly.countOwn(description, node.data())), listener::onCounted);
       return;
     }
-    LaneListener fromLanes = new LaneListener(description.id(), listener, tasks.asReporter(), errors, log);
-    tasks.whenDone(load(() -> new PreparedRun(assemble(description), secret, node.inputLogs(), fromLanes)), this::onOpened);
+    LaneListener fromLanes =
+        new LaneListener(description.id(), listener, tasks.asReporter(), errors, log);
+    tasks.whenDone(
+        load(() -> new PreparedRun(assemble(description), secret, node.inputLogs(), fromLanes)),
+        this::onOpened);
   }
 
   private RunAssembly assemble(RunDescription description) {
@@ -132,11 +131,10 @@ final class LaneHost implements RunHost {
 
   private void tellLoading() {
     if (loading.isActive()) {
-      listener.report(new CoordinatorMessage.NodeLoading(tasks.runId(), node.name(), loading.share()));
+      listener.report(
+          new CoordinatorMessage.NodeLoading(tasks.runId(), node.name(), loading.share()));
     }
   }
-
-
 
   private void onOpened(PreparedRun opened) {
     run = opened;
@@ -164,15 +162,20 @@ final class LaneHost implements RunHost {
   private void onMeasured(Readiness measured) {
     readiness = measured;
 
-    listener.onPrepared(new NodeState.Prepared(node.route(), measured.strength(), measured.loads()), run.assembly().partitions().siteNames());
+    listener.onPrepared(
+        new NodeState.Prepared(node.route(), measured.strength(), measured.loads()),
+        run.assembly().partitions().siteNames());
   }
-
-
 
   @Override
   public void connect(List<Route> routes, int[] nodeByLearner, Runnable done) {
     int connection = ++connections;
-    tasks.whenDone(openingRoutes.run(() -> node.openRoutes(routes, nodeByLearner)), opened -> { expect(live); awaitConnection(connection, routes, node.clock().nanoTime(), done); });
+    tasks.whenDone(
+        openingRoutes.run(() -> node.openRoutes(routes, nodeByLearner)),
+        opened -> {
+          expect(live);
+          awaitConnection(connection, routes, node.clock().nanoTime(), done);
+        });
   }
 
   /**
@@ -209,18 +212,18 @@ final class LaneHost implements RunHost {
     }
     String line = UnansweredRoutes.describe(silent, routes.size() - 1);
     if (running) {
-      log.warn("run {}: {}", tasks.runId(), line);
+      warn(line);
     } else {
       connections++;
       giveUp(new DataPlaneException(line, null));
     }
   }
 
-  @Override public void begin(long elapsedNs) { long startNs = node.clock().nanoTime() - elapsedNs;
+  @Override
+  public void begin(long elapsedNs) {
+    long startNs = node.clock().nanoTime() - elapsedNs;
     running = true;
-    String runId = tasks.runId();
-    links =
-        new SilentLinkDetector(node.name(), startNs, line -> log.warn("run {}: {}", runId, line));
+    links = new SilentLinkDetector(node.name(), startNs, this::warn);
     checkLinks();
     accumulator.begin(startNs, new RunOutages(node.name(), node.plane()), links);
     // A resumed run is measured from the point of resumption.
@@ -273,12 +276,20 @@ final class LaneHost implements RunHost {
   }
 
   @Override
-  public void loadRows(int learner, Runnable done) { tasks.whenDone(node.laneOf(learner).loadRows(learner), loaded -> done.run()); }
+  public void loadRows(int learner, Runnable done) {
+    tasks.whenDone(node.laneOf(learner).loadRows(learner), loaded -> done.run());
+  }
 
   @Override
-  public void start(int learner, int incarnation, Optional<LearnerImage> earlier, LongConsumer done) {
+  public void start(
+      int learner, int incarnation, Optional<LearnerImage> earlier, LongConsumer done) {
     starting.set(learner);
-    tasks.whenDone(node.laneOf(learner).admit(learner, incarnation, earlier, starter(learner)), updates -> { starting.clear(learner); done.accept(updates); });
+    tasks.whenDone(
+        node.laneOf(learner).admit(learner, incarnation, earlier, starter(learner)),
+        updates -> {
+          starting.clear(learner);
+          done.accept(updates);
+        });
   }
 
   private Runnable starter(int learner) {
@@ -287,16 +298,15 @@ final class LaneHost implements RunHost {
   }
 
   @Override
-  public void save(int learner, Consumer<LearnerImage> done) { tasks.whenDone(node.laneOf(learner).release(learner, true), done); }
+  public void save(int learner, Consumer<LearnerImage> done) {
+    tasks.whenDone(node.laneOf(learner).release(learner, true), done);
+  }
 
   @Override
-  public void discard(int learner) { starting.clear(learner); tasks.whenDone(node.laneOf(learner).release(learner, false), none -> {}); }
-
-
-
-
-
-
+  public void discard(int learner) {
+    starting.clear(learner);
+    tasks.whenDone(node.laneOf(learner).release(learner, false), none -> {});
+  }
 
   @Override
   public void stop(boolean isUnfinished, Consumer<CoordinatorMessage.NodeEnded> done) {
@@ -305,14 +315,32 @@ final class LaneHost implements RunHost {
     tasks.cancelTimed();
     if (running) {
       endReports();
-      new RunShutdown(node, tasks, blocking, run, accumulator, readiness.memory(), listener::report, ended -> { hasEnded = true; done.accept(ended); }).begin(isUnfinished);
+      new RunShutdown(
+              node,
+              tasks,
+              blocking,
+              run,
+              accumulator,
+              readiness.memory(),
+              listener::report,
+              ended -> {
+                hasEnded = true;
+                done.accept(ended);
+              })
+          .begin(isUnfinished);
     }
   }
 
   @Override
-  public void leave() { node.leave().run(); }
+  public void leave() {
+    log.info("leaving the cluster");
+    node.leave().run();
+  }
 
-
+  @Override
+  public void warn(String line) {
+    log.warn("run {}: {}", tasks.runId(), line);
+  }
 
   private void endReports() {
     if (running) {
@@ -328,7 +356,9 @@ final class LaneHost implements RunHost {
     tasks.ifOf(traffic.runId(), () -> exchange.hear(traffic));
   }
 
-  void onAdvanced(ReporterMessage.Advanced advanced) { tasks.ifOf(advanced.runId(), () -> exchange.hear(advanced, node.clock().nanoTime())); }
+  void onAdvanced(ReporterMessage.Advanced advanced) {
+    tasks.ifOf(advanced.runId(), () -> exchange.hear(advanced, node.clock().nanoTime()));
+  }
 
   void onRecorded(ReporterMessage.Recorded recorded) {
     hearFrom(recorded.from());
@@ -336,13 +366,11 @@ final class LaneHost implements RunHost {
     tasks.ifOf(recorded.runId(), () -> exchange.hear(recorded, node.clock().nanoTime()));
   }
 
-
-
-
-
   void onReadModel(ReporterMessage.ReadModel read) {
     int learner = read.learner();
-    if (run == null || !read.runId().equals(tasks.runId()) || !hasEnded) { read.replyTo().tell(ModelPart.none(learner)); return;
+    if (run == null || !read.runId().equals(tasks.runId()) || !hasEnded) {
+      read.replyTo().tell(ModelPart.none(learner));
+      return;
     }
     tasks.whenDone(
         node.laneOf(learner).parameters(learner, read.from(), ModelPart.MAX_PARAMETERS),
@@ -354,17 +382,12 @@ final class LaneHost implements RunHost {
                         : new ModelPart(learner, read.from(), values)));
   }
 
-
-
   private void giveUp(Throwable fault) {
     if (ErrorLine.unwrapped(fault) instanceof CancellationException) {
       return;
     }
     String cause = errors.ofNode(tasks.runId(), fault);
-    listener.onFailed(new NodeState.Failure(NodeName.before(node.name(), cause), ErrorLine.isOfData(fault)));
+    listener.onFailed(
+        new NodeState.Failure(NodeName.before(node.name(), cause), ErrorLine.isOfData(fault)));
   }
-
-
-
-
 }

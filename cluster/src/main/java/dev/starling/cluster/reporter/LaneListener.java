@@ -1,16 +1,16 @@
 package dev.starling.cluster.reporter;
 
-import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.cluster.messages.NodeState;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 
 /** Forwards events of the lanes to the node's reporter, or to the log. */
 record LaneListener(
     String runId,
-    RunHost.Listener run, Consumer<Runnable> asReporter,
+    RunHost.Listener run,
+    Consumer<Runnable> asReporter,
     ErrorReports errors,
     Logger log)
     implements PreparedRun.Listener {
@@ -31,7 +31,9 @@ record LaneListener(
   }
 
   @Override
-  public void onLeft(int learner, long updates) { asReporter.accept(() -> run.onLeft(learner, updates)); }
+  public void onLeft(int learner, long updates) {
+    asReporter.accept(() -> run.onLeft(learner, updates));
+  }
 
   @Override
   public void onQuarantined(int learner, String reason) {

@@ -1,6 +1,5 @@
 package dev.starling.cluster.reporter;
 
-import dev.starling.cluster.placement.LearnerShards;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.Route;
@@ -8,7 +7,7 @@ import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneGroup;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.membership.Membership;
-import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.placement.LearnerShards;
 import dev.starling.data.DataSet;
 import dev.starling.measure.ScoredModels;
 import dev.starling.run.InputLogs;
@@ -36,7 +35,8 @@ import org.agrona.concurrent.NanoClock;
 public record NodeContext(
     String name,
     Route route,
-    LaneGroup lanes, LearnerShards shards,
+    LaneGroup lanes,
+    LearnerShards shards,
     DataPlane plane,
     Directory directory,
     NanoClock clock,

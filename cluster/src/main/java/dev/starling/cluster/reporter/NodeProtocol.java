@@ -1,20 +1,23 @@
 package dev.starling.cluster.reporter;
 
-import java.util.stream.Stream;
-import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.cluster.messages.MessageParts;
-import dev.starling.cluster.messages.Timers;
-import java.time.Duration;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.messages.CoordinatorMessage;
-import dev.starling.cluster.messages.NodeState;
-import org.agrona.concurrent.NanoClock;
+import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.NodePlan;
-import java.util.List;
+import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
+import dev.starling.cluster.messages.Timers;
+import dev.starling.run.RunDescription;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.concurrent.NanoClock;
 
 /**
- * A node's side of the coordinator's protocol. It stores the newest sync for a successor, follows the plan in it, and answers with the node's state. Time, the network and the lanes are ports, so the protocol also runs in virtual time. Used by one thread.
+ * A node's side of the coordinator's protocol. It stores the newest sync for a successor, follows
+ * the plan in it, and answers with the node's state. Time, the network and the lanes are ports, so
+ * the protocol also runs in virtual time. Used by one thread.
  */
 public final class NodeProtocol {
   /** Time for the submitter to fetch models and links after its run, before a node exits. */
@@ -44,8 +47,19 @@ public final class NodeProtocol {
   private boolean isLeaving;
   private boolean hasLeft;
 
-  public NodeProtocol(String name, ActorRef<ReporterMessage> self, RunHost host, MessageParts parts, Timers timers, NanoClock clock) {
-    this.name = name; this.self = self; this.host = host; this.parts = parts; this.timers = timers; this.clock = clock;
+  public NodeProtocol(
+      String name,
+      ActorRef<ReporterMessage> self,
+      RunHost host,
+      MessageParts parts,
+      Timers timers,
+      NanoClock clock) {
+    this.name = name;
+    this.self = self;
+    this.host = host;
+    this.parts = parts;
+    this.timers = timers;
+    this.clock = clock;
   }
 
   /** Handles a message of the protocol, and ignores all others. */
@@ -66,65 +80,137 @@ public final class NodeProtocol {
     if (kept == null || kept.backup().isEmpty()) {
       leaveNow();
     } else if (!isLeaving) {
-      timers.after(MAX_HAND_OVER, this::leaveNow);
+      timers.after(MAX_HAND_OVER, this::giveUpHandOver);
       onChanged();
     }
     isLeaving = true;
   }
 
-  private void leaveNow() { if (!hasLeft) { hasLeft = true; host.leave(); } }
+  private void giveUpHandOver() {
+    long remaining =
+        state().learners().stream()
+            .filter(held -> held.status().hasSlot() || held.status().isOutgoing())
+            .count();
+    if (!hasLeft && remaining > 0) {
+      host.warn(
+          "no other node has taken over %d of this node's learners within %d s: they restart from a checkpoint, from a peer's model, or else untrained"
+              .formatted(remaining, MAX_HAND_OVER.toSeconds()));
+    }
+    leaveNow();
+  }
+
+  private void leaveNow() {
+    if (!hasLeft) {
+      hasLeft = true;
+      host.leave();
+    }
+  }
 
   private void onRecall(ReporterMessage.Recall recall) {
     // A restarted coordinator has the same address, but must not reuse the term of its syncs.
-    boolean isRepeated = recall.term() == term && recall.coordinator().equals(coordinator) && (kept == null || kept.term() < term);
+    boolean isRepeated =
+        recall.term() == term
+            && recall.coordinator().equals(coordinator)
+            && (kept == null || kept.term() < term);
     boolean isAccepted = recall.term() > term || isRepeated;
-    if (isAccepted) { term = recall.term(); coordinator = recall.coordinator(); }
-    parts.tell(recall.coordinator(), new CoordinatorMessage.Recalled(recall.term(), term, isAccepted, Stream.ofNullable(kept).toList(), state()), learners());
+    if (isAccepted) {
+      term = recall.term();
+      coordinator = recall.coordinator();
+    }
+    parts.tell(
+        recall.coordinator(),
+        new CoordinatorMessage.Recalled(
+            recall.term(), term, isAccepted, Stream.ofNullable(kept).toList(), state()),
+        learners());
   }
 
   private void onSync(ReporterMessage.Sync sync) {
-    if (sync.term() < term || (kept != null && ReporterMessage.Sync.BY_AGE.compare(sync, kept) <= 0)) { return; }
+    if (sync.term() < term
+        || (kept != null && ReporterMessage.Sync.BY_AGE.compare(sync, kept) <= 0)) {
+      return;
+    }
     boolean isNewCoordinator = kept != null && kept.term() < sync.term();
     term = sync.term();
     coordinator = sync.coordinator();
-    kept = sync;
-    if (sync.backup().isEmpty()) { onRunOver(); } else { follow(sync.plan().get(0), sync.backup().get(0)); }
-    if (isNewCoordinator && run != null) { run.tellSites(); }
+    kept = sync.run().size() < sync.backup().size() ? sync.withRun(run.description()) : sync;
+    if (sync.backup().isEmpty()) {
+      onRunOver();
+    } else {
+      follow(kept.run().get(0), sync.plan().get(0), sync.backup().get(0));
+    }
+    if (isNewCoordinator && run != null) {
+      run.tellSites();
+    }
     tell(state());
   }
 
   private void onRunOver() {
-    if (run != null) { run.stop(); }
-    if (isLeaving) { timers.after(FETCHING, this::leaveNow); }
+    if (run != null) {
+      run.stop();
+    }
+    if (isLeaving) {
+      timers.after(FETCHING, this::leaveNow);
+    }
   }
 
-  private void follow(NodePlan plan, RunBackup backup) {
-    if (run == null || !run.description().equals(backup.run())) {
-      run = new NodeRun(backup.run(), this, host, clock);
-      host.open(backup.run(), backup.secret(), run);
+  private void follow(RunDescription description, NodePlan plan, RunBackup backup) {
+    if (run == null || !run.description().equals(description)) {
+      run = new NodeRun(description, this, host, clock);
+      host.open(description, backup.secret(), run);
     }
     run.follow(plan, backup);
-    if (plan.leaves()) { leaveNow(); }
+    if (plan.leaves()) {
+      leaveNow();
+    }
   }
 
   /** Sends the state soon, without waiting for the next sync. */
   void onChanged() {
     if (!isStateDue) {
       isStateDue = true;
-      timers.afterBurst(learners(), () -> { isStateDue = false; run.applyChurn(); tell(state()); });
+      timers.afterBurst(
+          learners(),
+          () -> {
+            isStateDue = false;
+            run.applyChurn();
+            tell(state());
+          });
     }
   }
 
   private NodeState state() {
-    if (kept != null && !kept.backup().isEmpty()) { return run.state(++states, kept, isLeaving); }
-    return new NodeState(self, name, ++states, kept == null ? 0 : kept.term(), kept == null ? 0 : kept.sequence(), -1, List.of(), List.of(), -1, false, false, isLeaving, List.of());
+    if (kept != null && !kept.backup().isEmpty()) {
+      return run.state(++states, kept, isLeaving);
+    }
+    return new NodeState(
+        self,
+        name,
+        ++states,
+        kept == null ? 0 : kept.term(),
+        kept == null ? 0 : kept.sequence(),
+        -1,
+        List.of(),
+        List.of(),
+        -1,
+        false,
+        false,
+        isLeaving,
+        List.of());
   }
 
-  void tell(CoordinatorMessage message) { parts.tell(coordinator, message, learners()); }
+  void tell(CoordinatorMessage message) {
+    parts.tell(coordinator, message, learners());
+  }
 
-  private int learners() { return kept == null ? 0 : kept.learners(); }
+  private int learners() {
+    return kept == null ? 0 : kept.learners();
+  }
 
-  String name() { return name; }
+  String name() {
+    return name;
+  }
 
-  ActorRef<ReporterMessage> self() { return self; }
+  ActorRef<ReporterMessage> self() {
+    return self;
+  }
 }

@@ -1,10 +1,7 @@
 package dev.starling.cluster.reporter;
 
-import dev.starling.cluster.messages.Timers;
-import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -12,68 +9,73 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
-import akka.cluster.typed.Cluster;
-import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.aeron.DataPlaneException;
-import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.churn.SilentLinkDetector;
-import dev.starling.cluster.lane.Lane;
-import dev.starling.cluster.lane.PreparedRun;
-import dev.starling.cluster.lane.ResumedLearner;
-import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
-import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.Timers;
 import dev.starling.cluster.messages.WholeMessages;
-import dev.starling.data.LoadProgress;
-import dev.starling.measure.NodeMemory;
-import dev.starling.run.RunAssembly;
-import dev.starling.run.RunDescription;
-import java.time.Duration;
-import java.util.BitSet;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
 
 /** The actor that hosts a node's {@link NodeProtocol} and its {@link LaneHost}. */
 public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
-  public static final ServiceKey<ReporterMessage> KEY = ServiceKey.create(ReporterMessage.class, "node-reporter");
+  public static final ServiceKey<ReporterMessage> KEY =
+      ServiceKey.create(ReporterMessage.class, "node-reporter");
 
   private final NodeContext node;
   private final LaneHost host;
   private final NodeProtocol protocol;
 
-  private NodeReporter(ActorContext<ReporterMessage> context, TimerScheduler<ReporterMessage> timers, NodeContext node) {
+  private NodeReporter(
+      ActorContext<ReporterMessage> context,
+      TimerScheduler<ReporterMessage> timers,
+      NodeContext node) {
     super(context);
     this.node = node;
     host = new LaneHost(context, timers, node);
-    protocol = new NodeProtocol(node.name(), context.getSelf(), host, MessageParts.of(context.getSystem()), Timers.of(context, RunTasks.Task::new), node.clock());
+    protocol =
+        new NodeProtocol(
+            node.name(),
+            context.getSelf(),
+            host,
+            MessageParts.of(context.getSystem()),
+            Timers.of(context, RunTasks.Task::new),
+            node.clock());
     context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
-    ActorRef<Receptionist.Listing> listings = context.messageAdapter(Receptionist.Listing.class, listing -> new RunTasks.Task(() -> host.exchange().meet(listing.getServiceInstances(KEY))));
+    ActorRef<Receptionist.Listing> listings =
+        context.messageAdapter(
+            Receptionist.Listing.class,
+            listing ->
+                new RunTasks.Task(() -> host.exchange().meet(listing.getServiceInstances(KEY))));
     context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
   }
 
   public static Behavior<ReporterMessage> create(NodeContext node) {
-    return WholeMessages.joined(Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeReporter(context, timers, node))));
+    return WholeMessages.joined(
+        Behaviors.setup(
+            context -> Behaviors.withTimers(timers -> new NodeReporter(context, timers, node))));
   }
 
   @Override
-  public Receive<ReporterMessage> createReceive() { return newReceiveBuilder().onAnyMessage(this::onMessage).build(); }
+  public Receive<ReporterMessage> createReceive() {
+    return newReceiveBuilder().onAnyMessage(this::onMessage).build();
+  }
 
   private Behavior<ReporterMessage> onMessage(ReporterMessage message) {
-    if (message instanceof RunTasks.Task task) { task.action().run();
-    } else if (message instanceof ReporterMessage.Recorded recorded) { host.onRecorded(recorded);
-    } else if (message instanceof ReporterMessage.LinkTraffic traffic) { host.onLinkTraffic(traffic);
-    } else if (message instanceof ReporterMessage.Advanced advanced) { host.onAdvanced(advanced);
-    } else if (message instanceof ReporterMessage.ReadLinks read) { host.exchange().answer(read);
-    } else if (message instanceof ReporterMessage.ReadModel read) { host.onReadModel(read);
-    } else if (message instanceof ReporterMessage.Leave leave) { onLeave(leave);
-    } else { protocol.receive(message); }
+    if (message instanceof RunTasks.Task task) {
+      task.action().run();
+    } else if (message instanceof ReporterMessage.Recorded recorded) {
+      host.onRecorded(recorded);
+    } else if (message instanceof ReporterMessage.LinkTraffic traffic) {
+      host.onLinkTraffic(traffic);
+    } else if (message instanceof ReporterMessage.Advanced advanced) {
+      host.onAdvanced(advanced);
+    } else if (message instanceof ReporterMessage.ReadLinks read) {
+      host.exchange().answer(read);
+    } else if (message instanceof ReporterMessage.ReadModel read) {
+      host.onReadModel(read);
+    } else if (message instanceof ReporterMessage.Leave leave) {
+      onLeave(leave);
+    } else {
+      protocol.receive(message);
+    }
     return this;
   }
 

@@ -1,20 +1,24 @@
 package dev.starling.cluster.reporter;
 
-import dev.starling.cluster.messages.ReporterMessage;
-import java.util.Arrays;
-import dev.starling.cluster.lane.ResumedLearner;
-import java.util.stream.Stream;
-import dev.starling.cluster.messages.CoordinatorMessage;
-import java.util.BitSet;
-import dev.starling.cluster.messages.RunBackup;
-import dev.starling.run.RunDescription;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.lane.LearnerChange;
-import org.agrona.concurrent.NanoClock;
-import java.util.List;
-import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodePlan;
-/** One node's progress through one run: works towards the latest plan. Used by the reporter's thread. */
+import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunBackup;
+import dev.starling.run.RunDescription;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * One node's progress through one run: works towards the latest plan. Used by the reporter's
+ * thread.
+ */
 final class NodeRun implements RunHost.Listener {
   private final RunDescription description;
   private final NodeProtocol protocol;
@@ -27,7 +31,10 @@ final class NodeRun implements RunHost.Listener {
   private List<NodeState.Failure> failure = List.of();
   private List<String> sites = List.of();
 
-  /** The latest plan, and the ones whose placement and live learners the host has; null before the first. */
+  /**
+   * The latest plan, and the ones whose placement and live learners the host has; null before the
+   * first.
+   */
   private NodePlan plan;
 
   private NodePlan connected;
@@ -43,19 +50,26 @@ final class NodeRun implements RunHost.Listener {
     this.protocol = protocol;
     this.host = host;
     this.clock = clock;
-    learners = new HostedLearners(description.id(), host, protocol.self(), clock, protocol::onChanged);
+    learners =
+        new HostedLearners(description.id(), host, protocol.self(), clock, protocol::onChanged);
   }
 
-  RunDescription description() { return description; }
+  RunDescription description() {
+    return description;
+  }
 
-  HostedLearners learners() { return learners; }
+  HostedLearners learners() {
+    return learners;
+  }
 
   void follow(NodePlan next, RunBackup backup) {
     if (end != null && next.repeatsResult()) {
       report(end);
     }
     MembershipEvents events = backup.membershipEvents();
-    tellResumed(learners.resumedAmong(Stream.concat(events.missing().stream(), events.unlisted().losses().stream())));
+    tellResumed(
+        learners.resumedAmong(
+            Stream.concat(events.missing().stream(), events.unlisted().losses().stream())));
     if (prepared.isEmpty() || hasStopped) {
       return;
     }
@@ -76,26 +90,35 @@ final class NodeRun implements RunHost.Listener {
   }
 
   private void connect() {
-    if (connected == null || !connected.routes().equals(plan.routes()) || !Arrays.equals(connected.nodeByLearner(), plan.nodeByLearner())) {
+    if (connected == null
+        || !connected.routes().equals(plan.routes())
+        || !Arrays.equals(connected.nodeByLearner(), plan.nodeByLearner())) {
       connected = plan;
       isConnected = false;
-      host.connect(plan.routes(), plan.nodeByLearner(), () -> {
-        isConnected = true;
-        protocol.onChanged();
-      });
+      host.connect(
+          plan.routes(),
+          plan.nodeByLearner(),
+          () -> {
+            isConnected = true;
+            protocol.onChanged();
+          });
     }
   }
 
-  /** Passes on what the lanes lack of the churn plan, also to learners that have just taken a slot. */
+  /**
+   * Passes on what the lanes lack of the churn plan, also to learners that have just taken a slot.
+   */
   void applyChurn() {
     if (!hasBegun || hasStopped) {
       return;
     }
     // The lanes start with the learners that are live at first.
     long[] first = description.churn().liveAtFirst(description.learners()).toLongArray();
-    boolean isNew = changed == null
-        ? !Arrays.equals(first, plan.live()) || !Arrays.equals(first, plan.known())
-        : !Arrays.equals(changed.live(), plan.live()) || !Arrays.equals(changed.known(), plan.known());
+    boolean isNew =
+        changed == null
+            ? !Arrays.equals(first, plan.live()) || !Arrays.equals(first, plan.known())
+            : !Arrays.equals(changed.live(), plan.live())
+                || !Arrays.equals(changed.known(), plan.known());
     List<LearnerChange> changes = learners.takeChurn(plan.churn());
     boolean hasOtherLearners = changed != null && !Arrays.equals(changed.hosted(), plan.hosted());
     changed = plan;
@@ -109,19 +132,35 @@ final class NodeRun implements RunHost.Listener {
     if (!hasStopped) {
       hasStopped = true;
       learners.cancelMoves();
-      host.stop(hasBegun && learners.hasUnfinished(BitSet.valueOf(plan.live())), ended -> {
-        end = ended;
-        report(ended);
-      });
+      host.stop(
+          hasBegun && learners.hasUnfinished(BitSet.valueOf(plan.live())),
+          ended -> {
+            end = ended;
+            report(ended);
+          });
     }
   }
 
   NodeState state(long sequence, ReporterMessage.Sync applied, boolean isLeaving) {
-    return new NodeState(protocol.self(), protocol.name(), sequence, applied.term(), applied.sequence(), localSamples, prepared, failure, hasBegun ? clock.nanoTime() - startNs : -1, isConnected, end != null, isLeaving, learners.list());
+    return new NodeState(
+        protocol.self(),
+        protocol.name(),
+        sequence,
+        applied.term(),
+        applied.sequence(),
+        localSamples,
+        prepared,
+        failure,
+        hasBegun ? clock.nanoTime() - startNs : -1,
+        isConnected,
+        end != null,
+        isLeaving,
+        learners.list());
   }
 
   void tellSites() {
-    CoordinatorMessage.SitesNamed named = new CoordinatorMessage.SitesNamed(description.id(), sites);
+    CoordinatorMessage.SitesNamed named =
+        new CoordinatorMessage.SitesNamed(description.id(), sites);
     if (named.isWorthSending()) {
       report(named);
     }
@@ -150,7 +189,9 @@ final class NodeRun implements RunHost.Listener {
   }
 
   @Override
-  public void onFinished(int learner) { learners.onFinished(learner); }
+  public void onFinished(int learner) {
+    learners.onFinished(learner);
+  }
 
   @Override
   public void onResumed(ResumedLearner back) {
@@ -171,5 +212,7 @@ final class NodeRun implements RunHost.Listener {
   }
 
   @Override
-  public void report(CoordinatorMessage message) { protocol.tell(message); }
+  public void report(CoordinatorMessage message) {
+    protocol.tell(message);
+  }
 }

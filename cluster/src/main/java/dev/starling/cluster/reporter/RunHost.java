@@ -1,23 +1,29 @@
 package dev.starling.cluster.reporter;
 
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.lane.LearnerChange;
+import dev.starling.cluster.lane.LearnerImage;
 import dev.starling.cluster.lane.ResumedLearner;
-import java.util.function.LongConsumer;
-import java.util.function.Consumer;
 import dev.starling.cluster.messages.CoordinatorMessage;
-import java.util.Optional;
-import java.util.BitSet;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.RunDescription;
-import dev.starling.cluster.lane.LearnerChange;
+import java.util.BitSet;
 import java.util.List;
-import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.messages.NodeState;
-import dev.starling.cluster.lane.LearnerImage;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
 /**
- * The data, streams and lanes of a node, as {@link NodeProtocol} sees them. No method blocks. Callbacks run later on the protocol's thread, and not after another run has been opened. Requests for one learner take effect in the order of the calls, and before a later {@link #stop}.
+ * The data, streams and lanes of a node, as {@link NodeProtocol} sees them. No method blocks.
+ * Callbacks run later on the protocol's thread, and not after another run has been opened. Requests
+ * for one learner take effect in the order of the calls, and before a later {@link #stop}.
  */
 public interface RunHost {
-  /** Discards the previous run, and loads the data, or counts the node's own if the learners are not divided yet. */
+  /**
+   * Discards the previous run, and loads the data, or counts the node's own if the learners are not
+   * divided yet.
+   */
   void open(RunDescription run, RunSecret secret, Listener listener);
 
   /** Opens the streams and sets the placement. A later call cancels {@code done}. */
@@ -26,7 +32,10 @@ public interface RunHost {
   /** Starts the clocks at this run time. Called once per run. */
   void begin(long elapsedNs);
 
-  /** Applies churn events to learners that have a slot, and sets the live and the reachable learners. */
+  /**
+   * Applies churn events to learners that have a slot, and sets the live and the reachable
+   * learners.
+   */
   void change(List<LearnerChange> changes, BitSet live, BitSet known);
 
   void loadRows(int learner, Runnable done);
@@ -51,6 +60,9 @@ public interface RunHost {
    * @param isUnfinished whether to write checkpoints, so that the run can be resumed
    */
   void stop(boolean isUnfinished, Consumer<CoordinatorMessage.NodeEnded> done);
+
+  /** Writes a line about the run into the node's log. */
+  void warn(String line);
 
   /** Leaves the cluster now. */
   void leave();

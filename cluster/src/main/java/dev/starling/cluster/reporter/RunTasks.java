@@ -19,7 +19,7 @@ final class RunTasks {
   private String runId = "";
 
   /** Counts the runs, because a resumed run keeps its id. */
- private int runs;
+  private int runs;
 
   /**
    * Creates the scheduler.
@@ -44,7 +44,7 @@ final class RunTasks {
   void reset(String nextRunId) {
     cancelTimed();
     runId = nextRunId;
- runs++;
+    runs++;
   }
 
   /** Cancels all delayed and periodic tasks. */
@@ -86,9 +86,15 @@ final class RunTasks {
     }
   }
 
-  private Task taskOf(int run, Runnable action) { return new Task(() -> { if (run == runs) { action.run(); } }); }
+  private Task taskOf(int run, Runnable action) {
+    return new Task(
+        () -> {
+          if (run == runs) {
+            action.run();
+          }
+        });
+  }
 
   /** A task; it never leaves the JVM. */
-  record Task(Runnable action)
-      implements ReporterMessage, NoSerializationVerificationNeeded {}
+  record Task(Runnable action) implements ReporterMessage, NoSerializationVerificationNeeded {}
 }

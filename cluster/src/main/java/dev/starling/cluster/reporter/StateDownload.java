@@ -2,12 +2,16 @@ package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.messages.ReporterMessage;
 import java.util.Optional;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
-import java.util.concurrent.TimeUnit;
-/** Fetches the state of a moving learner from its previous node, one part at a time. Used by one thread. */
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches the state of a moving learner from its previous node, one part at a time. Used by one
+ * thread.
+ */
 final class StateDownload {
   /** Small, so that heartbeats pass between two parts on a slow link. */
   static final int PART_BYTES = 1 << 17;
@@ -46,7 +50,10 @@ final class StateDownload {
     try {
       bytes = bytes == null ? new byte[part.totalBytes()] : bytes;
     } catch (OutOfMemoryError full) {
-      LOG.warn("learner {} moves without its state, whose {} bytes do not fit in the heap", part.learner(), part.totalBytes());
+      LOG.warn(
+          "learner {} moves without its state, whose {} bytes do not fit in the heap",
+          part.learner(),
+          part.totalBytes());
       return Optional.of(new byte[0]);
     }
     System.arraycopy(part.bytes(), 0, bytes, offset, part.bytes().length);

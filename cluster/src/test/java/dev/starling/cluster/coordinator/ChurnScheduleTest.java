@@ -1,23 +1,22 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.Set;
-import java.util.HashSet;
-import dev.starling.cluster.messages.NodePlan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.starling.cluster.lane.LearnerChange;
-import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.NodePlan;
 import dev.starling.run.ChurnEvent;
 import dev.starling.run.ChurnPlan;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ChurnScheduleTest {
- private final Set<Integer> seen = new HashSet<>();
+  private final Set<Integer> seen = new HashSet<>();
 
   @Test
   void shouldTellWhoComesAndWhoCanBeReached() {
@@ -53,8 +52,7 @@ class ChurnScheduleTest {
         .containsExactly(LearnerChange.coming(0, LearnerChange.Kind.AWAIT_MODEL, 1));
     assertThat(take(schedule, 4).changes())
         .as("the later of two events; the node adds the leave")
-        .containsExactly(
-            LearnerChange.coming(0, LearnerChange.Kind.AWAIT_MODEL, 2));
+        .containsExactly(LearnerChange.coming(0, LearnerChange.Kind.AWAIT_MODEL, 2));
   }
 
   @Test
@@ -63,7 +61,8 @@ class ChurnScheduleTest {
         schedule(0, leave(1, 0), leave(1, 1), leave(1, 2), join(2, 1), join(2, 0));
     take(schedule, 1);
     assertThat(take(schedule, 2).changes())
-        .containsExactlyInAnyOrder(LearnerChange.coming(1, LearnerChange.Kind.START, 1),
+        .containsExactlyInAnyOrder(
+            LearnerChange.coming(1, LearnerChange.Kind.START, 1),
             LearnerChange.coming(0, LearnerChange.Kind.AWAIT_MODEL, 1));
   }
 
@@ -101,9 +100,10 @@ class ChurnScheduleTest {
     take(schedule, lostSeconds);
     schedule.lose(2, lostSeconds);
     Change withoutSlot = take(schedule, 7);
-    
+
     assertThat(BitSet.valueOf(withoutSlot.live()).stream()).containsExactly(0, 1);
-    schedule.regain(2, 8); seen.clear();
+    schedule.regain(2, 8);
+    seen.clear();
     Change change = take(schedule, 8);
     assertThat(change.changes())
         .extracting(LearnerChange::learner, LearnerChange::kind)
@@ -119,7 +119,8 @@ class ChurnScheduleTest {
     take(schedule, lostSeconds);
     schedule.lose(0, lostSeconds);
     take(schedule, 7);
-    schedule.regain(0, 8); seen.clear();
+    schedule.regain(0, 8);
+    seen.clear();
     assertThat(take(schedule, 8).changes()).containsExactly(LearnerChange.leaving(0));
     assertThat(schedule.live().stream()).containsExactly(1, 2);
     assertThat(schedule.beginsAtOnce(0)).as("no recovery is awaited").isFalse();
@@ -129,11 +130,13 @@ class ChurnScheduleTest {
   void shouldRepeatTheChangesForANodeThatBeginsLate() {
     ChurnSchedule schedule = schedule(0, leave(1, 0), join(1, 2));
     take(schedule, 1);
+    schedule.lose(2, 1.5);
+    schedule.regain(2, 2);
     seen.clear();
     assertThat(take(schedule, 2).changes())
         .extracting(LearnerChange::learner, LearnerChange::kind)
         .containsExactly(
-            tuple(0, LearnerChange.Kind.LEAVE), tuple(2, LearnerChange.Kind.START));
+            tuple(0, LearnerChange.Kind.LEAVE), tuple(2, LearnerChange.Kind.AWAIT_MODEL));
   }
 
   private static ChurnSchedule schedule(double detectionSeconds, ChurnEvent... events) {
@@ -148,12 +151,17 @@ class ChurnScheduleTest {
     return ChurnEvent.of(seconds, learner, ChurnEvent.Kind.LEAVE);
   }
 
-  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Change(List<LearnerChange> changes, long[] live, long[] known) {}
 
   /** Returns what is new to a node that has applied the events in {@link #seen}. */
   private Change take(ChurnSchedule schedule, double nowSeconds) {
     schedule.advance(nowSeconds);
-    return new Change(schedule.latestOf(BitSet.valueOf(new long[] {0b111})).stream().filter(churn -> seen.add(churn.event())).map(NodePlan.Churn::change).toList(), schedule.live().toLongArray(), schedule.known().toLongArray());
+    return new Change(
+        schedule.latestOf(BitSet.valueOf(new long[] {0b111})).stream()
+            .filter(churn -> seen.add(churn.event()))
+            .map(NodePlan.Churn::change)
+            .toList(),
+        schedule.live().toLongArray(),
+        schedule.known().toLongArray());
   }
 }

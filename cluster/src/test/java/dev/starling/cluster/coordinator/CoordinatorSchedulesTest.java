@@ -1,32 +1,42 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.measure.LearnerScore;
-import dev.starling.cluster.messages.RunResult;
-import java.util.List;
-import java.util.stream.IntStream;
-import dev.starling.summary.RunEnd;
-import java.util.Random;
-import org.junit.jupiter.api.Test;
-import dev.starling.cluster.messages.RunEvent;
-import org.junit.jupiter.api.Tag;
-import java.util.Optional;
-import dev.starling.run.ChurnEvent;
-import java.util.function.BooleanSupplier;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunResult;
+import dev.starling.measure.LearnerScore;
+import dev.starling.run.ChurnEvent;
+import dev.starling.summary.RunEnd;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 /** Runs the coordinator and its nodes under random faults, in virtual time. */
 class CoordinatorSchedulesTest {
   private static final int QUICK_SCHEDULES = 200;
 
   @Test
-  void shouldEndEveryRunOnceWithOneHomePerLearnerAndNoModelLostNeedlessly() { check(0, QUICK_SCHEDULES); }
+  void shouldEndEveryRunOnceWithOneHomePerLearnerAndNoModelLostNeedlessly() {
+    check(0, QUICK_SCHEDULES);
+  }
 
   @Test
   @Tag("compute")
-  void shouldDoSoInAThousandSchedules() { check(QUICK_SCHEDULES, 1000); }
+  void shouldDoSoInAThousandSchedules() {
+    check(QUICK_SCHEDULES, 1000);
+  }
 
   private static void check(int firstSeed, int endSeed) {
     for (int seed = firstSeed; seed < endSeed; seed++) {
-      try { check(seed); } catch (AssertionError | RuntimeException fault) { throw new AssertionError("seed " + seed + ": " + fault, fault); }
+      try {
+        check(seed);
+      } catch (AssertionError | RuntimeException fault) {
+        throw new AssertionError("seed " + seed + ": " + fault, fault);
+      }
     }
   }
 
@@ -38,24 +48,35 @@ class CoordinatorSchedulesTest {
     cluster.members.forEach(node -> drawLoading(node, random));
     int learners = List.of(1, 2, 3, 7, 24).get(random.nextInt(5));
     boolean isTimed = random.nextBoolean();
-    List<ChurnEvent> churn = isTimed && learners > 2
-        ? List.of(ChurnEvent.speed(3, 0, 0.5), ChurnEvent.of(5, 1, ChurnEvent.Kind.LEAVE), ChurnEvent.of(10, 1, ChurnEvent.Kind.JOIN), ChurnEvent.of(12, 2, ChurnEvent.Kind.JOIN)) : List.of();
+    List<ChurnEvent> churn =
+        isTimed && learners > 2
+            ? List.of(
+                ChurnEvent.speed(3, 0, 0.5),
+                ChurnEvent.of(5, 1, ChurnEvent.Kind.LEAVE),
+                ChurnEvent.of(10, 1, ChurnEvent.Kind.JOIN),
+                ChurnEvent.of(12, 2, ChurnEvent.Kind.JOIN))
+            : List.of();
     cluster.submit(VirtualNodes.describe(learners, isTimed ? 0 : 30, isTimed ? 30 : 0, churn));
     for (int faults = random.nextInt(12); faults > 0; faults--) {
       // Faults come in bursts, and at the borders of the phases.
-      BooleanSupplier isDue = switch (random.nextInt(12)) {
-        case 0 -> () -> cluster.members.stream().anyMatch(VirtualNode::hasStopped);
-        case 1, 2 -> () -> cluster.members.stream().anyMatch(node -> !node.slots.isEmpty());
-        case 3, 4, 5 -> () -> cluster.members.stream().anyMatch(node -> node.isRunning);
-        default -> () -> true;
-      };
+      BooleanSupplier isDue =
+          switch (random.nextInt(12)) {
+            case 0 -> () -> cluster.members.stream().anyMatch(VirtualNode::hasStopped);
+            case 1, 2 -> () -> cluster.members.stream().anyMatch(node -> !node.slots.isEmpty());
+            case 3, 4, 5 -> () -> cluster.members.stream().anyMatch(node -> node.isRunning);
+            default -> () -> true;
+          };
       cluster.await(() -> isDue.getAsBoolean() || cluster.hasEnded());
-      if (!cluster.network.runUntil(cluster::hasEnded, random.nextDouble(random.nextBoolean() ? 1 : 10))) { inject(cluster, random); }
+      if (!cluster.network.runUntil(
+          cluster::hasEnded, random.nextDouble(random.nextBoolean() ? 1 : 10))) {
+        inject(cluster, random);
+      }
     }
     if (cluster.awaitEnd() instanceof RunEvent.Finished finished) {
       checkLearners(cluster, finished.result(), !churn.isEmpty());
     } else {
-      assertThat(cluster.awaitEnd()).isEqualTo(new RunEvent.Failed("every node that had a learner has gone"));
+      assertThat(cluster.awaitEnd())
+          .isEqualTo(new RunEvent.Failed("every node that had a learner has gone"));
       assertThat(cluster.lostWithNode).hasSize(learners);
     }
     cluster.restartCoordinator();
@@ -83,13 +104,21 @@ class CoordinatorSchedulesTest {
   private static void checkLearners(VirtualNodes cluster, RunResult result, boolean hasChurn) {
     List<Integer> scored = result.test().stream().map(LearnerScore::learner).toList();
     assertThat(scored).doesNotHaveDuplicates();
-    if (result.end() == RunEnd.UPDATES) { assertThat(result.test()).allMatch(score -> score.updates() == 30); }
+    if (result.end() == RunEnd.UPDATES) {
+      assertThat(result.test()).allMatch(score -> score.updates() == 30);
+    }
     for (int learner : IntStream.range(0, result.nodeByLearner().length).toArray()) {
-      if (!cluster.lostWithNode.contains(learner)) { assertThat(scored).contains(learner); }
+      if (!cluster.lostWithNode.contains(learner)) {
+        assertThat(scored).contains(learner);
+      }
       for (VirtualNode node : cluster.staying()) {
         boolean isHome = result.hostOf(learner).equals(Optional.of(node.name + ":25520"));
-        assertThat(node.slots.containsKey(learner)).as("learner %d on %s", learner, node.name).isEqualTo(isHome);
-        if (isHome) { assertThat(node.slots.get(learner).speed).isEqualTo(hasChurn && learner == 0 ? 0.5 : 1); }
+        assertThat(node.slots.containsKey(learner))
+            .as("learner %d on %s", learner, node.name)
+            .isEqualTo(isHome);
+        if (isHome) {
+          assertThat(node.slots.get(learner).speed).isEqualTo(hasChurn && learner == 0 ? 0.5 : 1);
+        }
       }
     }
   }

@@ -1,23 +1,25 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.summary.RunEnd;
-import dev.starling.cluster.lane.ModelOrigin;
-import dev.starling.cluster.churn.LearnerLoss;
-import dev.starling.run.ChurnEvent;
-import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.cluster.messages.RunResult;
-import java.util.List;
-import dev.starling.cluster.messages.CoordinatorMessage;
-import org.junit.jupiter.api.Test;
-import java.util.ArrayList;
-import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.NodeState;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.starling.summary.NodeDeparture;
-import dev.starling.cluster.messages.RunEvent;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.starling.cluster.aeron.Route;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.churn.LearnerLoss;
+import dev.starling.cluster.lane.ModelOrigin;
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunResult;
+import dev.starling.run.ChurnEvent;
+import dev.starling.summary.NodeDeparture;
+import dev.starling.summary.RunEnd;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** One scripted case of each kind of fault, on three nodes in virtual time. */
 class RunCoordinatorTest {
   private final VirtualNodes cluster = new VirtualNodes(64, 3);
@@ -27,7 +29,8 @@ class RunCoordinatorTest {
 
   @Test
   void shouldNotReplayTheChurnPlanAfterAFailover() {
-    train(3, ChurnEvent.of(5, 1, ChurnEvent.Kind.LEAVE), ChurnEvent.of(10, 1, ChurnEvent.Kind.JOIN));
+    train(
+        3, ChurnEvent.of(5, 1, ChurnEvent.Kind.LEAVE), ChurnEvent.of(10, 1, ChurnEvent.Kind.JOIN));
     cluster.kill(first);
 
     assertThat(cluster.awaitResult().test().get(1).updates()).isEqualTo(50);
@@ -44,13 +47,25 @@ class RunCoordinatorTest {
     }
 
     RunResult result = cluster.awaitResult();
-    assertThat(result.membershipEvents().returns()).hasSize(3).allMatch(back -> back.back().origin() == ModelOrigin.HANDED_OVER);
-    assertThat(result.membershipEvents().departures()).extracting(NodeDeparture::node).containsExactly("n1", "n2", "n3");
+    assertThat(result.membershipEvents().returns())
+        .hasSize(3)
+        .allMatch(back -> back.back().origin() == ModelOrigin.HANDED_OVER);
+    assertThat(result.membershipEvents().departures())
+        .extracting(NodeDeparture::node)
+        .containsExactly("n1", "n2", "n3");
     assertThat(cluster.members.get(0).slots.get(0).speed).isEqualTo(0.5);
+    assertThat(cluster.members.get(0).slots.get(0).hasAllSteps).isTrue();
+    assertThat(first.warnings).isEmpty();
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {NodeState.class, ReporterMessage.Sync.class, CoordinatorMessage.NodeEnded.class, RunEvent.Finished.class})
+  @ValueSource(
+      classes = {
+        NodeState.class,
+        ReporterMessage.Sync.class,
+        CoordinatorMessage.NodeEnded.class,
+        RunEvent.Finished.class
+      })
   void shouldEndAlthoughAllMessagesOfOneKindAreLostForAWhile(Class<?> kind) {
     cluster.submit(VirtualNodes.describe(3, 10, 0, List.of()));
     network.run(5);
@@ -108,8 +123,13 @@ class RunCoordinatorTest {
     cluster.request(new CoordinatorMessage.EndRun("run"));
 
     assertThat(cluster.awaitResult().end()).isEqualTo(RunEnd.STOPPED);
-    assertThat(cluster.awaitResult().membershipEvents().missing()).hasSize(1).noneMatch(LearnerLoss::isHandedOver);
-    assertThat(cluster.events).filteredOn(RunEvent.Departed.class::isInstance).extracting(event -> ((RunEvent.Departed) event).text()).containsExactly("node n1 was lost; 1 learner affected");
+    assertThat(cluster.awaitResult().membershipEvents().missing())
+        .hasSize(1)
+        .noneMatch(LearnerLoss::isHandedOver);
+    assertThat(cluster.events)
+        .filteredOn(RunEvent.Departed.class::isInstance)
+        .extracting(event -> ((RunEvent.Departed) event).text())
+        .containsExactly("node n1 was lost; 1 learner affected");
   }
 
   @Test
@@ -121,7 +141,9 @@ class RunCoordinatorTest {
     network.run(10);
     cluster.restartCoordinator();
 
-    assertThat(cluster.awaitResult().membershipEvents().departures()).extracting(NodeDeparture::cause).containsExactly("failed");
+    assertThat(cluster.awaitResult().membershipEvents().departures())
+        .extracting(NodeDeparture::cause)
+        .containsExactly("failed");
     assertThat(first.everRouted).containsExactlyInAnyOrder("n1", "n2", "n3", "n5");
   }
 
@@ -145,11 +167,64 @@ class RunCoordinatorTest {
     cluster.request(new CoordinatorMessage.StopNodes(""));
     network.run(seconds);
     cluster.restartCoordinator();
-    List<Object> sent = new ArrayList<>();
-    network.drops = message -> !sent.add(message);
+    List<Object> sent = recordMessages();
     network.run(20);
 
     assertThat(sent).filteredOn(new ReporterMessage.Leave(true)::equals).hasSize(3);
+  }
+
+  @Test
+  void shouldNotShutDownAfterAFailoverWithoutARequest() {
+    List<Object> sent = recordMessages();
+    train(3);
+    cluster.restartCoordinator();
+    cluster.awaitResult();
+    cluster.assertEndsOnce();
+
+    assertThat(sent).noneMatch(ReporterMessage.Leave.class::isInstance);
+  }
+
+  @Test
+  void shouldExchangeOneSyncWithoutTheDescriptionAndOneStatePerNodeAndSecond() {
+    train(3);
+    network.run(0.5);
+    List<Object> sent = recordMessages();
+    network.run(10);
+
+    assertThat(sent)
+        .hasSize(60)
+        .filteredOn(ReporterMessage.Sync.class::isInstance)
+        .hasSize(30)
+        .allMatch(sync -> ((ReporterMessage.Sync) sync).run().isEmpty());
+  }
+
+  @Test
+  void shouldRestartALearnerWhoseNodeHearsOfItsLeaveOnlyWithItsJoin() {
+    train(
+        3, ChurnEvent.of(25, 1, ChurnEvent.Kind.LEAVE), ChurnEvent.of(26, 1, ChurnEvent.Kind.JOIN));
+    network.drops = ReporterMessage.Sync.class::isInstance;
+    network.run(10);
+    network.drops = message -> false;
+    network.run(3);
+
+    assertThat(second.slots.get(1).updates).isBetween(1L, 3L);
+  }
+
+  @Test
+  void shouldStartNoLearnerAfterTheStop() {
+    train(3);
+    first.rowSeconds = 45;
+    cluster.kill(second);
+    cluster.awaitResult();
+    cluster.assertEndsOnce();
+
+    assertThat(first.slots).containsOnlyKeys(0);
+  }
+
+  private List<Object> recordMessages() {
+    List<Object> sent = new ArrayList<>();
+    network.drops = message -> !sent.add(message);
+    return sent;
   }
 
   /** Runs the first third of a run of 60 s. */

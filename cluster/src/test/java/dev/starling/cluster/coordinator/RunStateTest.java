@@ -1,20 +1,16 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.List;
-import java.util.Arrays;
-import dev.starling.cluster.messages.NodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import akka.actor.Address;
 import akka.actor.testkit.typed.javadsl.TestInbox;
-import akka.actor.typed.ActorRef;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.MembershipLog;
-import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
+import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
@@ -25,8 +21,8 @@ import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.NodeReport;
-import java.util.BitSet;
-import java.util.Set;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +39,7 @@ class RunStateTest {
   private final TestInbox<ReporterMessage> inbox = TestInbox.create("first");
   private final RunNode first = node(run, inbox, 1);
   private final RunNode second = node("second", 2);
+  private long states;
 
   @BeforeEach
   void begin() {
@@ -80,12 +77,13 @@ class RunStateTest {
 
   @Test
   void shouldRememberAsWhoALearnerLivedAlsoAfterTwoChangesOfCoordinator() {
-for (int life = 1; life <= 4; life++) { run.release(2, life); run.learnerSlot(2, second, life); }
- run.learnerSlots().noteLife(2, 4);
+    for (int life = 1; life <= 4; life++) {
+      run.release(2, life);
+      run.learnerSlot(2, second, life);
+    }
+    run.learnerSlots().noteLife(2, 4);
     RunState next = follow(follow(run));
-    assertThat(next.churn().incarnations()[2])
-        .as("never again as who it was")
-        .isGreaterThan(4);
+    assertThat(next.churn().incarnations()[2]).as("never again as who it was").isGreaterThan(4);
     RunNode home = node(next, "third", 3);
     next.learnerSlot(2, home, 7);
     next.remove(home, 8);
@@ -129,10 +127,6 @@ for (int life = 1; life <= 4; life++) { run.release(2, life); run.learnerSlot(2,
         .isZero();
   }
 
-
-
-
-
   /** The run as the coordinator that follows has it. */
   private RunState follow(RunState before) {
     RunState next =
@@ -175,11 +169,26 @@ for (int life = 1; life <= 4; life++) { run.release(2, life); run.learnerSlot(2,
         .build();
   }
 
-  private long states;
-
   private boolean finish(RunNode node, int... learners) {
-    List<NodeState.Held> held = Arrays.stream(learners).mapToObj(id -> new NodeState.Held(id, 0, NodeState.Status.FINISHED, 100)).toList();
-    node.accept(new NodeState(node.reporter(), node.name(), ++states, 1, 1, -1, List.of(), List.of(), 0, true, false, false, held));
+    List<NodeState.Held> held =
+        Arrays.stream(learners)
+            .mapToObj(id -> new NodeState.Held(id, 0, NodeState.Status.FINISHED, 100))
+            .toList();
+    node.accept(
+        new NodeState(
+            node.reporter(),
+            node.name(),
+            ++states,
+            1,
+            1,
+            -1,
+            List.of(),
+            List.of(),
+            0,
+            true,
+            false,
+            false,
+            held));
     return run.haveAllFinished(state -> true);
   }
 }

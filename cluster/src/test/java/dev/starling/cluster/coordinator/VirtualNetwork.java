@@ -1,16 +1,16 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.SplittableRandom;
-import java.util.function.Predicate;
-import java.util.PriorityQueue;
-import java.util.Random;
+import akka.actor.ActorPath;
+import akka.actor.Address;
+import akka.actor.RootActorPath;
 import akka.actor.typed.ActorRef;
 import java.util.Comparator;
-import java.util.function.Consumer;
-import akka.actor.Address;
+import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import akka.actor.ActorPath;
-import akka.actor.RootActorPath;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Virtual time, and messages that may be lost, late and out of order. */
 final class VirtualNetwork {
@@ -21,25 +21,39 @@ final class VirtualNetwork {
   double lateRate;
   Predicate<Object> drops = message -> false;
 
-  private final PriorityQueue<Event> events = new PriorityQueue<>(Comparator.comparingLong(Event::atNs).thenComparingLong(Event::order));
+  private final PriorityQueue<Event> events =
+      new PriorityQueue<>(Comparator.comparingLong(Event::atNs).thenComparingLong(Event::order));
   private long nowNs;
   private long scheduled;
 
-  VirtualNetwork(long seed) { random = new Random(new SplittableRandom(seed).nextLong()); }
+  VirtualNetwork(long seed) {
+    random = new Random(new SplittableRandom(seed).nextLong());
+  }
 
-  long nowNs() { return nowNs; }
+  long nowNs() {
+    return nowNs;
+  }
 
-  double seconds() { return nowNs / 1e9; }
+  double seconds() {
+    return nowNs / 1e9;
+  }
 
-  void after(double seconds, Runnable action) { events.add(new Event(nowNs + 1 + (long) (seconds * 1e9), scheduled++, action)); }
+  void after(double seconds, Runnable action) {
+    events.add(new Event(nowNs + 1 + (long) (seconds * 1e9), scheduled++, action));
+  }
 
-  void run(double seconds) { runUntil(() -> false, seconds); }
+  void run(double seconds) {
+    runUntil(() -> false, seconds);
+  }
 
   /** Returns whether the condition came true within so many seconds. */
   boolean runUntil(BooleanSupplier condition, double seconds) {
     long endNs = nowNs + (long) (seconds * 1e9);
     while (!condition.getAsBoolean()) {
-      if (events.isEmpty() || events.peek().atNs > endNs) { nowNs = endNs; return false; }
+      if (events.isEmpty() || events.peek().atNs > endNs) {
+        nowNs = endNs;
+        return false;
+      }
       Event next = events.remove();
       nowNs = next.atNs;
       next.action.run();
@@ -47,7 +61,9 @@ final class VirtualNetwork {
     return true;
   }
 
-  static Address addressOf(String host) { return new Address("akka", "starling", host, 25520); }
+  static Address addressOf(String host) {
+    return new Address("akka", "starling", host, 25520);
+  }
 
   <M> ActorRef<M> actor(String host, Consumer<M> receiver) {
     ActorPath path = new RootActorPath(addressOf(host), "/").child("actor-" + scheduled++);
@@ -57,22 +73,32 @@ final class VirtualNetwork {
       @Override
       public void tell(M message) {
         if (!drops.test(message) && random.nextDouble() >= lossRate) {
-          after(random.nextDouble() < lateRate ? random.nextDouble(12) : 0.002, () -> receiver.accept(message));
+          after(
+              random.nextDouble() < lateRate ? random.nextDouble(12) : 0.002,
+              () -> receiver.accept(message));
         }
       }
 
       @Override
-      public <U extends M> ActorRef<U> narrow() { return unsafeUpcast(); }
+      public <U extends M> ActorRef<U> narrow() {
+        return unsafeUpcast();
+      }
 
       @Override
       @SuppressWarnings("unchecked")
-      public <U> ActorRef<U> unsafeUpcast() { return (ActorRef<U>) this; }
+      public <U> ActorRef<U> unsafeUpcast() {
+        return (ActorRef<U>) this;
+      }
 
       @Override
-      public ActorPath path() { return path; }
+      public ActorPath path() {
+        return path;
+      }
 
       @Override
-      public int compareTo(ActorRef<?> other) { return path.compareTo(other.path()); }
+      public int compareTo(ActorRef<?> other) {
+        return path.compareTo(other.path());
+      }
     };
   }
 }

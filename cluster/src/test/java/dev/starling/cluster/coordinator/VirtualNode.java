@@ -1,48 +1,57 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.reporter.RunHost;
-import java.util.Set;
-import java.util.Map;
-import dev.starling.cluster.lane.ModelOrigin;
-import dev.starling.measure.ConsensusMoments;
-import dev.starling.cluster.messages.MessageParts;
-import dev.starling.cluster.messages.ReporterMessage;
-import java.util.TreeMap;
-import java.util.List;
-import dev.starling.cluster.messages.CoordinatorMessage;
-import dev.starling.cluster.seal.RunSecret;
-import java.util.function.LongConsumer;
-import java.util.BitSet;
-import dev.starling.cluster.measure.NodeStrength;
-import dev.starling.cluster.messages.NodeState;
-import dev.starling.measure.LearnerScore;
-import dev.starling.measure.CounterTotals;
-import java.util.Random;
-import akka.actor.typed.ActorRef;
-import dev.starling.measure.CounterSnapshot;
-import java.util.function.Consumer;
-import dev.starling.cluster.lane.LearnerImage;
-import dev.starling.run.RunDescription;
-import dev.starling.cluster.lane.LearnerChange;
-import dev.starling.cluster.lane.ResumedLearner;
-import java.util.HashSet;
-import dev.starling.measure.NodeReport;
-import dev.starling.cluster.reporter.NodeProtocol;
-import java.util.Arrays;
-import dev.starling.measure.LearnerGauges;
-import java.util.Optional;
-import dev.starling.cluster.aeron.Route;
 import static org.assertj.core.api.Assertions.assertThat;
-/** The real {@link NodeProtocol} over lanes that only count updates. The lanes check what is asked of them. */
+
+import akka.actor.typed.ActorRef;
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.lane.LearnerChange;
+import dev.starling.cluster.lane.LearnerImage;
+import dev.starling.cluster.lane.ModelOrigin;
+import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.cluster.measure.NodeStrength;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.MessageParts;
+import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.reporter.NodeProtocol;
+import dev.starling.cluster.reporter.RunHost;
+import dev.starling.cluster.seal.RunSecret;
+import dev.starling.measure.ConsensusMoments;
+import dev.starling.measure.CounterSnapshot;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LearnerGauges;
+import dev.starling.measure.LearnerScore;
+import dev.starling.measure.NodeReport;
+import dev.starling.run.RunDescription;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * The real {@link NodeProtocol} over lanes that only count updates. The lanes check what is asked
+ * of them.
+ */
 final class VirtualNode implements RunHost {
   /** More than one part. Its content is checked on arrival. */
   private static final byte[] STATE = new byte[140_000];
 
-  static { new Random(64).nextBytes(STATE); }
+  static {
+    new Random(64).nextBytes(STATE);
+  }
 
   static final class Slot {
     long updates;
     boolean isPresent;
+    boolean hasAllSteps;
     double speed = 1;
   }
 
@@ -52,6 +61,9 @@ final class VirtualNode implements RunHost {
   final ActorRef<ReporterMessage> reporter;
   final Map<Integer, Slot> slots = new TreeMap<>();
   final Set<Integer> everSaved = new HashSet<>();
+  final List<String> warnings = new ArrayList<>();
+  NodeStrength strength = NodeStrength.UNKNOWN;
+  int maxLearners = Integer.MAX_VALUE;
   Route route;
   double loadSeconds = 0.1;
   double rowSeconds;
@@ -60,6 +72,7 @@ final class VirtualNode implements RunHost {
   boolean isReachable = true;
   double leavingSeconds = Double.NaN;
   boolean isRunning;
+  List<String> firstPlacement;
   final Set<String> everRouted = new HashSet<>();
 
   private final VirtualNodes cluster;
@@ -69,7 +82,7 @@ final class VirtualNode implements RunHost {
   private boolean isLoaded;
   private boolean hasStopped;
   private int connections;
-  private int[] placement;
+  private List<String> placement;
   private double startSeconds;
 
   VirtualNode(String name, VirtualNodes cluster) {
@@ -79,25 +92,63 @@ final class VirtualNode implements RunHost {
     joinedSeconds = network.seconds();
     route = new Route(name, "127.0.0.1", name, 1, 1, 1, 64L << 30);
     reporter = network.actor(name, this::receive);
-    protocol = new NodeProtocol(name, reporter, this, MessageParts.NONE, (delay, task) -> whileAlive(delay.toNanos() / 1e9, task), network::nowNs);
+    protocol =
+        new NodeProtocol(
+            name,
+            reporter,
+            this,
+            MessageParts.NONE,
+            (delay, task) -> whileAlive(delay.toNanos() / 1e9, task),
+            network::nowNs);
   }
 
-  private void receive(ReporterMessage message) { if (isAlive && isReachable) { protocol.receive(message); } }
+  private void receive(ReporterMessage message) {
+    if (isAlive && isReachable) {
+      protocol.receive(message);
+    }
+  }
 
-  private void whileAlive(double seconds, Runnable task) { network.after(seconds, () -> { if (isAlive) { task.run(); } }); }
+  private void whileAlive(double seconds, Runnable task) {
+    network.after(
+        seconds,
+        () -> {
+          if (isAlive) {
+            task.run();
+          }
+        });
+  }
 
   private void later(double seconds, Runnable task) {
     Listener ofRun = listener;
-    whileAlive(seconds, () -> { if (ofRun.equals(listener)) { task.run(); } });
+    whileAlive(
+        seconds,
+        () -> {
+          if (ofRun.equals(listener)) {
+            task.run();
+          }
+        });
   }
 
-  boolean isStaying() { return isAlive && Double.isNaN(leavingSeconds); }
+  boolean isStaying() {
+    return isAlive && Double.isNaN(leavingSeconds);
+  }
 
-  boolean knowsRun() { return run != null; }
+  boolean isConnecting() {
+    return connections > 0 && !isRunning;
+  }
 
-  boolean hasStopped() { return hasStopped; }
+  boolean knowsRun() {
+    return run != null;
+  }
 
-  void askToLeave() { leavingSeconds = network.seconds(); protocol.leave(); }
+  boolean hasStopped() {
+    return hasStopped;
+  }
+
+  void askToLeave() {
+    leavingSeconds = network.seconds();
+    protocol.leave();
+  }
 
   @Override
   public void open(RunDescription description, RunSecret secret, Listener next) {
@@ -108,35 +159,59 @@ final class VirtualNode implements RunHost {
     isLoaded = false;
     isRunning = false;
     hasStopped = false;
-    later(loadSeconds, () -> { isLoaded = true; listener.onPrepared(new NodeState.Prepared(route, NodeStrength.UNKNOWN, List.of()), sites); });
+    later(
+        loadSeconds,
+        () -> {
+          isLoaded = true;
+          listener.onPrepared(new NodeState.Prepared(route, strength, List.of()), sites);
+        });
     later(1, this::tick);
   }
 
   private void tick() {
-    if (hasStopped) { return; }
+    if (hasStopped) {
+      return;
+    }
     later(1, this::tick);
-    if (!isLoaded) { listener.report(new CoordinatorMessage.NodeLoading(run.id(), name, 0)); }
+    if (!isLoaded) {
+      listener.report(new CoordinatorMessage.NodeLoading(run.id(), name, 0));
+    }
     long limit = run.limits().updates() == 0 ? Long.MAX_VALUE : run.limits().updates();
-    slots.forEach((learner, slot) -> {
-      if (isRunning && slot.isPresent) {
-        slot.updates = Math.min(limit, slot.updates + 1);
-        if (slot.updates == limit) { listener.onFinished(learner); }
-      }
-    });
+    slots.forEach(
+        (learner, slot) -> {
+          if (isRunning && slot.isPresent) {
+            slot.updates = Math.min(limit, slot.updates + 1);
+            if (slot.updates == limit) {
+              listener.onFinished(learner);
+            }
+          }
+        });
   }
 
   @Override
   public void connect(List<Route> routes, int[] nodeByLearner, Runnable done) {
     int connection = ++connections;
-    placement = nodeByLearner;
+    placement =
+        Arrays.stream(nodeByLearner)
+            .mapToObj(index -> index < 0 ? "" : routes.get(index).node())
+            .toList();
     routes.forEach(each -> everRouted.add(each.node()));
-    later(0.3, () -> { if (connection == connections) { done.run(); } });
+    later(
+        0.3,
+        () -> {
+          if (connection == connections) {
+            done.run();
+          }
+        });
   }
 
   @Override
   public void begin(long elapsedNs) {
     assertThat(isRunning || hasStopped).as("%s begins twice", name).isFalse();
-    if (elapsedNs == 0) { assertThat(placement).as("the placement at the start").doesNotContain(-1); }
+    if (elapsedNs == 0) {
+      assertThat(placement).as("the placement at the start").doesNotContain("");
+    }
+    firstPlacement = placement;
     isRunning = true;
     startSeconds = network.seconds() - elapsedNs / 1e9;
   }
@@ -145,10 +220,14 @@ final class VirtualNode implements RunHost {
   public void change(List<LearnerChange> changes, BitSet live, BitSet known) {
     for (LearnerChange change : changes) {
       Slot slot = slots.get(change.learner());
+      assertThat(slot).as("the slot for %s", change).isNotNull();
       switch (change.kind()) {
         case START, AWAIT_MODEL -> slot.isPresent = true;
         case SPEED -> slot.speed = change.speed();
-        case LEAVE -> { slot.isPresent = false; slot.updates = 0; }
+        case LEAVE -> {
+          slot.isPresent = false;
+          slot.updates = 0;
+        }
       }
     }
   }
@@ -156,47 +235,103 @@ final class VirtualNode implements RunHost {
   @Override
   public void loadRows(int learner, Runnable done) {
     assertThat(isLoaded).as("%s gets a learner before its data", name).isTrue();
-    later(rowSeconds, done);
+    later(
+        rowSeconds,
+        slots.size() < maxLearners
+            ? done
+            : () ->
+                listener.onFailed(
+                    new NodeState.Failure("node " + name + ": too little heap", false)));
   }
 
   @Override
-  public void start(int learner, int incarnation, Optional<LearnerImage> earlier, LongConsumer done) {
+  public void start(
+      int learner, int incarnation, Optional<LearnerImage> earlier, LongConsumer done) {
     assertThat(hasStopped).as("learner %d starts after the stop", learner).isFalse();
     boolean hasState = earlier.filter(image -> image.bytes().length > 0).isPresent();
     Slot slot = new Slot();
     slot.isPresent = run.churn().liveAtFirst(run.learners()).get(learner);
     assertThat(slots.put(learner, slot)).as("a second slot").isNull();
+    slot.hasAllSteps = earlier.map(LearnerImage::hasAllSteps).orElse(true);
     if (earlier.isPresent()) {
-      assertThat(hasState ? Arrays.equals(earlier.get().bytes(), STATE) : cluster.lostWithNode.contains(learner)).as("learner %d keeps its model on %s at %s s", learner, name, network.seconds()).isTrue();
-      assertThat(cluster.incarnations.add(run.id() + "/" + learner + "/" + incarnation)).as("a new incarnation").isTrue();
+      assertThat(!slot.hasAllSteps || cluster.unclaimedBudgets.remove(learner))
+          .as("learner %d gets its privacy budget only once", learner)
+          .isTrue();
+      assertThat(
+              hasState
+                  ? Arrays.equals(earlier.get().bytes(), STATE)
+                  : cluster.lostWithNode.contains(learner))
+          .as("learner %d keeps its model on %s at %s s", learner, name, network.seconds())
+          .isTrue();
+      assertThat(cluster.incarnations.add(run.id() + "/" + learner + "/" + incarnation))
+          .as("a new incarnation")
+          .isTrue();
       slot.updates = earlier.get().updates();
-      later(0.01, () -> listener.onResumed(new ResumedLearner(learner, incarnation, slot.updates, hasState ? ModelOrigin.CHECKPOINT : ModelOrigin.PUSH, ResumedLearner.NOBODY, 1)));
+      later(
+          0.01,
+          () ->
+              listener.onResumed(
+                  new ResumedLearner(
+                      learner,
+                      incarnation,
+                      slot.updates,
+                      hasState ? ModelOrigin.CHECKPOINT : ModelOrigin.PUSH,
+                      ResumedLearner.NOBODY,
+                      1)));
     }
     later(0.05, () -> done.accept(slot.updates));
   }
 
   @Override
   public void save(int learner, Consumer<LearnerImage> done) {
-    long updates = slots.remove(learner).updates;
+    Slot slot = slots.remove(learner);
+    if (slot.hasAllSteps) {
+      cluster.unclaimedBudgets.add(learner);
+    }
     everSaved.add(learner);
     cluster.lostWithNode.remove(learner);
-    later(0.2, () -> done.accept(new LearnerImage(updates, STATE)));
+    later(0.2, () -> done.accept(new LearnerImage(slot.updates, slot.hasAllSteps, STATE)));
   }
 
   @Override
-  public void discard(int learner) { slots.remove(learner); }
+  public void discard(int learner) {
+    slots.remove(learner);
+  }
 
   @Override
   public void stop(boolean isUnfinished, Consumer<CoordinatorMessage.NodeEnded> done) {
     hasStopped = true;
     if (isRunning) {
       isRunning = false;
-      List<LearnerScore> scores = slots.entrySet().stream().filter(slot -> slot.getValue().isPresent).map(slot -> new LearnerScore(slot.getKey(), slot.getValue().updates, 1, 1, false)).toList();
-      NodeReport report = NodeReport.builder(run.id(), name, CounterSnapshot.ofLanes(network.seconds() - startSeconds, CounterTotals.none(), false), LearnerGauges.NONE).laneBusy(new double[1]).build();
-      later(2, () -> done.accept(new CoordinatorMessage.NodeEnded(report, scores, scores, ConsensusMoments.NONE)));
+      List<LearnerScore> scores =
+          slots.entrySet().stream()
+              .filter(slot -> slot.getValue().isPresent)
+              .map(slot -> new LearnerScore(slot.getKey(), slot.getValue().updates, 1, 1, false))
+              .toList();
+      NodeReport report =
+          NodeReport.builder(
+                  run.id(),
+                  name,
+                  CounterSnapshot.ofLanes(
+                      network.seconds() - startSeconds, CounterTotals.none(), false),
+                  LearnerGauges.NONE)
+              .laneBusy(new double[1])
+              .build();
+      later(
+          2,
+          () ->
+              done.accept(
+                  new CoordinatorMessage.NodeEnded(report, scores, scores, ConsensusMoments.NONE)));
     }
   }
 
   @Override
-  public void leave() { cluster.onLeft(this); }
+  public void leave() {
+    cluster.onLeft(this);
+  }
+
+  @Override
+  public void warn(String line) {
+    warnings.add(line);
+  }
 }

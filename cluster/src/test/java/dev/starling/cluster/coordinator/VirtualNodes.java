@@ -1,35 +1,39 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.function.Predicate;
-import java.util.Set;
-import java.util.Map;
-import java.util.HashMap;
-import dev.starling.cluster.messages.MessageParts;
-import dev.starling.run.ChurnEvent;
-import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.cluster.messages.RunResult;
-import java.util.List;
-import dev.starling.cluster.messages.CoordinatorMessage;
-import dev.starling.cluster.seal.RunSecret;
-import java.util.ArrayList;
-import dev.starling.run.ChurnPlan;
-import dev.starling.cluster.node.TestRun;
-import dev.starling.run.RunDescriptionBuilder;
-import akka.actor.typed.ActorRef;
-import java.util.function.Consumer;
-import dev.starling.cluster.membership.Membership;
-import java.util.LinkedHashSet;
-import dev.starling.run.RunDescription;
-import java.util.stream.IntStream;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.messages.RunEvent;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorRef;
+import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.membership.Membership;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.MessageParts;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunResult;
+import dev.starling.cluster.node.TestRun;
+import dev.starling.cluster.seal.RunSecret;
+import dev.starling.run.ChurnEvent;
+import dev.starling.run.ChurnPlan;
+import dev.starling.run.RunDescription;
+import dev.starling.run.RunDescriptionBuilder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.helpers.NOPLogger;
 
-/** Stands in for Akka Cluster: lists the members, and runs the real {@link CoordinatorProtocol} on the oldest. */
+/**
+ * Stands in for Akka Cluster: lists the members, and runs the real {@link CoordinatorProtocol} on
+ * the oldest.
+ */
 final class VirtualNodes {
   final VirtualNetwork network;
   final List<VirtualNode> members = new ArrayList<>();
@@ -37,7 +41,12 @@ final class VirtualNodes {
   final Map<String, RunSecret> secrets = new HashMap<>();
   final Set<String> incarnations = new HashSet<>();
 
-  /** The learners that may lack their model, because its node has died or had nobody to give it to. */
+  /** The learners whose saved state counts all their steps, until it has been started. */
+  final Set<Integer> unclaimedBudgets = new HashSet<>();
+
+  /**
+   * The learners that may lack their model, because its node has died or had nobody to give it to.
+   */
   final Set<Integer> lostWithNode = new HashSet<>();
 
   private CoordinatorProtocol coordinator;
@@ -60,12 +69,19 @@ final class VirtualNodes {
     return node;
   }
 
-  List<VirtualNode> staying() { return members.stream().filter(VirtualNode::isStaying).toList(); }
+  List<VirtualNode> staying() {
+    return members.stream().filter(VirtualNode::isStaying).toList();
+  }
 
   void kill(VirtualNode node) {
     node.isAlive = false;
     loseModelsOf(node);
-    network.after(1, () -> { node.isReachable = false; publish(); });
+    network.after(
+        1,
+        () -> {
+          node.isReachable = false;
+          publish();
+        });
     removeAfter(1 + network.random.nextDouble(8), node);
   }
 
@@ -73,48 +89,104 @@ final class VirtualNodes {
   void isolate(VirtualNode node, double seconds) {
     node.isReachable = false;
     publish();
-    network.after(seconds, () -> { node.isReachable = node.isAlive; publish(); });
+    network.after(
+        seconds,
+        () -> {
+          node.isReachable = node.isAlive;
+          publish();
+        });
   }
 
   void onLeft(VirtualNode node) {
-    boolean hadSuccessor = staying().stream().anyMatch(other -> other.joinedSeconds < node.leavingSeconds - 10);
-    if (!hadSuccessor || network.seconds() - node.leavingSeconds >= 40) { loseModelsOf(node); }
+    boolean hadSuccessor =
+        staying().stream().anyMatch(other -> other.joinedSeconds < node.leavingSeconds - 10);
+    if (!hadSuccessor || network.seconds() - node.leavingSeconds >= 40) {
+      loseModelsOf(node);
+    }
     node.isAlive = false;
     removeAfter(2, node);
   }
 
-  private void loseModelsOf(VirtualNode node) { lostWithNode.addAll(node.slots.keySet()); lostWithNode.addAll(node.everSaved); }
+  private void loseModelsOf(VirtualNode node) {
+    lostWithNode.addAll(node.slots.keySet());
+    lostWithNode.addAll(node.everSaved);
+  }
 
-  private void removeAfter(double seconds, VirtualNode node) { network.after(seconds, () -> { members.remove(node); publish(); }); }
+  private void removeAfter(double seconds, VirtualNode node) {
+    network.after(
+        seconds,
+        () -> {
+          members.remove(node);
+          publish();
+        });
+  }
 
   /** Restarts the coordinator on its node, as supervision does. */
-  void restartCoordinator() { coordinatorNode = null; publish(); }
+  void restartCoordinator() {
+    coordinatorNode = null;
+    publish();
+  }
 
   private void publish() {
     if (!members.get(0).equals(coordinatorNode)) {
       coordinatorNode = members.get(0);
       int own = ++generation;
-      Consumer<Runnable> whileCurrent = task -> { if (own == generation && coordinatorNode.isAlive) { task.run(); } };
-      coordinator = new CoordinatorProtocol(new CoordinatorContext(
-          network.actor(coordinatorNode.name, message -> whileCurrent.accept(() -> coordinator.receive(message))),
-          (delay, task) -> network.after(delay.toNanos() / 1e9, () -> whileCurrent.accept(task)),
-          MessageParts.NONE, new NodeAddress(VirtualNetwork.addressOf(coordinatorNode.name)), new Membership(network::nowNs), network::nowNs, NOPLogger.NOP_LOGGER));
+      Consumer<Runnable> whileCurrent =
+          task -> {
+            if (own == generation && coordinatorNode.isAlive) {
+              task.run();
+            }
+          };
+      coordinator =
+          new CoordinatorProtocol(
+              new CoordinatorContext(
+                  network.actor(
+                      coordinatorNode.name,
+                      message -> whileCurrent.accept(() -> coordinator.receive(message))),
+                  (delay, task) ->
+                      network.after(delay.toNanos() / 1e9, () -> whileCurrent.accept(task)),
+                  MessageParts.NONE,
+                  new NodeAddress(VirtualNetwork.addressOf(coordinatorNode.name)),
+                  new Membership(network::nowNs),
+                  network::nowNs,
+                  NOPLogger.NOP_LOGGER));
     }
-    if (coordinatorNode.isAlive) { coordinator.onNodes(reporters(node -> node.isReachable || node.equals(coordinatorNode)), reporters(node -> true)); }
+    if (coordinatorNode.isAlive) {
+      coordinator.onNodes(
+          reporters(node -> node.isReachable || node.equals(coordinatorNode)),
+          reporters(node -> true));
+    }
   }
 
   private Set<ActorRef<ReporterMessage>> reporters(Predicate<VirtualNode> which) {
-    return members.stream().filter(which).map(node -> node.reporter).collect(Collectors.toCollection(LinkedHashSet::new));
+    return members.stream()
+        .filter(which)
+        .map(node -> node.reporter)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  void request(CoordinatorMessage message) { if (coordinatorNode.isAlive) { coordinator.receive(message); } }
+  void request(CoordinatorMessage message) {
+    if (coordinatorNode.isAlive) {
+      coordinator.receive(message);
+    }
+  }
 
-  static RunDescription describe(int learners, long updates, double seconds, List<ChurnEvent> churn) {
-    return RunDescriptionBuilder.builder(TestRun.describe("run", learners, "digits", new RunDescription.Limits(updates, seconds, 0, 0), TestRun.paced(1))).churn(new ChurnPlan(churn, 0)).build();
+  static RunDescription describe(
+      int learners, long updates, double seconds, List<ChurnEvent> churn) {
+    return RunDescriptionBuilder.builder(
+            TestRun.describe(
+                "run",
+                learners,
+                "digits",
+                new RunDescription.Limits(updates, seconds, 0, 0),
+                TestRun.paced(1)))
+        .churn(new ChurnPlan(churn, 0))
+        .build();
   }
 
   /** Returns once every node has heard of the run. */
   void submit(RunDescription run) {
+    events.clear();
     client = network.actor("client", this::onEvent);
     request(new CoordinatorMessage.Submit(run, true, client));
     await(() -> members.stream().allMatch(VirtualNode::knowsRun));
@@ -122,14 +194,25 @@ final class VirtualNodes {
 
   private void onEvent(RunEvent event) {
     events.add(event);
-    if (event instanceof RunEvent.ReceiptRequest request) { receiptTo = request.coordinator(); } else if (event.isLast() && receiptTo != null) { receiptTo.tell(new CoordinatorMessage.Receipt(client)); }
+    if (event instanceof RunEvent.ReceiptRequest request) {
+      receiptTo = request.coordinator();
+    } else if (event.isLast() && receiptTo != null) {
+      receiptTo.tell(new CoordinatorMessage.Receipt(client));
+    }
   }
 
-  void await(BooleanSupplier condition) { assertThat(network.runUntil(condition, 1500)).as("the awaited state").isTrue(); }
+  void await(BooleanSupplier condition) {
+    assertThat(network.runUntil(condition, 1500)).as("the awaited state").isTrue();
+  }
 
-  boolean hasEnded() { return !events.isEmpty() && events.get(events.size() - 1).isLast(); }
+  boolean hasEnded() {
+    return !events.isEmpty() && events.get(events.size() - 1).isLast();
+  }
 
-  RunEvent awaitEnd() { await(this::hasEnded); return events.get(events.size() - 1); }
+  RunEvent awaitEnd() {
+    await(this::hasEnded);
+    return events.get(events.size() - 1);
+  }
 
   RunResult awaitResult() {
     RunEvent end = awaitEnd();
@@ -141,5 +224,17 @@ final class VirtualNodes {
     network.run(40);
     assertThat(events.stream().filter(RunEvent::isLast).distinct()).hasSize(1);
     assertThat(staying()).noneMatch(node -> node.isRunning);
+  }
+
+  /** Returns what the submitter has been told about nodes and placement. */
+  List<String> notices() {
+    return events.stream()
+        .filter(RunEvent.MembershipChange.class::isInstance)
+        .map(event -> ((RunEvent.MembershipChange) event).text())
+        .toList();
+  }
+
+  List<Integer> shares() {
+    return members.stream().map(node -> node.slots.size()).toList();
   }
 }

@@ -257,9 +257,11 @@ final class FuzzedLane implements AutoCloseable {
     @Override
     public void onFreshModel(int learner) {}
 
-  @Override public void onFailed(int learner, Throwable fault) {}
+    @Override
+    public void onFailed(int learner, Throwable fault) {}
 
- @Override public void onLeft(int learner, long updates) {}
+    @Override
+    public void onLeft(int learner, long updates) {}
 
     @Override
     public void onUnfit(int learner, String reason) {}

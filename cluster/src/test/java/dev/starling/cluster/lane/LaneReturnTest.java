@@ -2,7 +2,6 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.actor.StateSource;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +53,7 @@ class LaneReturnTest {
       rig.begin();
       rig.awaitMore(LearnerCounter.PUSHES_MIXED, 20);
       assertThat(rig.stateOf(0)).isEqualTo(LearnerState.RUNNING);
+      assertThat(onlyOf(rig).origin()).isEqualTo(ModelOrigin.PUSH);
     }
   }
 
@@ -104,6 +105,25 @@ class LaneReturnTest {
     }
   }
 
+  @Test
+  void shouldMoveWithoutCheckpointsAndKnowAllStepsUntilTheFirstLoss() throws Exception {
+    try (LaneRig rig = new LaneRig(1, LaneRig.describe(2, PACED, 200))) {
+      rig.begin();
+      rig.awaitMore(LearnerCounter.UPDATES, 40);
+      LearnerImage image = rig.save(0);
+
+      assertThat(rig.start(0, 1, Optional.of(image))).isPositive().isEqualTo(image.updates());
+      assertThat(onlyOf(rig).accuracy()).isBetween(0.3, 1.0);
+      assertThat(rig.save(0).hasAllSteps()).isTrue();
+
+      rig.comeBack(0, 2);
+      rig.awaitResumed(2);
+      LearnerImage afterLoss = rig.save(0);
+      assertThat(afterLoss.bytes()).isNotEmpty();
+      assertThat(afterLoss.hasAllSteps()).isFalse();
+    }
+  }
+
   /** Those that began with the run are not among them. */
   private static ResumedLearner onlyOf(LaneRig rig) {
     assertThat(rig.resumed).hasSize(1);
@@ -113,6 +133,4 @@ class LaneReturnTest {
   private Checkpoints saved() {
     return new Checkpoints(folder.toString(), 0.2);
   }
-
-
 }

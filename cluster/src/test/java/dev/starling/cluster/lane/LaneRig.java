@@ -1,8 +1,5 @@
 package dev.starling.cluster.lane;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -14,7 +11,6 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import dev.starling.actor.LearnerActor;
 import dev.starling.actor.LearnerMessage;
-import dev.starling.actor.StateSource;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
@@ -42,8 +38,10 @@ import dev.starling.run.RunDescriptionBuilder;
 import dev.starling.timeline.Timeline;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
@@ -97,13 +95,7 @@ public final class LaneRig implements AutoCloseable {
     String key = "rig-lanes";
     lanes =
         LaneGroup.start(
-            key,
-            laneCount,
-            plane,
-            directory,
-            SystemNanoClock.INSTANCE,
-            timeline,
-            fault::set);
+            key, laneCount, plane, directory, SystemNanoClock.INSTANCE, timeline, fault::set);
     Config config =
         ConfigFactory.empty()
             .withValue("akka.actor.provider", ConfigValueFactory.fromAnyRef("local"))
@@ -148,7 +140,14 @@ public final class LaneRig implements AutoCloseable {
   }
 
   /** Starts a stopped learner again, and returns the updates of its model. */
-  long comeBack(int learner, int incarnation) { return start(learner, incarnation, Optional.of(LearnerImage.withoutModel(0))); }
+  long comeBack(int learner, int incarnation) {
+    return start(learner, incarnation, Optional.of(LearnerImage.withoutModel(0)));
+  }
+
+  /** Removes a learner as for a move, and returns its state. */
+  LearnerImage save(int learner) throws Exception {
+    return await(lanes.laneOf(learner, false).release(learner, true));
+  }
 
   /** The lane of a learner answers, without the learner that has left. */
   LearnerState stateOf(int learner) throws Exception {
@@ -182,7 +181,8 @@ public final class LaneRig implements AutoCloseable {
   /** Returns the updates that the learner says it leaves with. */
   long stop(int learner) {
     learners.get(learner).tell(LearnerMessage.Stop.INSTANCE);
-    long updates = left.receiveMessage(TIMEOUT); left.expectTerminated(learners.get(learner), TIMEOUT);
+    long updates = left.receiveMessage(TIMEOUT);
+    left.expectTerminated(learners.get(learner), TIMEOUT);
     return updates;
   }
 
@@ -305,7 +305,9 @@ public final class LaneRig implements AutoCloseable {
     return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
   }
 
-  private void spawn(int learner, int incarnation) { assertThat(start(learner, incarnation, Optional.empty())).isZero(); }
+  private void spawn(int learner, int incarnation) {
+    assertThat(start(learner, incarnation, Optional.empty())).isZero();
+  }
 
   long start(int learner, int incarnation, Optional<LearnerImage> earlier) {
     ActorRef<LearnerMessage> actor =
@@ -313,7 +315,13 @@ public final class LaneRig implements AutoCloseable {
             LearnerActor.create(learner, lanes.laneOf(learner, false)),
             Integer.toString(nameOf(learner, incarnation)),
             DispatcherSelector.fromConfig("starling.lane-dispatcher"));
-    learners.put(learner, actor); return lanes.laneOf(learner, false).admit(learner, incarnation, earlier, () -> actor.tell(LearnerMessage.Start.INSTANCE)).toCompletableFuture().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+    learners.put(learner, actor);
+    return lanes
+        .laneOf(learner, false)
+        .admit(learner, incarnation, earlier, () -> actor.tell(LearnerMessage.Start.INSTANCE))
+        .toCompletableFuture()
+        .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        .join();
   }
 
   /**
@@ -339,9 +347,15 @@ public final class LaneRig implements AutoCloseable {
     @Override
     public void onFreshModel(int learner) {}
 
-  @Override public void onFailed(int learner, Throwable cause) { fault.set(cause); }
+    @Override
+    public void onFailed(int learner, Throwable cause) {
+      fault.set(cause);
+    }
 
- @Override public void onLeft(int learner, long updates) { left.ref().tell(updates); }
+    @Override
+    public void onLeft(int learner, long updates) {
+      left.ref().tell(updates);
+    }
 
     @Override
     public void onUnfit(int learner, String reason) {

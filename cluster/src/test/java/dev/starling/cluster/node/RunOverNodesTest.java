@@ -73,6 +73,7 @@ class RunOverNodesTest {
   }
 
   @Test
+  @Tag("long")
   void shouldGoOnWhenTheNodeOfItsCoordinatorLeaves() throws Exception {
     try (ClusterNode first = TestRun.startStanding(cluster, "first");
         ClusterNode second = TestRun.startStanding(cluster, "second", first);
@@ -128,6 +129,7 @@ class RunOverNodesTest {
   }
 
   @Test
+  @Tag("long")
   void shouldGiveLearnersToANodeThatJoins() {
     try (ClusterNode first = TestRun.startStanding(cluster, "first");
         ClusterClient client = clientOf(first)) {

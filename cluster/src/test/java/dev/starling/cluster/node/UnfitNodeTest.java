@@ -46,7 +46,6 @@ class UnfitNodeTest {
         assertThat(early).hasMessage("the node shut down before it had joined");
       }
       long updates = awaitDeparture(first);
-      // Its shards were also allotted to the other node, if only for a moment.
       run.events.clear();
       run.awaitLearners(LEARNERS);
       first.endRun("goes-on");

@@ -97,6 +97,7 @@ class LanFailureTest {
   }
 
   @Test
+  @Tag("long")
   void shouldTrainTogetherToTheEnd() {
     LanRun run = cluster.train(cluster.youngest(), options(120));
     RunSummary summary = run.awaitEnd(timeoutSeconds(120));
@@ -111,6 +112,7 @@ class LanFailureTest {
   }
 
   @Test
+  @Tag("long")
   void shouldGoOnWithoutANodeThatIsKilledAndWithAFreshOne() {
     killInMidRun(cluster.youngest(), 0);
   }

@@ -35,6 +35,7 @@ class OutagesIT {
   }
 
   @Test
+  @Tag("long")
   void shouldFormTheClusterAgainWhenAllAreRestartedOneAfterTheOther()
       throws IOException, InterruptedException {
     assertGoesWell("reboots");
