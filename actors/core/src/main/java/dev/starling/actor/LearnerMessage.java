@@ -1,6 +1,5 @@
 package dev.starling.actor;
 
-
 /** The commands that a learner's actor accepts. They never leave the learner's node. */
 public sealed interface LearnerMessage extends ControlMessage
     permits LearnerMessage.Start, LearnerMessage.Step, LearnerMessage.Stop, LearnerActor.Saved {
