@@ -333,7 +333,6 @@ final class LaneHost implements RunHost {
 
   @Override
   public void leave() {
-    log.info("leaving the cluster");
     node.leave().run();
   }
 

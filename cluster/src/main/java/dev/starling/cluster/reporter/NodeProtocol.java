@@ -159,7 +159,10 @@ public final class NodeProtocol {
       host.open(description, backup.secret(), run);
     }
     run.follow(plan, backup);
-    if (plan.leaves()) {
+    if (plan.leaves() && !hasLeft) {
+      if (!isLeaving) {
+        host.warn("told to leave the cluster");
+      }
       leaveNow();
     }
   }

@@ -221,6 +221,19 @@ class RunCoordinatorTest {
     assertThat(first.slots).containsOnlyKeys(0);
   }
 
+  @Test
+  void shouldIgnoreACoordinatorWhoseSuccessorHasWonATerm() {
+    train(3);
+    second.reporter.tell(new ReporterMessage.Recall(99, network.actor("successor", answer -> {})));
+    network.run(1);
+    cluster.request(new CoordinatorMessage.EndRun("run"));
+    network.run(5);
+
+    assertThat(cluster.members)
+        .extracting(VirtualNode::hasStopped)
+        .containsExactly(true, false, true);
+  }
+
   private List<Object> recordMessages() {
     List<Object> sent = new ArrayList<>();
     network.drops = message -> !sent.add(message);
