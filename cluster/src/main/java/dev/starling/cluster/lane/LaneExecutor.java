@@ -42,9 +42,7 @@ final class LaneExecutor extends AbstractExecutorService {
     return lanes.lane(0);
   }
 
-  /**
-   * A learner's actor name starts with its index; a pinned learner's name continues with its node.
-   */
+  /** A learner's actor name starts with its index, and ends with its node. */
   private static int leadingDigits(String name) {
     int digits = 0;
     while (digits < name.length() && name.charAt(digits) >= '0' && name.charAt(digits) <= '9') {
