@@ -171,9 +171,10 @@ final class RunLifecycle {
           .filter(node -> node.accept(state))
           .ifPresent(node -> onState(node, state));
     } else if (message instanceof CoordinatorMessage.Reported reported
-        && id.equals(reported.report().runId())) {
+        && takesPart(reported.report().runId(), reported.report().node())) {
       onReported(reported);
-    } else if (message instanceof CoordinatorMessage.Scored scored && id.equals(scored.runId())) {
+    } else if (message instanceof CoordinatorMessage.Scored scored
+        && takesPart(scored.runId(), scored.node())) {
       onScored(scored);
     } else if (message instanceof CoordinatorMessage.Resumed resumed
         && id.equals(resumed.runId())) {
@@ -194,6 +195,13 @@ final class RunLifecycle {
           .ifPresent(node -> run.addEnd(node, ended));
       reconcile();
     }
+  }
+
+  /**
+   * A removed node that wakes from a pause still reports on learners that have restarted elsewhere.
+   */
+  private boolean takesPart(String runId, String node) {
+    return run.id().equals(runId) && run.node(node).isPresent();
   }
 
   /** Repeats the plans, and checks the deadline of the phase. */

@@ -8,6 +8,8 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
+import dev.starling.measure.ConsensusMoments;
+import dev.starling.measure.LearnerScore;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,6 +159,21 @@ class LearnerMovesTest {
 
     assertThat(cluster.awaitResult().test()).hasSize(4).allMatch(score -> score.updates() == 60);
     assertThat(cluster.shares()).containsExactly(2, 2);
+  }
+
+  @Test
+  void shouldIgnoreTheUpdatesThatARemovedNodeReports() {
+    train();
+    cluster.kill(second);
+    network.run(15);
+    List<LearnerScore> late = List.of(new LearnerScore(3, 1_000, 1, 1, false));
+    cluster.request(new CoordinatorMessage.Scored("run", "n2", late, 1, ConsensusMoments.NONE));
+    cluster.join();
+
+    assertThat(cluster.awaitResult().membershipEvents().returns())
+        .filteredOn(each -> each.lost().learner() == 3)
+        .hasSize(2)
+        .allMatch(each -> each.lost().updates() < 60);
   }
 
   private List<Integer> sharesWith(String runId, NodeStrength ofFirst, NodeStrength ofSecond) {
