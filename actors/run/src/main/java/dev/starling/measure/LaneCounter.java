@@ -123,6 +123,11 @@ public enum LaneCounter implements Counter {
   LEARNER_NS,
   /** Time for which the clocks have run, summed over lanes. */
   LANE_NS,
+  /**
+   * The part of that time in which a lane was ready to run but had no core; added when the clocks
+   * stop.
+   */
+  CORE_WAIT_NS,
   /** Checkpoints taken and queued for writing. */
   CHECKPOINTS,
   /** Size of those checkpoints. */

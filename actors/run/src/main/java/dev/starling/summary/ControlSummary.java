@@ -19,10 +19,11 @@ import dev.starling.run.RunDescription;
  * @param linkBudget mean bytes per second that a node allowed itself, or under an exchange sent;
  *     null if no link was full
  * @param bottleneck what was scarcest for most steps: {@code bandwidth}, {@code latency}, {@code
- *     cpu} or {@code none}
+ *     cpu} (the cost of gossip), {@code cores} (see {@link #lackedCores}) or {@code none}
  * @param exchanged true if machines exchanged in pairs; null if learners pushed between them, and
  *     on a single machine
  * @param maxStaleness the bound of {@code gossip.max-staleness}, in SGD steps; null without one
+ * @param coreWaitShare share of their time in which the lanes waited for a core; null if unknown
  */
 public record ControlSummary(
     double bits,
@@ -34,7 +35,10 @@ public record ControlSummary(
     Double linkBudget,
     String bottleneck,
     Boolean exchanged,
-    Double maxStaleness) {
+    Double maxStaleness,
+    Double coreWaitShare) {
+  /** Three busy threads on two cores wait for this share of their time. */
+  private static final double OVERLOADED_SHARE = 1.0 / 3;
 
   /** A smaller share of slowed steps comes from the start of a run, before any measurement. */
   private static final double NOTICEABLE_SHARE = 0.1;
@@ -57,7 +61,8 @@ public record ControlSummary(
         budgeted == 0 ? null : (double) totals.get(LaneCounter.BUDGETED_BYTES) / budgeted,
         bottleneck(totals),
         null,
-        null);
+        null,
+        coreWaitShare(totals) > 0 ? coreWaitShare(totals) : null);
   }
 
   /** Returns the summary with the run's own settings; null if no controller was active. */
@@ -77,12 +82,21 @@ public record ControlSummary(
         counted.linkBudget,
         counted.bottleneck,
         totals.isControlledBetweenMachines() ? Boolean.TRUE : null,
-        Finite.orNull(settings.maxStaleness() * run.steps().perUpdate()));
+        Finite.orNull(settings.maxStaleness() * run.steps().perUpdate()),
+        counted.coreWaitShare);
   }
 
   /** Returns whether the learners were slowed down for a noticeable share of their steps. */
   public boolean madeLearnersWait() {
     return slowedShare >= NOTICEABLE_SHARE;
+  }
+
+  /**
+   * Returns whether models were late while the cores were overloaded. A controller sees only the
+   * delay, which is then no evidence of a slow link.
+   */
+  public boolean lackedCores() {
+    return bottleneck.equals("cores");
   }
 
   /** Returns whether machines exchanged in pairs. */
@@ -103,6 +117,19 @@ public record ControlSummary(
     if (2 * (bandwidth + latency + cpu) < totals.get(LaneCounter.CONTROLLED_UPDATES)) {
       return "none";
     }
-    return bandwidth >= Math.max(latency, cpu) ? "bandwidth" : latency >= cpu ? "latency" : "cpu";
+    if (cpu > Math.max(bandwidth, latency)) {
+      return "cpu";
+    }
+    if (coreWaitShare(totals) >= OVERLOADED_SHARE) {
+      return "cores";
+    }
+    return bandwidth >= latency ? "bandwidth" : "latency";
+  }
+
+  private static double coreWaitShare(CounterTotals totals) {
+    return Math.min(
+        1,
+        (double) totals.get(LaneCounter.CORE_WAIT_NS)
+            / Math.max(1, totals.get(LaneCounter.LANE_NS)));
   }
 }

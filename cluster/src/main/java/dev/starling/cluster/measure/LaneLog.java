@@ -22,6 +22,7 @@ public final class LaneLog {
   private CounterTotals totals = CounterTotals.none();
   private boolean timing;
   private long spentUntilNs;
+  private long coreWaitAtStartNs;
   private final Histogram updateLateness = new Histogram(1_000, HIGHEST_LATENESS_NS, 2);
   private final Histogram tickLateness = new Histogram(1_000, HIGHEST_LATENESS_NS, 2);
 
@@ -47,6 +48,7 @@ public final class LaneLog {
   /** Starts time accounting: from now on, all time is attributed to some counter. */
   public void startTimes(long nowNs) {
     timing = true;
+    coreWaitAtStartNs = CoreWait.ofThisThreadNs();
     spentUntilNs = nowNs;
     track.start(nowNs);
   }
@@ -54,6 +56,9 @@ public final class LaneLog {
   /** Attributes the remaining time to {@code kind}, and stops time accounting. */
   public void stopTimes(LaneCounter kind, long nowNs) {
     spend(kind, nowNs);
+    if (timing) {
+      add(LaneCounter.CORE_WAIT_NS, Math.max(0, CoreWait.ofThisThreadNs() - coreWaitAtStartNs));
+    }
     timing = false;
     track.flush();
   }

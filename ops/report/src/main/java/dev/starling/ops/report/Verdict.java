@@ -70,6 +70,9 @@ record Verdict(Outcome outcome, String headline, String detail) {
   }
 
   private static String linkNotice(GossipSummary gossip) {
+    if (gossip != null && gossip.control() != null && gossip.control().lackedCores()) {
+      return "Busy cores delayed the gossip between machines.";
+    }
     if (gossip != null && gossip.control() != null && gossip.control().leftStalenessToLink()) {
       return "The link between machines set the staleness; --max-staleness bounds it.";
     }

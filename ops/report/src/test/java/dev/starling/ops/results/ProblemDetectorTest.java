@@ -20,6 +20,7 @@ import dev.starling.summary.DivergenceSummary;
 import dev.starling.summary.DivergenceSummary.Diverged;
 import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.GossipSummary;
+import dev.starling.summary.MeasuredStaleness;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SampleSummary;
@@ -111,9 +112,7 @@ class ProblemDetectorTest {
     RunSummary bad = ofAccuracy(0.5, 0.6);
     List<MetricsRow> falling = SampleRun.rows(0.1, 7).subList(0, 9);
 
-    assertThat(
-            onlyOf(ProblemDetector.detect(bad, falling, describe(), PETS, Optional.empty()))
-                .cause())
+    assertThat(onlyOf(ProblemDetector.detect(bad, falling, describe(), PETS, List.of())).cause())
         .isEqualTo("2,000 updates per learner were too few");
     assertThat(onlyOf(judge(bad.toBuilder().loss(new Spread(2, 3, 4)).build(), PETS)).cause())
         .startsWith("the learning rate ")
@@ -128,7 +127,8 @@ class ProblemDetectorTest {
 
   @Test
   void shouldRecommendTheStalenessBoundIfTheLinkSetTheStaleness() {
-    ControlSummary control = new ControlSummary(8, 40, 0, 1, 1, 1, 1e5, "bandwidth", true, null);
+    ControlSummary control =
+        new ControlSummary(8, 40, 0, 1, 1, 1, 1e5, "bandwidth", true, null, null);
     GossipSummary gossip =
         new GossipSummary(1.0, null, null, 1, 1, 0, 0, 0, null, 1, null, null, null, control);
     RunSummary bad =
@@ -201,8 +201,55 @@ class ProblemDetectorTest {
     assertThat(diagnose(bad, rising, numbers(-1, 1)).remedy()).startsWith("lower --step-size");
   }
 
+  @Test
+  void shouldBlameStaleNonIidModelsOnTheMixingAndNotOnTheLearningRate() {
+    Problem problem = onlyOf(judge(stale("latency"), PETS));
+
+    assertThat(problem.cause()).startsWith("the link").endsWith("the staleness was 80 SGD steps");
+    assertThat(problem.remedy()).contains("--max-staleness").doesNotContain("--step-size");
+    assertThat(onlyOf(judge(stale("cores"), PETS)).cause())
+        .startsWith("busy cores")
+        .doesNotContain("link");
+  }
+
+  @Test
+  void shouldBlameTheLearningRateDespiteStalenessIfMixingCannotBeTheCause() {
+    BaselineSummary failing = BaselineSummary.of(true, 0.74, new Spread(0.8, 0.85, 0.9));
+    RunDescription iid = RunConfig.load(Optional.empty(), List.of("data.split=iid")).describe();
+
+    assertThat(onlyOf(judge(stale("latency").toBuilder().bounds(failing).build(), PETS)).cause())
+        .startsWith("the learning rate");
+    assertThat(
+            onlyOf(ProblemDetector.detect(stale("latency"), List.of(), iid, PETS, List.of()))
+                .cause())
+        .startsWith("the learning rate");
+  }
+
+  @Test
+  void shouldNotBlameTheSettingsForWhatTheClusterDid() {
+    List<Problem> absence = List.of(new Problem("absent", "a lost node", "another run"));
+
+    assertThat(ProblemDetector.detect(stale("none"), List.of(), describe(), PETS, absence))
+        .isEqualTo(absence);
+  }
+
+  /** Returns a run whose loss has risen at a staleness of 80 steps. */
+  private static RunSummary stale(String bottleneck) {
+    ControlSummary control =
+        new ControlSummary(8, 80, 0, 1, 1, 1, 1e5, bottleneck, true, null, null);
+    return ofAccuracy(0.5, 0.6).toBuilder()
+        .loss(new Spread(2, 3, 4))
+        .gossip(
+            new GossipSummary(1.0, null, null, 1, 1, 0, 0, 0, null, 1, null, null, null, control))
+        .staleness(
+            new MeasuredStaleness(
+                1.0, null, null, null, null, null, null, null, null, null, null, null, null, null,
+                null, null, 80.0))
+        .build();
+  }
+
   private static Problem diagnose(RunSummary summary, List<MetricsRow> rows, EvaluationSet set) {
-    return onlyOf(ProblemDetector.detect(summary, rows, describe(), set, Optional.empty()));
+    return onlyOf(ProblemDetector.detect(summary, rows, describe(), set, List.of()));
   }
 
   /** Returns a row in which all learners score the same; a regression has no accuracy. */
@@ -257,7 +304,7 @@ class ProblemDetectorTest {
   }
 
   private static List<Problem> judge(RunSummary summary, EvaluationSet evaluationSet) {
-    return ProblemDetector.detect(summary, List.of(), describe(), evaluationSet, Optional.empty());
+    return ProblemDetector.detect(summary, List.of(), describe(), evaluationSet, List.of());
   }
 
   private static Problem onlyOf(List<Problem> problems) {

@@ -6,8 +6,8 @@ import dev.starling.run.RunDescription;
 import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ClassesSummary;
 import dev.starling.summary.ClassifierMetrics;
+import dev.starling.summary.ControlSummary;
 import dev.starling.summary.EvaluationSet;
-import dev.starling.summary.GossipSummary;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunSummary;
@@ -15,6 +15,7 @@ import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Detects unusable models in a finished run, and diagnoses the likely cause. Used by one thread.
@@ -46,6 +47,9 @@ public final class ProblemDetector {
   /** Losses that differ by less than this share count as unchanged. */
   private static final double UNCHANGED = 0.001;
 
+  /** The mean staleness, in SGD steps, from which non-IID learners count as poorly mixed. */
+  private static final double STALE_STEPS = 10;
+
   private static final String SMALLER_STEPS =
       "lower --step-size, and scale the features to about [-1, 1]";
 
@@ -70,34 +74,36 @@ public final class ProblemDetector {
    *
    * @param summary complete except for its problems
    * @param evaluationSet the test set
-   * @param silentLinks the result of {@link SilentLinkDiagnosis}
+   * @param ofCluster the results of {@link AbsenceDiagnosis} and {@link SilentLinkDiagnosis}
    */
   public static List<Problem> detect(
       RunSummary summary,
       List<MetricsRow> rows,
       RunDescription run,
       EvaluationSet evaluationSet,
-      Optional<Problem> silentLinks) {
+      List<Problem> ofCluster) {
     List<Problem> problems =
-        new ProblemDetector(summary, rows, run, evaluationSet).problems(silentLinks);
+        new ProblemDetector(summary, rows, run, evaluationSet).problems(ofCluster);
     return problems.isEmpty() ? null : problems;
   }
 
-  private List<Problem> problems(Optional<Problem> silentLinks) {
+  private List<Problem> problems(List<Problem> ofCluster) {
     List<Problem> problems = new ArrayList<>();
     if (summary.learnersDiverged() > 0) {
       problems.add(diverged());
     }
-    if (silentLinks.isPresent()) {
-      // Any further diagnosis would blame the settings for what the network did.
-      problems.add(silentLinks.get());
+    if (!ofCluster.isEmpty()) {
+      // Any further diagnosis would blame the settings for what the cluster did.
+      problems.addAll(ofCluster);
     } else if (evaluationSet.target().isNumber()
         && evaluationSet.target().scale().deviation() == 0) {
       problems.add(constantTarget());
     } else if (summary.accuracy() != null && summary.classes() != null) {
       Spread accuracy = summary.accuracy().spread();
       double guessed = summary.classes().largestShare();
-      if (accuracy.median() <= guessed && ranksBetterThanChance()) {
+      if (accuracy.median() <= guessed
+          && ranksBetterThanChance()
+          && !(hasMixedLittle() && isPooledBetter())) {
         problems.add(
             new Problem(
                 guessing(accuracy, summary.classes()),
@@ -201,7 +207,9 @@ public final class ProblemDetector {
               .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
           "let the run finish");
     }
-    if (run.learners() > 1 && summary.gossip() == null && (isOnlyWorst || isPooledBetter())) {
+    if (run.learners() > 1
+        && summary.gossip() == null
+        && (isOnlyWorst || isPooledBetter() || (!isIid(run) && !hasPooledBaseline()))) {
       return new Problem(
           what,
           "gossip is off, so each learner trains only on its own partition",
@@ -225,6 +233,10 @@ public final class ProblemDetector {
           "check the target column and the features, try another --model, or lower"
               + " --step-size");
     }
+    // Models that drift apart show the same symptoms as a learning rate that is too high.
+    if (hasBegun && hasMixedLittle() && (isPooledBetter() || !hasPooledBaseline())) {
+      return tooLittleMixing(what);
+    }
     if (hasBegun && hasLossRisen()) {
       return new Problem(
           what,
@@ -247,17 +259,9 @@ public final class ProblemDetector {
               .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
           "more --updates");
     }
-    if ((isOnlyWorst || isPooledBetter()) && hasLinkSetStaleness()) {
-      return new Problem(
-          what,
-          "the link between machines carried too little gossip for strongly non-IID partitions",
-          "more --updates, or fresher models with --max-staleness");
-    }
+
     if (isOnlyWorst || isPooledBetter()) {
-      return new Problem(
-          what,
-          "too little gossip for strongly non-IID partitions",
-          "more --updates, or more gossip with a lower --staleness-target");
+      return tooLittleMixing(what);
     }
     return new Problem(
         what,
@@ -267,15 +271,55 @@ public final class ProblemDetector {
         "another --step-size or --model, and check the target column");
   }
 
-  private boolean hasLinkSetStaleness() {
-    GossipSummary gossip = summary.gossip();
-    return gossip != null && gossip.control() != null && gossip.control().leftStalenessToLink();
+  private Problem tooLittleMixing(String what) {
+    ControlSummary control = summary.gossip() == null ? null : summary.gossip().control();
+    String cause = "too little gossip for strongly non-IID partitions";
+    String remedy =
+        "more --updates, or more gossip with "
+            + (run.gossip().isFixedRate()
+                ? "a higher --gossip-rate"
+                : "a lower --staleness-target");
+    if (control != null && control.lackedCores()) {
+      cause = "busy cores allowed " + cause;
+      remedy = "fewer other processes or --lanes on the nodes' machines, or more --updates";
+    } else if (control != null && control.leftStalenessToLink()) {
+      cause = "the link between machines carried " + cause;
+      remedy = "more --updates, or fresher models with --max-staleness";
+    }
+    if (hasMixedLittle()) {
+      cause +=
+          ": the staleness was "
+              + NumberFormats.fixed(summary.staleness().steps(), 0)
+              + " SGD steps";
+      // Only the centralised baseline shows that the other settings can work.
+      remedy +=
+          hasPooledBaseline()
+              ? ""
+              : "; if one learner with all the data fails too, check the other settings";
+    }
+    return new Problem(what, cause, remedy);
+  }
+
+  private boolean hasMixedLittle() {
+    return !isIid(run)
+        && summary.staleness() != null
+        && summary.staleness().steps() != null
+        && summary.staleness().steps() >= STALE_STEPS;
+  }
+
+  /** Returns whether all partitions are known to be samples of one distribution. */
+  static boolean isIid(RunDescription run) {
+    return !run.data().placement().isLocal()
+        && Stream.of("iid", "quantity", "copies").anyMatch(run.data().split()::startsWith);
+  }
+
+  private boolean hasPooledBaseline() {
+    return summary.bounds() != null && summary.bounds().centralised() != null;
   }
 
   /** Returns whether the centralised baseline was computed and beats the trivial predictor. */
   private boolean isPooledBetter() {
-    BaselineSummary bounds = summary.bounds();
-    return bounds != null && bounds.centralised() != null && hasLearnt(bounds.centralised());
+    return hasPooledBaseline() && hasLearnt(summary.bounds().centralised());
   }
 
   /** Returns whether both baselines were computed and neither beats the trivial predictor. */

@@ -33,6 +33,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Adds the summary sections that need the test set, which this process has wherever the models were
@@ -154,8 +155,16 @@ public final class RunEvaluator {
       builder.rmse(spread(outcome, evaluationSet::rmse)).r2(spread(outcome, evaluationSet::r2));
     }
     RunSummary summary = builder.build();
+    Optional<Problem> absence =
+        AbsenceDiagnosis.of(run, outcome.measured().test(), outcome.measured().host());
     return summary.toBuilder()
-        .problems(ProblemDetector.detect(summary, rows, run, evaluationSet, silentLinks))
+        .problems(
+            ProblemDetector.detect(
+                summary,
+                rows,
+                run,
+                evaluationSet,
+                Stream.concat(absence.stream(), silentLinks.stream()).toList()))
         .build();
   }
 

@@ -67,6 +67,9 @@ final class GossipText {
             figure(keepable));
       }
     }
+    if (gossip.control() != null && gossip.control().lackedCores()) {
+      cores(gossip.control());
+    }
     if (!gossip.dropped().isEmpty()) {
       StringBuilder reasons = new StringBuilder();
       gossip
@@ -85,6 +88,19 @@ final class GossipText {
     }
   }
 
+  private void cores(ControlSummary control) {
+    lines.add(
+        "cores",
+        "lanes waited for a core %s %% of the time: stop other processes, or lower --lanes",
+        NumberFormats.percent(control.coreWaitShare()));
+    if (control.linkBudget() != null) {
+      lines.add(
+          "",
+          "this load hides whether the link is a limit too; gossip took about %s Mbit/s",
+          figure(control.linkBudget() * MBIT_PER_BYTE));
+    }
+  }
+
   private void exchange(ControlSummary control) {
     lines.add(
         "network",
@@ -94,7 +110,8 @@ final class GossipText {
     if (control.madeLearnersWait()) {
       lines.add(
           "",
-          "learners waited for the link in %s %% of their steps, to hold --max-staleness %s",
+          "learners waited for %s in %s %% of their steps, to hold --max-staleness %s",
+          control.lackedCores() ? "other machines" : "the link",
           NumberFormats.percent(control.slowedShare()),
           figure(control.maxStaleness()));
     } else if (control.leftStalenessToLink() && control.maxStaleness() == null) {
@@ -111,6 +128,7 @@ final class GossipText {
                   ? ""
                   : " (" + figure(control.linkBudget() * MBIT_PER_BYTE) + " Mbit/s used)")
               + effect;
+      case "cores" -> "busy cores delayed the exchange";
       case "latency" -> "the link's latency" + effect;
       case "cpu" ->
           NumberFormats.fixed(control.stepsPerUpdate(), 1)
@@ -135,6 +153,7 @@ final class GossipText {
                   : "; adapted to links of "
                       + figure(control.linkBudget() * MBIT_PER_BYTE)
                       + " Mbit/s";
+          case "cores" -> "; adapted to delays on busy cores";
           case "latency" -> "; adapted to the latency of pushes";
           case "cpu" -> "; adapted to save CPU time on gossip";
           default -> "; the network needed no adaptation";

@@ -1,0 +1,68 @@
+package dev.starling.ops.results;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.config.RunConfig;
+import dev.starling.measure.LearnerScore;
+import dev.starling.run.RunDescription;
+import dev.starling.summary.NodeDeparture;
+import dev.starling.summary.Problem;
+import dev.starling.summary.RunMeasurements;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class AbsenceDiagnosisTest {
+  private static final NodeDeparture LOST =
+      new NodeDeparture("n3", "lost", 5, 1, 1, Double.NaN, 1, 0, 0, 0);
+  private static final NodeDeparture REPLACED =
+      new NodeDeparture("n2", "lost", 2, 1, 1, 1, 1, 1, 0, 1);
+
+  @Test
+  void shouldNameTheAbsentLearnersAndTheNodeWithTheirData() {
+    Problem problem = diagnose(3, List.of(REPLACED, LOST), "data.placement=local").orElseThrow();
+
+    assertThat(problem.what())
+        .isEqualTo("the model lacks the data of 1 of 4 learners, absent at the end: 3");
+    assertThat(problem.cause()).isEqualTo("node n3 dropped out, and no other node has those data");
+  }
+
+  @Test
+  void shouldSayThatTheRunEndedBeforeARestart() {
+    assertThat(diagnose(3, List.of(LOST)).orElseThrow().cause())
+        .contains("n3", "restarted elsewhere");
+    assertThat(diagnose(3, null).orElseThrow().cause()).contains("restarting or moving");
+  }
+
+  @Test
+  void shouldFindNoProblemIfAllLearnersHaveReturned() {
+    assertThat(diagnose(4, List.of(REPLACED))).isEmpty();
+  }
+
+  @Test
+  void shouldObjectToAScheduledAbsenceOnlyWithNonIidData() {
+    assertThat(diagnose(3, null, "churn.events=1s leave 3", "data.split=iid")).isEmpty();
+    assertThat(diagnose(3, null, "churn.events=1s leave 3").orElseThrow().cause())
+        .contains("churn");
+  }
+
+  private static Optional<Problem> diagnose(
+      int present, List<NodeDeparture> departures, String... keys) {
+    RunDescription run =
+        RunConfig.load(
+                Optional.empty(),
+                Stream.concat(Stream.of("run.learners=4", "data.source=digits"), Stream.of(keys))
+                    .toList())
+            .describe();
+    return AbsenceDiagnosis.of(
+        run,
+        IntStream.range(0, present)
+            .mapToObj(learner -> new LearnerScore(learner, 100, 0.5, 0.7, false))
+            .toList(),
+        new RunMeasurements.Host(
+            "cluster", Map.of(), null, departures, null, null, null, null, null));
+  }
+}
