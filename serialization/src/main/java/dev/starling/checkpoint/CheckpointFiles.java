@@ -12,7 +12,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -102,6 +104,15 @@ public final class CheckpointFiles {
     Optional<Saved> newest =
         whole.stream().max(Comparator.comparingLong(saved -> saved.checkpoint().sequence()));
     return new Found(newest.map(Saved::checkpoint), newest.map(Saved::file), damaged);
+  }
+
+  /** Returns a learner's files of this run by sequence number. Verifies only their headers. */
+  public NavigableMap<Long, Path> bySequence(int learner) throws IOException {
+    NavigableMap<Long, Path> files = new TreeMap<>();
+    for (int place = 0; place < PLACES; place++) {
+      files.put(sequenceIn(file(learner, place), learner), file(learner, place));
+    }
+    return files.tailMap((long) UNUSABLE, false);
   }
 
   private Path file(int learner, int place) {

@@ -30,6 +30,7 @@ import java.util.Optional;
  * @param extraLanes how many of the lanes serve only runs that use every core
  * @param data folder with the node's local data, and with shared data files that are not at the
  *     path given by a run; empty for none
+ * @param sharesData whether submitters may download the files of that folder
  * @param aeronDirectory directory for the media driver's files, preferably in memory
  * @param mtu size in bytes of the largest packet to another machine, including Aeron's header
  * @param transport the protocols that may carry frames to and from other machines
@@ -54,6 +55,7 @@ public record NodeSettings(
     int lanes,
     int extraLanes,
     Optional<Path> data,
+    boolean sharesData,
     Path aeronDirectory,
     int mtu,
     TransportChoice transport,

@@ -1,0 +1,109 @@
+package dev.starling.cluster.files;
+
+import dev.starling.data.SourceSpec;
+import dev.starling.run.RunDescription;
+import dev.starling.saved.ModelFinder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The files other than data that a run names, which a node can get from the submitter: the starting
+ * model, a DL4J network, an edge list and a schema. Stateless.
+ */
+final class Attachments {
+  private static final String FROM = "from";
+  private static final String NETWORK = "network";
+  private static final String EDGES = "edges";
+  private static final String SCHEMA = "schema";
+  private static final Pattern NETWORK_PATH = Pattern.compile("(?<=^dl4j:)[^?]+");
+  private static final Pattern EDGES_PATH = Pattern.compile("(?<=^edges:|^directed-edges:).+");
+
+  private Attachments() {}
+
+  /** Returns the attachments on this machine, by the relative names under which they travel. */
+  static Map<String, Path> of(RunDescription run) {
+    Map<String, Path> files = new TreeMap<>();
+    paths(run)
+        .forEach(
+            (kind, path) -> {
+              if (kind.equals(FROM) && Files.exists(path) && !isArchive(path)) {
+                ModelFinder model = ModelFinder.of(path);
+                files.put(FROM + "/model.npy", model.theta());
+                model.description().ifPresent(json -> files.put(FROM + "/model.json", json));
+              } else if (Files.isRegularFile(path)) {
+                files.put(kind + "/" + path.getFileName(), path);
+              }
+            });
+    return files;
+  }
+
+  private static boolean isArchive(Path model) {
+    ModelFinder files = ModelFinder.of(model);
+    return files.description().equals(Optional.of(files.theta()));
+  }
+
+  static boolean areAllHere(RunDescription run) {
+    return paths(run).values().stream().allMatch(Files::exists);
+  }
+
+  /** Returns the run with the paths of {@code copies}, whose keys are those of {@link #of}. */
+  static RunDescription relocated(RunDescription run, Map<String, Path> copies) {
+    RunDescription moved = run;
+    for (Map.Entry<String, Path> copy : copies.entrySet()) {
+      String path = copy.getValue().toString();
+      String quoted = Matcher.quoteReplacement(path);
+      moved =
+          switch (copy.getKey().split("/", 2)[0]) {
+            // Either file of a saved model names it.
+            case FROM -> moved.withFrom(path);
+            case NETWORK -> moved.withModel(NETWORK_PATH.matcher(run.model()).replaceFirst(quoted));
+            case EDGES ->
+                moved.withTopology(EDGES_PATH.matcher(run.topology()).replaceFirst(quoted));
+            case SCHEMA -> moved.withData(withSchema(run.data(), path));
+            default -> moved;
+          };
+    }
+    return moved;
+  }
+
+  private static RunDescription.Data withSchema(RunDescription.Data data, String path) {
+    String source =
+        data.source()
+            .replaceFirst(
+                "(?<=[?&]schema=)[^&]*", Matcher.quoteReplacement(SourceSpec.encoded(path)));
+    return new RunDescription.Data(
+        source,
+        data.split(),
+        data.placement(),
+        data.areClassesBalanced(),
+        data.fingerprint(),
+        data.plan());
+  }
+
+  private static Map<String, Path> paths(RunDescription run) {
+    return Map.of(
+            FROM,
+            run.from(),
+            NETWORK,
+            find(NETWORK_PATH, run.model()),
+            EDGES,
+            find(EDGES_PATH, run.topology()),
+            SCHEMA,
+            SourceSpec.parse(run.data().source()).option(SCHEMA))
+        .entrySet()
+        .stream()
+        .filter(named -> !named.getValue().isEmpty())
+        .collect(Collectors.toMap(Map.Entry::getKey, named -> Path.of(named.getValue())));
+  }
+
+  private static String find(Pattern pattern, String text) {
+    Matcher matcher = pattern.matcher(text);
+    return matcher.find() ? matcher.group() : "";
+  }
+}
