@@ -44,7 +44,9 @@ record Admission(
     }
     return new Admission(
         incarnation,
-        run.find(learner).thenApply(found -> found.knowing(updates)).toCompletableFuture(),
+        run.find(learner, incarnation)
+            .thenApply(found -> found.knowing(updates))
+            .toCompletableFuture(),
         new BestModel(),
         new CompletableFuture<>());
   }

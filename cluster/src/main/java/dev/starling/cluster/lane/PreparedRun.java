@@ -40,6 +40,7 @@ public final class PreparedRun {
   private final BitSet liveAtFirst;
   private volatile StalenessGrid grid;
   private volatile boolean measuring;
+  private volatile CheckpointFetch fetch = CheckpointFetch.NONE;
   private final EgressLimit egress;
   private final InjectedFaults faults;
   private NodeControl control;
@@ -121,11 +122,22 @@ public final class PreparedRun {
     return measuring;
   }
 
+  /** Sets the source of the checkpoints that an earlier part of the run left on other nodes. */
+  public void fetchCheckpointsWith(CheckpointFetch fromPeers) {
+    fetch = fromPeers;
+  }
+
   /** Looks up, without blocking, the state from which a restarted learner can resume. */
-  CompletionStage<StartingState> find(int learner) {
-    return saver == null
-        ? CompletableFuture.completedFuture(StartingState.NEXT_PUSH)
-        : saver.find(learner).handle((found, fault) -> stateOf(learner, found, fault));
+  CompletionStage<StartingState> find(int learner, int incarnation) {
+    if (saver == null) {
+      return CompletableFuture.completedFuture(StartingState.NEXT_PUSH);
+    }
+    // After a loss, the newest checkpoint is on the lost node, and asking would delay the recovery.
+    boolean beginsPart = incarnation == description().checkpoints().firstIncarnation();
+    return (beginsPart ? fetch : CheckpointFetch.NONE)
+        .fetch(description(), learner, reason -> listener.onUnfit(learner, reason))
+        .thenCompose(fetched -> saver.find(learner))
+        .handle((found, fault) -> stateOf(learner, found, fault));
   }
 
   private StartingState stateOf(int learner, CheckpointFiles.Found found, Throwable fault) {

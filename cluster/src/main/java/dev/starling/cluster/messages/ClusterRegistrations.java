@@ -2,6 +2,7 @@ package dev.starling.cluster.messages;
 
 import dev.starling.actor.LearnerMessage;
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.checkpoint.CheckpointSurvey;
 import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.TransportChoice;
@@ -9,6 +10,7 @@ import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.churn.LearnerReturn;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.UnlistedLosses;
+import dev.starling.cluster.files.FileMessage;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.LearnerUpdates;
@@ -90,9 +92,30 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registerReporter(registry);
     registerEvents(registry);
     registerStaleness(registry);
+    registerFiles(registry);
     registerProbes(registry);
     registerTables(registry);
     registerSync(registry);
+  }
+
+  private static void registerFiles(Registry registry) {
+    registry
+        .record(720, FileMessage.Call.class)
+        .record(721, FileMessage.SharedData.class)
+        .record(722, FileMessage.Attached.class)
+        .record(723, FileMessage.NewerCheckpoint.class)
+        .record(724, FileMessage.Store.class)
+        .record(725, FileMessage.ListFiles.class)
+        .record(726, FileMessage.Listing.class)
+        .record(727, FileMessage.FileEntry.class)
+        .record(728, FileMessage.ReadFile.class)
+        .record(729, FileMessage.FileChunk.class)
+        .record(730, FileMessage.AttachmentsAt.class)
+        .record(731, FileMessage.SurveyCheckpoints.class)
+        .record(732, FileMessage.SurveyPage.class)
+        .record(733, FileMessage.Declined.class)
+        .record(734, CheckpointSurvey.class)
+        .record(735, CheckpointSurvey.Header.class);
   }
 
   private static void registerTables(Registry registry) {

@@ -21,6 +21,7 @@ import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.client.NodeGate;
 import dev.starling.cluster.coordinator.RunCoordinator;
 import dev.starling.cluster.coordinator.StatusAnswer;
+import dev.starling.cluster.files.NodeFiles;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
@@ -165,6 +166,7 @@ final class NodeStart {
                   directory,
                   SystemNanoClock.INSTANCE,
                   new NodeData(settings.name(), settings.data(), opened),
+                  NodeFiles.start(system, settings.data().filter(any -> settings.sharesData())),
                   settings.redactsErrors(),
                   inputLogs,
                   membership,

@@ -107,7 +107,8 @@ final class LaneHost implements RunHost {
     endReports();
     if (description.data().placement().isUndivided()) {
       tasks.whenDone(
-          load(() -> RunAssembly.countOwn(description, node.data())), listener::onCounted);
+          load(() -> RunAssembly.countOwn(node.files().localize(description), node.data())),
+          listener::onCounted);
       return;
     }
     LaneListener fromLanes =
@@ -118,7 +119,7 @@ final class LaneHost implements RunHost {
   }
 
   private RunAssembly assemble(RunDescription description) {
-    RunAssembly assembly = RunAssembly.open(description, node.data());
+    RunAssembly assembly = RunAssembly.open(node.files().localize(description), node.data());
     // A joining node that fails here is dismissed, whereas a learner that fails ends the run.
     assembly.shards().ifPresent(rows -> rows.requireHeapFor(1));
     return assembly;
@@ -138,6 +139,7 @@ final class LaneHost implements RunHost {
 
   private void onOpened(PreparedRun opened) {
     run = opened;
+    opened.fetchCheckpointsWith(node.files()::fetchCheckpoint);
     loading = opened.loading();
     readiness = null;
     accumulator = exchange.prepare(run, node.name());

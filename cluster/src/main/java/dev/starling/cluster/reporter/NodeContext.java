@@ -3,6 +3,7 @@ package dev.starling.cluster.reporter;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.files.NodeFiles;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneGroup;
 import dev.starling.cluster.lane.PreparedRun;
@@ -26,6 +27,7 @@ import org.agrona.concurrent.NanoClock;
  *
  * @param name the node's name, unique in the cluster
  * @param data locates the node's data
+ * @param files fetches the files of a run that the node lacks
  * @param redactsErrors whether exception messages stay in the node's own log
  * @param inputLogs selects the learners whose inputs are recorded
  * @param membership cluster membership as this node observes it
@@ -41,6 +43,7 @@ public record NodeContext(
     Directory directory,
     NanoClock clock,
     NodeData data,
+    NodeFiles files,
     boolean redactsErrors,
     InputLogs inputLogs,
     Membership membership,
