@@ -3,6 +3,7 @@ package dev.starling.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValueFactory;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Setting;
 import dev.starling.baseline.BaselineCache;
@@ -76,6 +77,11 @@ public final class RunConfig {
    * @throws RunConfigException as {@link #load}
    */
   public static RunConfig open(RunDirectory directory) {
+    return open(directory, DataDownload.NONE);
+  }
+
+  /** Like {@link #open(RunDirectory)}, and fetches data that are no longer on this machine. */
+  public static RunConfig open(RunDirectory directory, DataDownload download) {
     Config stored = SettingLayers.readStored(directory);
     List<DerivedValue> recorded = new ArrayList<>();
     stored
@@ -93,7 +99,14 @@ public final class RunConfig {
                                     entry.getValue().unwrapped().toString(),
                                     comment)
                                 .ifPresent(recorded::add)));
-    List<Config> layers = List.of(stored);
+    List<Config> layers =
+        List.of(
+            download
+                .sourceOfCopy(List.of(stored))
+                .map(
+                    source ->
+                        stored.withValue(Keys.SOURCE.name(), ConfigValueFactory.fromAnyRef(source)))
+                .orElse(stored));
     return new RunConfig(layers, new Resolver(layers, Optional.empty()), recorded);
   }
 

@@ -948,7 +948,7 @@ public final class Keys {
               "Directory of the learners' checkpoints, for train --resume and for learners"
                   + " whose node is lost; empty for none.",
               "Relative to the run directory; train --cluster requires an absolute path that"
-                  + " all nodes can read and write. Real time only.");
+                  + " each node can write, on a shared or its own disk. Real time only.");
 
   public static final Key<Double> CHECKPOINT_INTERVAL =
       duration("checkpoint.interval", "10s", "[0.1, 86400]")

@@ -6,7 +6,8 @@ import dev.starling.keys.Keys;
  * Checkpoint settings of a run, and the number of the current part. Resuming a stopped run starts a
  * new part.
  *
- * @param directory readable by every node, with one subdirectory per run; "" disables checkpoints
+ * @param directory on every node, shared or not, with one subdirectory per run; "" disables
+ *     checkpoints
  * @param intervalSeconds time between two checkpoints of a learner
  * @param part number of times that the run has been resumed
  * @param fromSeconds run time at which this part begins

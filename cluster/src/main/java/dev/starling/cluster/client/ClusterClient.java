@@ -11,6 +11,7 @@ import akka.pattern.Patterns;
 import com.typesafe.config.Config;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.cluster.files.SubmitterFiles;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
@@ -31,6 +32,7 @@ import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TableWorkers;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +43,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +65,7 @@ public final class ClusterClient implements AutoCloseable {
   private final ActorSystem<Void> system;
   private final ActorRef<CoordinatorMessage> gate;
   private final String where;
+  private final SubmitterFiles files;
   private volatile Runnable onWait = () -> {};
   private volatile boolean isSealing;
 
@@ -72,6 +76,7 @@ public final class ClusterClient implements AutoCloseable {
       boolean isSealing) {
     this.system = system;
     this.gate = gate;
+    files = new SubmitterFiles(system, this::reachableNodes);
     where = system.name() + " at " + contact;
     this.isSealing = isSealing;
   }
@@ -172,6 +177,20 @@ public final class ClusterClient implements AutoCloseable {
             .toList());
   }
 
+  public SubmitterFiles files() {
+    return files;
+  }
+
+  private Map<String, String> reachableNodes() {
+    return awaitCoordinator().nodes().stream()
+        .filter(ClusterStatus.NodeStatus::isReachable)
+        .collect(
+            Collectors.toMap(
+                ClusterStatus.NodeStatus::name,
+                ClusterStatus.NodeStatus::address,
+                (first, second) -> first));
+  }
+
   /** Informs the contact node of another node of its cluster. */
   public void greet(HostPort from) {
     gate.tell(new CoordinatorMessage.Greet(from.toString()));
@@ -219,6 +238,7 @@ public final class ClusterClient implements AutoCloseable {
    */
   public void submit(RunDescription run, Consumer<RunEvent> listener) {
     awaitCoordinator();
+    files.offerAttachments(run);
     gate.tell(new CoordinatorMessage.Submit(run, isSealing, listenerActor(listener)));
   }
 

@@ -264,6 +264,39 @@ public final class DataSources {
         : (hasKind ? source.kind() + ":" : "") + SourceSpec.absolute(path);
   }
 
+  /**
+   * Returns the path of {@code spec} if it does not exist here, followed by those of its validation
+   * set, test set and schema that are missing too. Reads no file content.
+   */
+  public static List<Path> missingFiles(String spec) {
+    SourceSpec source = SourceSpec.parse(spec);
+    if (isNamed(source) && !FILES.contains(source.kind())) {
+      return List.of();
+    }
+    Path path = isNamed(source) ? source.path() : source.place();
+    if (Files.exists(path) || SiteFiles.isOfSites(path) || SiteFiles.hasParts(path)) {
+      return List.of();
+    }
+    SourceSpec file = new SourceSpec(spec, "", path.toString(), source.options());
+    return Stream.concat(
+            Stream.of(path),
+            Stream.of("validation", "test", "schema")
+                .map(file::beside)
+                .filter(Objects::nonNull)
+                .map(SourceSpec::path)
+                .filter(other -> !Files.exists(other)))
+        .toList();
+  }
+
+  /** Returns {@code spec} with the file of the same name in {@code folder} as its path. */
+  public static String movedTo(String spec, Path folder) {
+    SourceSpec source = SourceSpec.parse(spec);
+    Path path = isNamed(source) ? source.path() : source.place();
+    return (isNamed(source) ? source.kind() + ":" : "")
+        + folder.resolve(path.getFileName())
+        + (source.options().isEmpty() ? "" : spec.substring(spec.lastIndexOf('?')));
+  }
+
   /** Returns the pipes among the files that {@code spec} names. Reads no file content. */
   public static List<Path> pipes(String spec) {
     if (!isTable(spec)) {

@@ -8,6 +8,7 @@ import dev.starling.ops.local.LocalCluster;
 import dev.starling.ops.options.TrainOptions;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.resume.RunStorage;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.Trainer;
@@ -65,7 +66,8 @@ public final class LocalCommand implements Callable<Integer> {
     if (jvms < 1 || jvms > MAX_JVMS) {
       throw new IllegalArgumentException("--jvms must lie in [1, " + MAX_JVMS + "], was " + jvms);
     }
-    TrainRequest asked = options.requestForNodes(console, TableWorkers.NONE::survey);
+    TrainRequest asked =
+        options.requestForNodes(console, RunStorage.LOCAL, TableWorkers.NONE::survey);
     RunConfig config = asked.config();
     config.requireRealTime();
     config.requireSharedData();

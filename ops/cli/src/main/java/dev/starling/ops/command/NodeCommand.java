@@ -150,6 +150,12 @@ public final class NodeCommand implements Callable<Integer> {
   private Path data;
 
   @Option(
+      names = "--share-data",
+      description =
+          "Lets anyone who can submit a run download the files in --data, so that a submitter needs no copy of its own.")
+  private boolean sharesData;
+
+  @Option(
       names = "--site",
       paramLabel = "DIR",
       description =
@@ -223,6 +229,9 @@ public final class NodeCommand implements Callable<Integer> {
     LogLevels.ofNode();
     if (endsWithInput) {
       ParentWatch.start(System.in, interruption);
+    }
+    if (sharesData && data == null) {
+      throw new IllegalArgumentException("--share-data needs --data DIR, the directory to share");
     }
     takePortOfBind();
     if (discover == null) {
@@ -362,6 +371,7 @@ public final class NodeCommand implements Callable<Integer> {
         .lanes(byDefault.map(LaneCount::lanes).orElse(lanes))
         .extraLanes(byDefault.map(LaneCount::extraLanes).orElse(0))
         .data(Optional.ofNullable(data))
+        .sharesData(sharesData)
         .aeronDirectory(driverParent())
         .mtu(transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(host)))
         .transport(transport.choice())

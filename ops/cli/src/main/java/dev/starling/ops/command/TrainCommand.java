@@ -24,10 +24,12 @@ import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.resume.RunStorage;
 import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.sites.SitesRequest;
 import dev.starling.ops.sites.SitesRun;
 import dev.starling.ops.terminal.Console;
+import dev.starling.ops.training.ClusterStorage;
 import dev.starling.ops.training.ClusterTrainer;
 import dev.starling.ops.training.ControlTls;
 import dev.starling.ops.training.FollowingTrainer;
@@ -92,6 +94,9 @@ public final class TrainCommand implements Callable<Integer> {
 
   @ArgGroup(exclusive = false)
   private Standing standing;
+
+  /** Null until the cluster is needed. */
+  private ClusterClient client;
 
   enum Seal {
     ON,
@@ -171,8 +176,22 @@ public final class TrainCommand implements Callable<Integer> {
       return trainAtSites();
     }
     selection.requireUnused();
+    try {
+      return trainOnNodes();
+    } finally {
+      if (client != null) {
+        client.close();
+      }
+    }
+  }
+
+  private RunStorage storageOfNodes() {
+    return ClusterStorage.of(() -> reach(options.ownConfig()), console, options.isDryRun());
+  }
+
+  private int trainOnNodes() throws InterruptedException {
     if (standing != null && options.isResume()) {
-      Optional<TrainRequest> abandoned = options.abandoned();
+      Optional<TrainRequest> abandoned = options.abandoned(storageOfNodes().data());
       if (abandoned.isPresent()) {
         return options.isDryRun() ? dryRunForCluster(abandoned.get()) : follow(abandoned.get());
       }
@@ -180,7 +199,7 @@ public final class TrainCommand implements Callable<Integer> {
     TrainRequest request =
         standing == null
             ? options.request(console)
-            : options.requestForNodes(console, this::surveyOnNodes);
+            : options.requestForNodes(console, storageOfNodes(), this::surveyOnNodes);
     request.config().requireRealTime();
     if (standing == null) {
       request.config().requireSharedData();
@@ -202,7 +221,8 @@ public final class TrainCommand implements Callable<Integer> {
   }
 
   private void surveyOnNodes(String source, long seed) {
-    try (ClusterClient cluster = reach(options.ownConfig())) {
+    try {
+      ClusterClient cluster = reach(options.ownConfig());
       ClusterStatus status = cluster.status();
       // Reading would take processor time and memory from a run in progress.
       if (status.runId().isEmpty()) {
@@ -234,8 +254,8 @@ public final class TrainCommand implements Callable<Integer> {
   }
 
   private Hardware hardwareIfReachable(RunConfig config) {
-    try (ClusterClient cluster = reach(config)) {
-      return RemoteTrainer.hardware(cluster);
+    try {
+      return RemoteTrainer.hardware(reach(config));
     } catch (NodeException unreachable) {
       console
           .people()
@@ -262,7 +282,15 @@ public final class TrainCommand implements Callable<Integer> {
     }
   }
 
+  /** Connects once, because {@code cluster.port} can be bound only once. */
   private ClusterClient reach(RunConfig config) {
+    if (client == null) {
+      client = connect(config);
+    }
+    return client;
+  }
+
+  private ClusterClient connect(RunConfig config) {
     ClusterClient cluster;
     try {
       cluster = standing.connect(config);
@@ -319,7 +347,7 @@ public final class TrainCommand implements Callable<Integer> {
     }
     TrainRequest request;
     try {
-      request = options.request(console);
+      request = options.requestForNodes(console, storageOfNodes(), this::surveyOnNodes);
     } catch (IllegalArgumentException nothing) {
       throw new IllegalArgumentException(otherwise + nothing.getMessage(), nothing);
     }
@@ -357,8 +385,7 @@ public final class TrainCommand implements Callable<Integer> {
     if (saved.isOn() && !Path.of(saved.directory()).isAbsolute()) {
       throw new IllegalArgumentException(
           ("checkpoint.dir = %s is relative to the run directory, which exists only on"
-                  + " this machine: with --cluster, specify an absolute directory that all nodes"
-                  + " share")
+                  + " this machine: with --cluster, specify an absolute directory on the nodes")
               .formatted(saved.directory()));
     }
   }

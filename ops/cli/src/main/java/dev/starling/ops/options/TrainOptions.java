@@ -1,11 +1,13 @@
 package dev.starling.ops.options;
 
+import dev.starling.config.DataDownload;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
 import dev.starling.config.SiteConfig;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.resume.DetachedRun;
 import dev.starling.ops.resume.EarlierRun;
+import dev.starling.ops.resume.RunStorage;
 import dev.starling.ops.resume.StoppedRun;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.runs.RunStore;
@@ -17,6 +19,7 @@ import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.terminal.ShellWord;
 import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -106,7 +109,7 @@ public final class TrainOptions {
   public TrainRequest request(Console console) {
     return resumed == null
         ? newRun(console, overrides -> overrides)
-        : goingOn(StoppedRun.find(resumed));
+        : goingOn(StoppedRun.find(resumed, RunStorage.LOCAL));
   }
 
   /**
@@ -114,15 +117,24 @@ public final class TrainOptions {
    *
    * @param survey see {@link Sharding#forNodes}
    */
-  public TrainRequest requestForNodes(Console console, ObjLongConsumer<String> survey) {
+  public TrainRequest requestForNodes(
+      Console console, RunStorage storage, ObjLongConsumer<String> survey) {
     return resumed == null
         ? newRun(
-            console, overrides -> Sharding.forNodes(Optional.ofNullable(file), overrides, survey))
-        : request(console);
+            console,
+            overrides ->
+                Sharding.forNodes(
+                    Optional.ofNullable(file),
+                    storage.data().complete(Optional.ofNullable(file), overrides),
+                    survey))
+        : goingOn(StoppedRun.find(resumed, storage));
   }
 
   /** Returns the keys that concern this machine, such as its certificates. Reads no data. */
   public RunConfig ownConfig() {
+    if (resumed != null) {
+      return RunConfig.open(RunDirectory.ofStopped(resumed));
+    }
     return new SiteConfig(
             Optional.ofNullable(file),
             TrainKeyOption.overrides(
@@ -136,8 +148,8 @@ public final class TrainOptions {
    * @return empty if the run already has results and so cannot be followed
    * @throws IllegalArgumentException as {@link #request}
    */
-  public Optional<TrainRequest> abandoned() {
-    return DetachedRun.find(resumed).map(this::goingOn);
+  public Optional<TrainRequest> abandoned(DataDownload data) {
+    return DetachedRun.find(resumed, data).map(this::goingOn);
   }
 
   /**

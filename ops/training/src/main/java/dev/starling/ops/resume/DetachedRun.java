@@ -1,5 +1,6 @@
 package dev.starling.ops.resume;
 
+import dev.starling.config.DataDownload;
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.Checkpoints;
@@ -25,13 +26,13 @@ public final class DetachedRun {
    * @return empty if that part's results are already in the directory
    * @throws IllegalArgumentException with the reason, if the directory has no run to reattach to
    */
-  public static Optional<EarlierRun> find(Path folder) {
+  public static Optional<EarlierRun> find(Path folder, DataDownload data) {
     RunDirectory directory = RunDirectory.ofStopped(folder);
     ResumeNote note = ResumeNote.read(directory);
     if (hasResults(directory, note.part())) {
       return Optional.empty();
     }
-    RunConfig config = RunConfig.open(directory);
+    RunConfig config = RunConfig.open(directory, data);
     RunDescription first = config.describe(note.id()).withDataFingerprint(note.data());
     Checkpoints checkpoints = StoppedRun.inside(directory, first.checkpoints());
     List<MetricsRow> rows =

@@ -1,15 +1,12 @@
 package dev.starling.ops.resume;
 
-import dev.starling.checkpoint.Checkpoint;
-import dev.starling.checkpoint.CheckpointFiles;
+import dev.starling.checkpoint.CheckpointSurvey;
 import dev.starling.config.RunConfig;
-import dev.starling.learning.LearnerStateFormat;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.ResumeSummary;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +30,11 @@ public final class StoppedRun {
    * @throws IllegalArgumentException with the reason, if the run cannot be resumed
    * @throws UncheckedIOException if an existing file cannot be read
    */
-  public static EarlierRun find(Path folder) {
+  public static EarlierRun find(Path folder, RunStorage storage) {
     RunDirectory directory = RunDirectory.ofStopped(folder);
     ResumeNote note = ResumeNote.read(directory);
     requireUnfinished(directory);
-    RunConfig config = RunConfig.open(directory);
+    RunConfig config = RunConfig.open(directory, storage.data());
     RunDescription first = config.describe(note.id()).withDataFingerprint(note.data());
     requireCheckpoints(directory, first);
     if (!first.churn().events().isEmpty()) {
@@ -45,23 +42,32 @@ public final class StoppedRun {
           folder + " cannot be resumed: it uses churn.events or churn.trace");
     }
     Checkpoints checkpoints = inside(directory, first.checkpoints());
-    CheckpointFiles store =
-        CheckpointFiles.ofRun(Path.of(checkpoints.directory()), first.id(), first.key());
-    List<String> damaged = new ArrayList<>();
-    List<Saved> found = newest(store, first.learners(), damaged);
+    List<CheckpointSurvey> byNode = storage.checkpoints().apply(first.withCheckpoints(checkpoints));
+    if (first.privacy().isEnabled() && byNode.stream().distinct().count() > 1) {
+      throw new IllegalArgumentException(
+          folder
+              + " cannot be resumed: with privacy.epsilon, all nodes must share "
+              + checkpoints.directory()
+              + ", which records the budget that each learner has spent");
+    }
+    CheckpointSurvey survey = CheckpointSurvey.merge(byNode);
+    List<String> damaged = survey.damaged();
+    List<CheckpointSurvey.Header> found = survey.newest();
     if (found.isEmpty()) {
       throw new IllegalArgumentException(
           folder
               + " cannot be resumed: "
-              + store.directory()
+              + Path.of(checkpoints.directory(), first.id())
+              + storage.where()
               + (damaged.isEmpty()
                   ? " holds no checkpoint of run " + first.id()
                   : " holds no intact checkpoint: " + damaged.get(0)));
     }
-    double seconds = found.stream().mapToLong(Saved::runNs).max().orElseThrow() / NANOS;
+    double seconds =
+        found.stream().mapToLong(CheckpointSurvey.Header::runNs).max().orElseThrow() / NANOS;
     List<MetricsRow> rows =
         Files.isRegularFile(directory.metrics()) ? directory.readMetrics() : List.of();
-    long kept = found.stream().mapToLong(Saved::updates).sum();
+    long kept = found.stream().mapToLong(CheckpointSurvey.Header::updates).sum();
     double made =
         rows.isEmpty() ? 0 : rows.get(rows.size() - 1).updates().mean() * first.learners();
     ResumeSummary resumed =
@@ -118,33 +124,6 @@ public final class StoppedRun {
     return lines;
   }
 
-  private static List<Saved> newest(CheckpointFiles store, int learners, List<String> damaged) {
-    List<Saved> found = new ArrayList<>();
-    for (int learner = 0; learner < learners; learner++) {
-      try {
-        CheckpointFiles.Found of = store.newest(learner);
-        damaged.addAll(of.damaged());
-        of.checkpoint().ifPresent(whole -> requireKnownState(whole, of.file().orElseThrow()));
-        of.checkpoint().map(Saved::of).ifPresent(found::add);
-      } catch (IOException fault) {
-        throw new UncheckedIOException(
-            "cannot read the checkpoints of learner " + learner + ": " + fault.getMessage(), fault);
-      }
-    }
-    return found;
-  }
-
-  /**
-   * Rejects an unknown state format before a node starts, and so before any run file is changed.
-   */
-  private static void requireKnownState(Checkpoint checkpoint, Path file) {
-    try {
-      LearnerStateFormat.requireKnown(checkpoint.state());
-    } catch (IllegalArgumentException unknown) {
-      throw new IllegalArgumentException(file + ": " + unknown.getMessage(), unknown);
-    }
-  }
-
   private static void requireUnfinished(RunDirectory directory) {
     if (directory.hasSummary() && !directory.readSummary().run().isInterrupted()) {
       throw new IllegalArgumentException(
@@ -165,15 +144,6 @@ public final class StoppedRun {
               + (directory.hasSummary()
                   ? ""
                   : "; it was submitted to a cluster: reattach with --cluster HOST"));
-    }
-  }
-
-  /**
-   * Checkpoint metadata only: the full checkpoints of ten thousand learners would fill the heap.
-   */
-  private record Saved(long runNs, long updates) {
-    static Saved of(Checkpoint checkpoint) {
-      return new Saved(checkpoint.runNs(), checkpoint.updates());
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.starling.ops.resume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.config.DataDownload;
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsCsv;
@@ -38,7 +39,7 @@ class DetachedRunTest {
   @Test
   void shouldGoOnWithTheCurvesThatAreThere() {
     write(row(4, 100), row(6, 300));
-    EarlierRun run = DetachedRun.find(directory.root()).orElseThrow();
+    EarlierRun run = DetachedRun.find(directory.root(), DataDownload.NONE).orElseThrow();
 
     assertThat(run.run().learners()).isEqualTo(4);
     assertThat(run.run().checkpoints().isResumed()).isFalse();
@@ -55,7 +56,7 @@ class DetachedRunTest {
   void shouldBeThePartThatWasStartedLastWithWhatWasCountedBefore() {
     note(Optional.of(SECOND_PART));
     write(row(4, 100), row(6, 110));
-    EarlierRun run = DetachedRun.find(directory.root()).orElseThrow();
+    EarlierRun run = DetachedRun.find(directory.root(), DataDownload.NONE).orElseThrow();
 
     assertThat(run.run().checkpoints().part()).isEqualTo(1);
     assertThat(run.run().checkpoints().fromSeconds()).isEqualTo(5.5);
@@ -66,29 +67,36 @@ class DetachedRunTest {
   @Test
   void shouldNotBeFollowedOnceItsResultsAreThere() {
     summarise("interrupted", null);
-    assertThat(DetachedRun.find(directory.root())).as("goes on as a next part").isEmpty();
+    assertThat(DetachedRun.find(directory.root(), DataDownload.NONE))
+        .as("goes on as a next part")
+        .isEmpty();
 
     note(Optional.of(SECOND_PART));
-    assertThat(DetachedRun.find(directory.root())).as("of the part before").isPresent();
+    assertThat(DetachedRun.find(directory.root(), DataDownload.NONE))
+        .as("of the part before")
+        .isPresent();
 
     summarise("updates", SECOND_PART);
-    assertThat(DetachedRun.find(directory.root())).as("its models may be missing").isPresent();
+    assertThat(DetachedRun.find(directory.root(), DataDownload.NONE))
+        .as("its models may be missing")
+        .isPresent();
 
     directory.write(directory.report(), "<html>");
-    assertThat(DetachedRun.find(directory.root())).isEmpty();
+    assertThat(DetachedRun.find(directory.root(), DataDownload.NONE)).isEmpty();
   }
 
   @Test
   void shouldFindARunThatAnotherVersionSubmitted() {
     // As the first releases wrote it, without a format.
     directory.write(directory.resume(), "id = a-run\nversion = \"0.0.1-other\"\npart = 0\n");
-    assertThat(DetachedRun.find(directory.root()).orElseThrow().run().id()).isEqualTo("a-run");
+    assertThat(DetachedRun.find(directory.root(), DataDownload.NONE).orElseThrow().run().id())
+        .isEqualTo("a-run");
   }
 
   @Test
   void shouldRefuseANoteOfALaterFormat() {
     directory.write(directory.resume(), "format = 2\nversion = \"9.0\"\n");
-    assertThatThrownBy(() -> DetachedRun.find(directory.root()))
+    assertThatThrownBy(() -> DetachedRun.find(directory.root(), DataDownload.NONE))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("resume.conf has format 2", "reads format 1", "Starling 9.0");
   }
