@@ -70,6 +70,21 @@ class OlderBehaviourTest {
   }
 
   @Test
+  void shouldReplayMachinesWithoutAWarmUpIfTheRunNamesNone() throws IOException {
+    RunDirectory run =
+        simulate(
+            "anchored-gossip", "machines.count=2", "steps.schedule=constant", "algorithm.warmup=0");
+    String stored = Files.readString(run.config());
+
+    Files.writeString(run.config(), stored.replaceAll("warmup.*", "warmup = 100"));
+    assertThat(replay().exit()).isEqualTo(ExitCode.FAILED);
+
+    Files.writeString(run.config(), stored.replaceAll(" *warmup.*", ""));
+    Capture replay = replay();
+    assertThat(replay.exit()).as(replay.err()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
   void shouldNameTheCorrectionWhenAReplayDiffers() throws IOException {
     RunDirectory run = simulate("age-aware");
     removeVersion(run);

@@ -7,9 +7,14 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
 import dev.starling.random.RandomStream;
 import dev.starling.summary.ControlSummary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,7 +99,7 @@ class MachineExchangesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "steps.optimizer=adam",
+        "steps.optimizer=adam gossip.max-staleness=0",
         "data.split=sorted",
         "data.split=quantity:0.5",
         "run.learners=8 machines.cores=2",
@@ -126,6 +131,34 @@ class MachineExchangesTest {
     assertThat(outcome.learners()).hasSize(churn.contains("learners=8") ? 8 : 4);
     assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(ACCURATE);
     assertThat(shareOfPossibleSteps(outcome)).isGreaterThan(0.7);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sgd", "adam"})
+  void shouldMixASortedTableBeforeARunOfAutomaticLengthEnds(String optimizer, @TempDir Path folder)
+      throws IOException {
+    Random random = new Random(1);
+    StringBuilder rows = new StringBuilder("a,b,y\n");
+    for (int row = 0; row < 3000; row++) {
+      double a = random.nextGaussian();
+      double b = random.nextGaussian();
+      boolean isFar = Math.abs(a) + Math.abs(b) + 0.3 * random.nextGaussian() > 2;
+      rows.append(a).append(',').append(b).append(isFar ? ",far\n" : ",near\n");
+    }
+    String one =
+        "algorithm.name=anchored-gossip data.split=sorted run.learners=3 run.seed=1 virtual.step-time=0.05ms steps.optimizer=%s data.source=%s"
+            .formatted(optimizer, Files.writeString(folder.resolve("rows.csv"), rows));
+    String three = one + " machines.count=3 machines.latency=10ms";
+    double near = Configured.worstAccuracy(run(one)) - 0.02;
+
+    assertThat(Configured.worstAccuracy(run(three))).isGreaterThan(near);
+    assertThat(Configured.worstAccuracy(run(three + " gossip.max-staleness=0"))).isLessThan(near);
+  }
+
+  @Test
+  void shouldLearnWithAdamWhileWaitingForASlowLink() {
+    assertThat(Configured.worstAccuracy(run(SLOW + "steps.optimizer=adam")))
+        .isGreaterThan(ACCURATE);
   }
 
   @Test

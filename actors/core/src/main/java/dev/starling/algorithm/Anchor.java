@@ -60,10 +60,18 @@ public final class Anchor implements AutoCloseable {
           "Weight of the learner's pushed model, against the anchor, in the point where the"
               + " gradient is taken; at least 1/n, and at least the optimizer's momentum, is used.");
 
+  public static final Setting WARMUP =
+      Setting.ofDouble(
+          "warmup",
+          100,
+          "[0, inf)",
+          "Updates over which the learning rate rises where machines exchange; at most a twentieth of a cosine schedule.");
+
   /** Cap of the objective scale. Pending steps spread a long step out, so it can be high. */
   public static final double MAX_SCALE = 40;
 
   private static final double MAX_ANCHOR_RATE = 0.5;
+  private static final double MAX_WARMUP_PROGRESS = 0.05;
 
   /** Weight of the latest update in R. */
   private static final double RECEIPT_SMOOTHING = 0.1;
@@ -83,6 +91,7 @@ public final class Anchor implements AutoCloseable {
   private final DriftLimit limit;
   private final double minRate;
   private final double maxLag;
+  private final double warmupUpdates;
   private final float localWeight;
   private final ParameterVector anchor;
   private final ParameterVector pending;
@@ -133,6 +142,7 @@ public final class Anchor implements AutoCloseable {
     this.limit = limit;
     minRate = settings.getDouble(ANCHOR_RATE);
     maxLag = settings.getDouble(MAX_LAG);
+    warmupUpdates = settings.getDouble(WARMUP);
     // Among few learners, the own model is a large part of the consensus. Momentum adds its own lag
     // to the anchor's, and a low ν would then make the model oscillate.
     localWeight =
@@ -177,6 +187,21 @@ public final class Anchor implements AutoCloseable {
    */
   public void allowLag(double updates) {
     linkLag = updates;
+  }
+
+  /**
+   * Returns the factor of the linear warm-up on the learning rate, in (0, 1]. Until the first
+   * exchanges have arrived and the {@link DriftCorrection} has learned from them, a machine follows
+   * its own classes. At the full rate it overshoots, and many ReLU units never become active again.
+   *
+   * @param meanUpdates updates per learner so far
+   * @param progress the share of the schedule that has passed
+   */
+  public double warmupFactor(double meanUpdates, double progress) {
+    boolean exchanges = linkLag > 0;
+    return exchanges && meanUpdates + 1 < warmupUpdates
+        ? Math.min(1, Math.max((meanUpdates + 1) / warmupUpdates, progress / MAX_WARMUP_PROGRESS))
+        : 1;
   }
 
   /** Records the objective scale of the update that is starting. */

@@ -35,6 +35,11 @@ public final class ExchangeController implements NodeController {
   /** The rate until the learners' speed is known; most links allow less. */
   private static final double FIRST_EXCHANGES_PER_SECOND = 1000;
 
+  /**
+   * The staleness assumed at most until a model arrives, so that a run without a working link ends.
+   */
+  private static final double MAX_UNMEASURED_SECONDS = 1;
+
   /** Weight of the latest period in the moving averages. */
   private static final double SMOOTHING = 0.3;
 
@@ -266,7 +271,10 @@ public final class ExchangeController implements NodeController {
           Double.NaN);
     }
     int length = Math.max(cpuLength, linkLength());
-    double seconds = Double.isNaN(stalenessSeconds) ? unmeasuredSeconds : stalenessSeconds;
+    double seconds =
+        Double.isNaN(stalenessSeconds)
+            ? Math.min(MAX_UNMEASURED_SECONDS, unmeasuredSeconds)
+            : stalenessSeconds;
     double maxRate = settings.maxStaleness() / Math.max(seconds, 1 / NS_PER_SECOND);
     double localPushes =
         neighbours.length < 2 ? 0 : StalenessLaw.harmonic(neighbours.length - 1) / localStaleness();

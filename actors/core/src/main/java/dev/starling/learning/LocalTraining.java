@@ -95,6 +95,8 @@ final class LocalTraining implements AutoCloseable {
     stepSize = scheduledRate * factor * taper;
     if (primal != null) {
       stepSize *= primal.rateFactor();
+    } else if (anchor != null) {
+      stepSize *= anchor.warmupFactor(updates, schedule.progressAt(updates, elapsedNs));
     }
   }
 

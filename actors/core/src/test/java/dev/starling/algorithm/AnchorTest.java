@@ -193,6 +193,18 @@ class AnchorTest {
     }
   }
 
+  @Test
+  void shouldWarmUpOnlyBetweenMachinesAndForATwentiethOfTheRunAtMost() {
+    assertThat(anchor.warmupFactor(24, 0)).isEqualTo(1);
+
+    anchor.allowLag(1);
+
+    assertThat(anchor.warmupFactor(24, 0)).isEqualTo(0.25);
+    assertThat(anchor.warmupFactor(24, 0.025)).isEqualTo(0.5);
+    assertThat(anchor.warmupFactor(24, 0.1)).isEqualTo(1);
+    assertThat(anchor.warmupFactor(99, 0)).isEqualTo(1);
+  }
+
   private float[] afterNineSteps() {
     for (int update = 0; update < 9; update++) {
       step((float) anchor.rateFactor());

@@ -94,6 +94,17 @@ class ExchangeControllerTest {
   }
 
   @Test
+  void shouldKeepTrainingUnderABoundIfNoModelEverArrives() {
+    ExchangeController controller = placed(ControlSettings.ofExchange(true, 20));
+    for (int period = 0; period < 100; period++) {
+      measured.addWork(20, SECOND, 0, SECOND);
+      controller.decide(measured, SECOND);
+    }
+
+    assertThat(controller.choice().plan().maxRate()).isEqualTo(20);
+  }
+
+  @Test
   void shouldLeaveASingleMachineAlone() {
     assertThat(settle(placed(DEFAULT, PARAMETERS, 1, 4), 0, 1)).isEqualTo(NodeChoice.NONE);
   }

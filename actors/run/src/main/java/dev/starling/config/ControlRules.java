@@ -12,7 +12,6 @@ import static dev.starling.keys.Keys.FAULTS_EGRESS;
 import static dev.starling.keys.Keys.FEEDBACK;
 import static dev.starling.keys.Keys.LEAD;
 import static dev.starling.keys.Keys.LEARNERS;
-import static dev.starling.keys.Keys.MAX_STALENESS;
 import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.MIXING;
 import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
@@ -70,6 +69,7 @@ final class ControlRules {
                   RECOVERY)
               .alsoFor(EXCHANGE),
           Rule.of(TAU, ControlRules::tau),
+          StalenessBoundRule.RULE,
           Rule.of(STALENESS_TARGET, ControlRules::stalenessTarget).reads(ALGORITHM),
           Rule.of(LEAD, ControlRules::lead).reads(ALGORITHM, CONTROL, LEARNERS, STAGES, CLOCK));
 
@@ -95,13 +95,16 @@ final class ControlRules {
   private ControlRules() {}
 
   /** Returns what resolved settings leave to a controller that is on. */
-  static ControlSettings read(Settings settings, String betweenMachines, boolean isAtSites) {
+  static ControlSettings read(
+      Settings settings, String betweenMachines, double maxStalenessSteps, boolean isAtSites) {
     if (betweenMachines.equals(EXCHANGE)) {
-      double steps = settings.get(MAX_STALENESS);
+
       return ControlSettings.ofExchange(
           settings.unlessAuto(COMPRESSION).isEmpty(),
           choosesLength(settings) ? longestOfRun(settings, ControlSettings.MAX_EXCHANGE_LENGTH) : 1,
-          steps == 0 ? Double.POSITIVE_INFINITY : steps / settings.unlessAuto(TAU).orElse(1));
+          maxStalenessSteps == 0
+              ? Double.POSITIVE_INFINITY
+              : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1));
     }
     boolean isNatural = settings.get(CLOCK).equals("natural");
     boolean isIid = RunRules.isIid(settings.get(SPLIT), settings.get(PLACEMENT));
@@ -217,7 +220,7 @@ final class ControlRules {
       return pushSelectedBy(LEAD);
     }
     // Stays auto, so that a stored configuration can be reused with options that need pushes.
-    return Choice.of(EXCHANGE, "no learner waits for a link").keptAuto();
+    return Choice.of(EXCHANGE, "learners train while models cross the link").keptAuto();
   }
 
   /** The key limits the staleness in steps, which an exchange leaves to the link. */

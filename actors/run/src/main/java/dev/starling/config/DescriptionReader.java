@@ -261,7 +261,10 @@ final class DescriptionReader {
         resolver.get(Keys.CONTROL).equals(ControlRules.OFF)
             ? ControlSettings.OFF
             : ControlRules.read(
-                settings, resolver.get(Keys.BETWEEN_MACHINES), resolver.isAtSites()));
+                settings,
+                resolver.get(Keys.BETWEEN_MACHINES),
+                resolver.get(Keys.MAX_STALENESS),
+                resolver.isAtSites()));
   }
 
   private GossipMixingRule mixing() {

@@ -58,6 +58,8 @@ public final class RunMigration {
   /** Version 3 fitted the weight decay to no larger table. */
   private static final long SMALL_TABLE_BYTES = 2_000_000;
 
+  private static final String WARMUP = "algorithm.warmup";
+
   private RunMigration() {}
 
   /** Returns whether a file is the configuration that a finished or interrupted run has written. */
@@ -72,7 +74,7 @@ public final class RunMigration {
   /**
    * Adds what the stored configuration took for granted. Behaviour version 1 had fixed timeouts,
    * and computed LeNet in DL4J. Versions 1 and 2 had no drift limit in anchored gossip. Up to
-   * version 3, simulated machines used UDP.
+   * version 3, simulated machines used UDP. Up to version 5, anchored gossip had no warm-up.
    */
   static Config migrate(Config stored, RunDirectory directory) {
     Config config = stored.withFallback(BEFORE_THE_KEYS);
@@ -89,6 +91,9 @@ public final class RunMigration {
         && algorithm.equals(AlgorithmSettings.ANCHORED_GOSSIP)
         && !stored.hasPath("algorithm.max-drift")) {
       former.put("algorithm.max-drift", 0);
+    }
+    if (algorithm.equals(AlgorithmSettings.ANCHORED_GOSSIP) && !stored.hasPath(WARMUP)) {
+      former.put(WARMUP, 0);
     }
     if (version == 1 && settings.get(Keys.GOSSIP_TIMEOUT) == 0) {
       AlgorithmSpec spec =
@@ -122,6 +127,12 @@ public final class RunMigration {
       all.add(0, "data.reading=4");
     }
     keepFormerAlgorithm(all);
+    if (version == 5) {
+      all.add(0, "gossip.max-staleness=0");
+      if (resolverOf(all).get(Keys.ALGORITHM).equals(AlgorithmSettings.ANCHORED_GOSSIP)) {
+        all.add(0, WARMUP + "=0");
+      }
+    }
     if (version <= 4) {
       all.add(0, "gossip.between-machines=push");
     }

@@ -122,7 +122,7 @@ final class RunRules {
   }
 
   /** Returns what learners would need to run at their own speeds; empty if they lack nothing. */
-  private static String missingForUnequalSpeeds(Inputs in) {
+  static String missingForUnequalSpeeds(Inputs in) {
     if (in.get(DP_EPSILON) > 0 || in.sites().isPresent() || in.get(STAGES) > 1) {
       return "a run without DP-SGD, sites or pipeline stages";
     }

@@ -358,7 +358,7 @@ public final class Keys {
               "Learning-rate schedule: cosine decay to 0 over the run, or constant.",
               "The decay follows the time or the learners' mean number of updates, as far as each learner"
                   + " knows it. At a constant rate, learners with non-IID data keep pulling apart. There is no"
-                  + " warm-up and no restart.");
+                  + " restart, and only anchored-gossip has a warm-up.");
 
   public static final Key<Double> MOMENTUM =
       number("steps.momentum", "auto", "[0, " + OptimizerSettings.MAX_MOMENTUM + "]")
@@ -567,11 +567,14 @@ public final class Keys {
               "exchange: they average in pairs as fast as the link allows and correct their drift, and no learner waits for the link. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip and primal-gossip with a natural clock, except among sites, with DP-SGD or divergence.recovery = stay-out, and if steps.atomic, a clock.lead above 0 or, for anchored-gossip, steps.tau is set.");
 
   public static final Key<Double> MAX_STALENESS =
-      number("gossip.max-staleness", "0", "[1, inf)")
+      number("gossip.max-staleness", "auto", "[1, inf)")
           .orZero()
           .help(
               "Bound on the mean staleness between machines, in SGD steps, for which learners wait on a slow link; 0 for none.",
-              "Without a bound, a slow link sets the staleness. Under primal-gossip it also bounds the steps per update on one machine. Applies only where gossip.between-machines is exchange; with push, learners wait for gossip.staleness-target.");
+              "Without a bound, a slow link sets the staleness. Under primal-gossip it also bounds the steps per update on one machine. Applies only where gossip.between-machines is exchange; with push, learners wait for gossip.staleness-target.")
+          .auto(
+              "0",
+              "on non-IID partitions, a hundredth of a run of automatic length, and under Adam at most 0.2/steps.size; otherwise 0");
 
   public static final Key<Boolean> FEEDBACK =
       flag("gossip.feedback", true)

@@ -87,8 +87,9 @@ class ControlRulesTest {
         "steps.tau=4 gossip.between-machines=exchange"
       })
   void shouldExchangeBetweenMachines(String overrides) throws IOException {
-    assertThat(control(overrides)).isEqualTo(EXCHANGE);
-    assertThat(reload(load(overrides).render()).describe().gossip().control()).isEqualTo(EXCHANGE);
+    assertThat(control(overrides + " gossip.max-staleness=0")).isEqualTo(EXCHANGE);
+    assertThat(reload(load(overrides).render()).describe().gossip().control())
+        .isEqualTo(control(overrides));
   }
 
   @ParameterizedTest
@@ -147,7 +148,7 @@ class ControlRulesTest {
   @Test
   void shouldExchangeWholeParametersWithoutCompression() {
     assertThat(control("algorithm.compression=none"))
-        .isEqualTo(ControlSettings.ofExchange(false, Double.POSITIVE_INFINITY));
+        .isEqualTo(ControlSettings.ofExchange(false, 20));
   }
 
   @Test
@@ -157,6 +158,23 @@ class ControlRulesTest {
     RunConfig reused = RunConfig.load(Optional.of(file), List.of("run.topology=ring"));
 
     assertThat(reused.describe().gossip().control()).isEqualTo(ControlSettings.OFF);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.seed=1, 20",
+    "run.mean-updates=5000, 50",
+    "run.mean-updates=10, 1",
+    "run.updates=2000, Infinity",
+    "run.updates=0 run.seconds=5, Infinity",
+    "data.split=iid, Infinity",
+    "gossip.max-staleness=0, Infinity",
+    "run.updates=2000 steps.optimizer=adam steps.size=0.001, 200",
+    "steps.optimizer=adam steps.size=0.02, 10"
+  })
+  void shouldBoundTheStalenessOfNonIidDataByTheAutomaticLengthAndByAdamsRate(
+      String overrides, double steps) {
+    assertThat(control(overrides).maxStaleness()).isEqualTo(steps);
   }
 
   @Test

@@ -70,7 +70,11 @@ final class BuiltInAlgorithms {
             .sends("log n", ON_AVERAGE)
             .with(COMPRESSION)
             .withSettings(
-                Anchor.ANCHOR_RATE, Anchor.MAX_LAG, Anchor.LOCAL_WEIGHT, DriftLimit.MAX_DRIFT),
+                Anchor.ANCHOR_RATE,
+                Anchor.MAX_LAG,
+                Anchor.LOCAL_WEIGHT,
+                Anchor.WARMUP,
+                DriftLimit.MAX_DRIFT),
         gossip(
                 AlgorithmSettings.PRIMAL_GOSSIP,
                 "gossip for IID data, in which the steps of all learners add up")

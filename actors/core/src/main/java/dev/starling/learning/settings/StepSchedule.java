@@ -51,12 +51,16 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
     if (shape == Shape.CONSTANT) {
       return initialRate;
     }
-    double progress =
-        Math.max(share(updates, horizonUpdates), share((double) elapsedNs, horizonNs));
+    double progress = progressAt(updates, elapsedNs);
     if (progress == 0) {
       return initialRate;
     }
     return progress >= 1 ? 0 : 0.5 * initialRate * (1 + cosineOfHalfTurns(progress));
+  }
+
+  /** Returns x, which is 0 without a horizon. */
+  public double progressAt(double updates, long elapsedNs) {
+    return Math.max(share(updates, horizonUpdates), share((double) elapsedNs, horizonNs));
   }
 
   /**

@@ -1,0 +1,68 @@
+package dev.starling.config;
+
+import static dev.starling.keys.Keys.ALGORITHM;
+import static dev.starling.keys.Keys.BETWEEN_MACHINES;
+import static dev.starling.keys.Keys.CAPACITY;
+import static dev.starling.keys.Keys.CLOCK;
+import static dev.starling.keys.Keys.DP_EPSILON;
+import static dev.starling.keys.Keys.MAX_STALENESS;
+import static dev.starling.keys.Keys.MEAN_UPDATES;
+import static dev.starling.keys.Keys.OPTIMIZER;
+import static dev.starling.keys.Keys.PLACEMENT;
+import static dev.starling.keys.Keys.SPLIT;
+import static dev.starling.keys.Keys.STAGES;
+import static dev.starling.keys.Keys.STEP_SIZE;
+import static dev.starling.keys.Keys.TAU;
+import static dev.starling.keys.Keys.UPDATES;
+
+import dev.starling.config.Resolver.Inputs;
+import dev.starling.config.Rule.Choice;
+
+/**
+ * The default of {@code gossip.max-staleness}. At equal time, waiting for the link usually costs
+ * more than staleness does. Machines with non-IID data therefore wait only where more steps cannot
+ * make up for it.
+ */
+final class StalenessBoundRule {
+  static final Rule<Double> RULE =
+      Rule.of(MAX_STALENESS, StalenessBoundRule::bound)
+          .reads(
+              BETWEEN_MACHINES, SPLIT, PLACEMENT, UPDATES, MEAN_UPDATES, TAU, OPTIMIZER, STEP_SIZE)
+          .reads(ALGORITHM, CAPACITY, CLOCK, DP_EPSILON, STAGES);
+
+  /** The number of times that the models must cross the links in a run of automatic length. */
+  private static final double MIXING_ROUNDS = 100;
+
+  /**
+   * The distance by which a parameter may move before the other machines hear of it; about the size
+   * of a weight. Adam moves each parameter by up to the learning rate per step, even where its
+   * gradient is small.
+   */
+  private static final double MAX_ADAM_DRIFT = 0.2;
+
+  private StalenessBoundRule() {}
+
+  private static Choice<Double> bound(Inputs in) {
+    double ofLength = Double.POSITIVE_INFINITY;
+    double ofAdam = Double.POSITIVE_INFINITY;
+    if (!in.is(BETWEEN_MACHINES, ControlRules.PUSH)
+        && !RunRules.isIid(in.get(SPLIT), in.get(PLACEMENT))) {
+      // Only a shared limit stays auto in the run directory.
+      if (in.stated(UPDATES).isEmpty() && RunRules.missingForUnequalSpeeds(in).isEmpty()) {
+        ofLength = in.get(MEAN_UPDATES) / MIXING_ROUNDS * in.get(TAU);
+      }
+      if (in.is(OPTIMIZER, "adam")) {
+        ofAdam = MAX_ADAM_DRIFT / in.get(STEP_SIZE);
+      }
+    }
+    double steps = Math.min(ofLength, ofAdam);
+    if (Double.isInfinite(steps)) {
+      return Choice.of(0.0, "no bound").keptAuto();
+    }
+    String reason =
+        ofLength <= ofAdam
+            ? "so that machines with non-IID data mix before the run ends"
+            : "so that adam does not carry machines with non-IID data apart";
+    return Choice.of(Math.max(in.get(TAU), StepRules.rounded(steps)), reason).keptAuto();
+  }
+}
