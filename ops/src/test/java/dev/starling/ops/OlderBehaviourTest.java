@@ -73,7 +73,11 @@ class OlderBehaviourTest {
   void shouldReplayMachinesWithoutAWarmUpIfTheRunNamesNone() throws IOException {
     RunDirectory run =
         simulate(
-            "anchored-gossip", "machines.count=2", "steps.schedule=constant", "algorithm.warmup=0");
+            "anchored-gossip",
+            "machines.count=2",
+            "clock.kind=natural",
+            "steps.schedule=constant",
+            "algorithm.warmup=0");
     String stored = Files.readString(run.config());
 
     Files.writeString(run.config(), stored.replaceAll("warmup.*", "warmup = 100"));

@@ -15,6 +15,7 @@ package dev.starling.gossiprate;
  *     ignores {@code choosesPace} and {@code isIid}
  * @param maxStaleness the mean staleness, in configured updates, above which that controller slows
  *     the learners down; infinite for no bound
+ * @param hasFormerRules whether that controller acts as in behaviour version 5, for a stored run
  */
 public record ControlSettings(
     boolean isOn,
@@ -24,7 +25,8 @@ public record ControlSettings(
     boolean choosesLead,
     boolean isIid,
     boolean exchanges,
-    double maxStaleness) {
+    double maxStaleness,
+    boolean hasFormerRules) {
 
   /** With non-IID data, longer updates let the machines drift apart, which costs accuracy. */
   public static final int MAX_NON_IID_LENGTH = 4;
@@ -57,7 +59,8 @@ public record ControlSettings(
         choosesLead,
         isIid,
         false,
-        Double.POSITIVE_INFINITY);
+        Double.POSITIVE_INFINITY,
+        false);
   }
 
   /** Returns the settings of an {@link ExchangeController}. */
@@ -69,7 +72,20 @@ public record ControlSettings(
   public static ControlSettings ofExchange(
       boolean choosesBits, int maxUpdateLength, double maxStaleness) {
     return new ControlSettings(
-        true, choosesBits, maxUpdateLength, false, true, false, true, maxStaleness);
+        true, choosesBits, maxUpdateLength, false, true, false, true, maxStaleness, false);
+  }
+
+  public ControlSettings withFormerRules() {
+    return new ControlSettings(
+        isOn,
+        choosesBits,
+        maxUpdateLength,
+        choosesPace,
+        choosesLead,
+        isIid,
+        exchanges,
+        maxStaleness,
+        true);
   }
 
   /**

@@ -69,11 +69,14 @@ public final class ExchangeController implements NodeController {
   /** Share of the time with an exchange in progress above which the link limits the rate. */
   private static final double SATURATED = 0.8;
 
-  /**
-   * That share below which 32 bits are tried, which take up to four times as long as 8. Cheap
-   * gossip does not use that room, because more bytes cost the media driver more CPU time.
-   */
+  /** That share below which stored runs try 32 bits, which gain no accuracy. */
   private static final double AMPLE = 0.15;
+
+  /**
+   * Each step replaces a thousandth of Adam's second moment by local gradients, and machines whose
+   * moments differ weight their data differently.
+   */
+  private static final int SECOND_MOMENT_STEPS = 32;
 
   private static final int MIN_BITS = 8;
 
@@ -217,7 +220,7 @@ public final class ExchangeController implements NodeController {
     if (choosesBits && measured.exchanges() > 0) {
       double load = exchangeRate * exchangeSeconds;
       double nsPerByte = NS_PER_SECOND * exchangeSeconds / modelBytes.applyAsDouble(bits);
-      if (!quantization.savesTime(nsPerByte) || (load < AMPLE && !settings.savesCpu())) {
+      if (!quantization.savesTime(nsPerByte) || (load < AMPLE && settings.hasFormerRules())) {
         bits = Float.SIZE;
       } else if (load > SATURATED) {
         bits = MIN_BITS;
@@ -271,10 +274,11 @@ public final class ExchangeController implements NodeController {
           Double.NaN);
     }
     int length = Math.max(cpuLength, linkLength());
-    double seconds =
-        Double.isNaN(stalenessSeconds)
-            ? Math.min(MAX_UNMEASURED_SECONDS, unmeasuredSeconds)
-            : stalenessSeconds;
+    double assumedSeconds =
+        settings.hasFormerRules()
+            ? unmeasuredSeconds
+            : Math.min(MAX_UNMEASURED_SECONDS, unmeasuredSeconds);
+    double seconds = Double.isNaN(stalenessSeconds) ? assumedSeconds : stalenessSeconds;
     double maxRate = settings.maxStaleness() / Math.max(seconds, 1 / NS_PER_SECOND);
     double localPushes =
         neighbours.length < 2 ? 0 : StalenessLaw.harmonic(neighbours.length - 1) / localStaleness();
@@ -287,7 +291,8 @@ public final class ExchangeController implements NodeController {
         bottleneck(length),
         updateRate > SATURATED * maxRate,
         length > cpuLength ? linkBytesPerSecond : Double.POSITIVE_INFINITY,
-        target);
+        target,
+        settings.hasFormerRules() ? Long.MAX_VALUE : SECOND_MOMENT_STEPS);
   }
 
   /** Returns the update length at which the staleness that the link allows equals the target. */

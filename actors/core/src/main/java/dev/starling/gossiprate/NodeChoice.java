@@ -13,6 +13,8 @@ package dev.starling.gossiprate;
  * @param linkBudget bytes per second that the node allows itself; infinite if no limit is known
  * @param predicted the staleness in updates that {@code TwoLevelLaw} gives for the plan; NaN on a
  *     single machine
+ * @param secondMomentSteps steps after which the next exchange carries Adam's second moment in any
+ *     case
  */
 public record NodeChoice(
     GossipPlan plan,
@@ -22,7 +24,30 @@ public record NodeChoice(
     Bottleneck bottleneck,
     boolean isSlowed,
     double linkBudget,
-    double predicted) {
+    double predicted,
+    long secondMomentSteps) {
+
+  /** Creates a choice without a limit on the steps between two second moments. */
+  public NodeChoice(
+      GossipPlan plan,
+      int bits,
+      double exchangesPerSecond,
+      NodeDemand demand,
+      Bottleneck bottleneck,
+      boolean isSlowed,
+      double linkBudget,
+      double predicted) {
+    this(
+        plan,
+        bits,
+        exchangesPerSecond,
+        demand,
+        bottleneck,
+        isSlowed,
+        linkBudget,
+        predicted,
+        Long.MAX_VALUE);
+  }
 
   /** The choice of a node that has no link to any other learner. */
   public static final NodeChoice NONE =

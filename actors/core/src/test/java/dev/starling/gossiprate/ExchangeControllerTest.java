@@ -57,15 +57,23 @@ class ExchangeControllerTest {
   }
 
   @Test
-  void shouldReturnToShortUpdatesAndWholeModelsWhenTheLinkRecovers() {
-    ExchangeController controller = placed(DEFAULT);
+  void shouldSendTheSecondMomentByStepsExceptInAStoredRun() {
+    assertThat(placed(DEFAULT).choice().secondMomentSteps()).isEqualTo(32);
+    assertThat(placed(DEFAULT.withFormerRules()).choice().secondMomentSteps())
+        .isEqualTo(Long.MAX_VALUE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldReturnToShortUpdatesAndInAStoredRunToWholeModelsWhenTheLinkRecovers(boolean isStored) {
+    ExchangeController controller = placed(isStored ? DEFAULT.withFormerRules() : DEFAULT);
     assertThat(settle(controller, 1, 100).bits()).isEqualTo(Byte.SIZE);
 
     NodeChoice choice = settle(controller, 0.01, 1);
 
     assertThat(choice.plan().updateLength()).isEqualTo(1);
     assertThat(choice.bottleneck()).isEqualTo(Bottleneck.NONE);
-    assertThat(choice.bits()).isEqualTo(Float.SIZE);
+    assertThat(choice.bits()).isEqualTo(isStored ? Float.SIZE : Byte.SIZE);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.starling.config;
 
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.ATOMIC;
+import static dev.starling.keys.Keys.BEHAVIOUR;
 import static dev.starling.keys.Keys.BETWEEN_MACHINES;
 import static dev.starling.keys.Keys.CAPACITY;
 import static dev.starling.keys.Keys.CLOCK;
@@ -99,12 +100,16 @@ final class ControlRules {
       Settings settings, String betweenMachines, double maxStalenessSteps, boolean isAtSites) {
     if (betweenMachines.equals(EXCHANGE)) {
 
-      return ControlSettings.ofExchange(
-          settings.unlessAuto(COMPRESSION).isEmpty(),
-          choosesLength(settings) ? longestOfRun(settings, ControlSettings.MAX_EXCHANGE_LENGTH) : 1,
-          maxStalenessSteps == 0
-              ? Double.POSITIVE_INFINITY
-              : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1));
+      ControlSettings current =
+          ControlSettings.ofExchange(
+              settings.unlessAuto(COMPRESSION).isEmpty(),
+              choosesLength(settings)
+                  ? longestOfRun(settings, ControlSettings.MAX_EXCHANGE_LENGTH)
+                  : 1,
+              maxStalenessSteps == 0
+                  ? Double.POSITIVE_INFINITY
+                  : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1));
+      return settings.get(BEHAVIOUR) > 5 ? current : current.withFormerRules();
     }
     boolean isNatural = settings.get(CLOCK).equals("natural");
     boolean isIid = RunRules.isIid(settings.get(SPLIT), settings.get(PLACEMENT));

@@ -25,6 +25,17 @@ public final class SiteConfig {
   /** Files that the submitter reads, and sends as content. */
   private static final Set<String> FILES = Set.of(Keys.FROM.name(), Keys.SCHEMA.name());
 
+  private static final Map<String, String> FORMER_DEFAULTS =
+      Map.of(
+          Keys.READING.name(),
+          "4",
+          Keys.MAX_STALENESS.name(),
+          "0",
+          Keys.BEHAVIOUR.name(),
+          "5",
+          "algorithm.warmup",
+          "0");
+
   /** Each site trains on its own table; the source only says that the data are one. */
   private static final Config FIXED =
       ConfigFactory.parseMap(
@@ -78,11 +89,15 @@ public final class SiteConfig {
       return false;
     }
     // The template of 0.4 states its own default.
-    boolean wasDefault =
-        key.equals(Keys.READING.name()) && String.valueOf(value.unwrapped()).equals("4");
+    boolean wasDefault = isFormerDefault(key, String.valueOf(value.unwrapped()));
     return layers.stream()
         .filter(layer -> !((isDefault || wasDefault) && SettingLayers.listsEveryKey(layer)))
         .anyMatch(layer -> SettingLayers.textIn(layer, key).isPresent());
+  }
+
+  /** Returns whether a value stands for the default of 0.4, for a key that sites do not apply. */
+  public static boolean isFormerDefault(String key, String value) {
+    return value.equals(FORMER_DEFAULTS.get(key));
   }
 
   /** Returns the keys that the user has set for the run, which each site checks. */

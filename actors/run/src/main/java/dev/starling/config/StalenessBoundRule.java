@@ -11,6 +11,7 @@ import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STAGES;
+import static dev.starling.keys.Keys.STALENESS_TARGET;
 import static dev.starling.keys.Keys.STEP_SIZE;
 import static dev.starling.keys.Keys.TAU;
 import static dev.starling.keys.Keys.UPDATES;
@@ -28,7 +29,7 @@ final class StalenessBoundRule {
       Rule.of(MAX_STALENESS, StalenessBoundRule::bound)
           .reads(
               BETWEEN_MACHINES, SPLIT, PLACEMENT, UPDATES, MEAN_UPDATES, TAU, OPTIMIZER, STEP_SIZE)
-          .reads(ALGORITHM, CAPACITY, CLOCK, DP_EPSILON, STAGES);
+          .reads(ALGORITHM, CAPACITY, CLOCK, DP_EPSILON, STAGES, STALENESS_TARGET);
 
   /** The number of times that the models must cross the links in a run of automatic length. */
   private static final double MIXING_ROUNDS = 100;
@@ -63,6 +64,8 @@ final class StalenessBoundRule {
         ofLength <= ofAdam
             ? "so that machines with non-IID data mix before the run ends"
             : "so that adam does not carry machines with non-IID data apart";
-    return Choice.of(Math.max(in.get(TAU), StepRules.rounded(steps)), reason).keptAuto();
+    // The mean lies up to a half below a bound, which must not undercut the target.
+    double least = Math.max(1, 2 * in.get(STALENESS_TARGET)) * in.get(TAU);
+    return Choice.of(Math.max(least, StepRules.rounded(steps)), reason).keptAuto();
   }
 }

@@ -3,6 +3,7 @@ package dev.starling.policy;
 import static dev.starling.policy.RefusedException.quote;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.config.SiteConfig;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.util.List;
@@ -102,7 +103,8 @@ public final class RunKeys {
   }
 
   private static boolean isDefault(String key, String value) {
-    return Keys.find(key).filter(declared -> declared.defaultText().equals(value)).isPresent();
+    return SiteConfig.isFormerDefault(key, value)
+        || Keys.find(key).filter(declared -> declared.defaultText().equals(value)).isPresent();
   }
 
   private static void requireSafe(String key, String value) {

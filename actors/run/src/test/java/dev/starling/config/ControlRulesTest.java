@@ -58,7 +58,8 @@ class ControlRulesTest {
 
     assertThat(stored)
         .contains("tau = auto", "lead = auto", "compression = \"auto\"", "control = \"auto\"");
-    assertThat(reload(stored).describe().gossip().control()).isEqualTo(EXCHANGE);
+    assertThat(reload(stored).describe().gossip().control())
+        .isEqualTo(ControlSettings.ofExchange(true, 20));
   }
 
   @Test
@@ -121,6 +122,17 @@ class ControlRulesTest {
   }
 
   @Test
+  void shouldNotSendSitesTheBoundThatAnEarlierTemplateStates() throws IOException {
+    Path template =
+        Files.writeString(
+            folder.resolve("template.conf"),
+            ConfigReference.hocon() + "\ngossip.max-staleness = 0\n");
+
+    assertThat(new SiteConfig(Optional.of(template), List.of()).forSites())
+        .doesNotContainKey("gossip.max-staleness");
+  }
+
+  @Test
   void shouldKeepPushesAmongSites() {
     Map<String, String> keys = Map.of("algorithm.name", "anchored-gossip", "clock.kind", "natural");
 
@@ -164,7 +176,8 @@ class ControlRulesTest {
   @CsvSource({
     "run.seed=1, 20",
     "run.mean-updates=5000, 50",
-    "run.mean-updates=10, 1",
+    "run.mean-updates=10, 2",
+    "gossip.staleness-target=50, 100",
     "run.updates=2000, Infinity",
     "run.updates=0 run.seconds=5, Infinity",
     "data.split=iid, Infinity",

@@ -36,6 +36,7 @@ final class ExchangeContext implements AutoCloseable {
   Delegates delegates;
 
   int bits = Float.SIZE;
+  long secondMomentSteps = Long.MAX_VALUE;
 
   private final SliceQuantizer quantizer = new SliceQuantizer();
   private final MachineMean mean;

@@ -23,13 +23,6 @@ final class ExchangeInitiator {
   /** Exchanges per second moment of Adam, whose 32 bits add an eighth to 8-bit exchanges. */
   private static final int SECOND_MOMENT_PERIOD = 16;
 
-  /**
-   * Steps after which the next exchange carries the second moment in any case. Each step replaces a
-   * thousandth of it by local gradients, and machines whose moments differ weight their data
-   * differently.
-   */
-  private static final int SECOND_MOMENT_STEPS = 32;
-
   private static final double NS_PER_SECOND = 1e9;
 
   private final ExchangeContext context;
@@ -220,7 +213,7 @@ final class ExchangeInitiator {
     // The first estimates of the second moment differ most, so they are sent more often.
     if (begun % SECOND_MOMENT_PERIOD == 0
         || Long.bitCount(begun) == 1
-        || context.steps() - momentSteps >= SECOND_MOMENT_STEPS) {
+        || context.steps() - momentSteps >= context.secondMomentSteps) {
       momentSteps = context.steps();
       AdamOptimizer adam = context.model.sharedAdam();
       momentOffset = adam != null && adam.secondMomentWeight() > 0 ? 0 : context.parameters;

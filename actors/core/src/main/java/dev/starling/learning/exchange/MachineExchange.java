@@ -76,6 +76,7 @@ public final class MachineExchange implements AutoCloseable {
 
   /** Applies a placement and a decision of the node's controller. Only a delegate initiates. */
   public void follow(Delegates delegates, NodeChoice choice, long nowNs) {
+    context.secondMomentSteps = choice.secondMomentSteps();
     follow(delegates, choice.bits(), choice.exchangesPerSecond(), nowNs);
   }
 

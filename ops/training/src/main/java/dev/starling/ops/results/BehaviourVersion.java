@@ -37,7 +37,7 @@ public final class BehaviourVersion {
     if (version == 5) {
       return gossip.control().exchanges()
           ? List.of(
-              "the run has behaviour version 5; corrected since: a staleness target above 1 no longer makes learners wait for other machines, Adam's second moment crosses a slow link more often, and simulated exchanges of large models no longer displace the steps")
+              "the run has behaviour version 5; corrected since: a staleness target above 1 no longer makes learners wait for other machines, and simulated exchanges of large models no longer displace the steps")
           : List.of();
     }
     List<String> corrections = new ArrayList<>();
