@@ -7,11 +7,13 @@ import dev.starling.privacy.PrivacyLedger;
 import dev.starling.privacy.RdpAccountant;
 import dev.starling.privacy.SampledGaussian;
 import dev.starling.privacy.StepAccount;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.concurrent.SystemEpochClock;
+import org.slf4j.LoggerFactory;
 
 /**
  * Plans DP-SGD for a run on shared data. Each learner has the run's whole budget for its partition,
@@ -73,8 +75,9 @@ final class PartitionPlans implements PrivacyPlans {
   }
 
   /**
-   * Keeps the account beside the checkpoints. Without checkpoints nobody knows how many steps a
-   * lost learner took, so its successor takes none.
+   * Keeps the account beside the checkpoints. Only the first incarnation creates a ledger, so a
+   * learner has at most one, even if the nodes do not share the directory. A successor that does
+   * not find it cannot know or record what is spent, and takes no step.
    */
   @Override
   public StepAccount accountOf(int learner, int incarnation) {
@@ -85,6 +88,15 @@ final class PartitionPlans implements PrivacyPlans {
     Path file =
         Path.of(run.checkpoints().directory(), "privacy-%016x".formatted(run.key()))
             .resolve("learner-" + learner + ".jsonl");
+    if (incarnation > 0 && Files.notExists(file)) {
+      LoggerFactory.getLogger(PartitionPlans.class)
+          .warn(
+              "learner {} only follows its peers: its privacy ledger {} is not on this node;"
+                  + " with DP-SGD, put checkpoint.dir on a shared file system",
+              learner,
+              file);
+      return StepAccount.of(0);
+    }
     return new PrivacyLedger(file, SystemEpochClock.INSTANCE)
         .account(run.id(), planned, Optional.empty());
   }

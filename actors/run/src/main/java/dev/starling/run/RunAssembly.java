@@ -370,10 +370,12 @@ public final class RunAssembly {
 
   /**
    * Creates a learner that the caller must restore from a state that counts all its steps. Under
-   * DP-SGD that count caps the remaining steps, so the learner needs no ledger.
+   * DP-SGD that count caps the remaining steps, so the learner needs no ledger. A run with
+   * checkpoints must still charge the first ledger, on which a later restart relies.
    */
   public Learner newMovedLearner(int id, int incarnation, Workspace workspace) {
-    return learnerWithAccountOf(0, id, incarnation, workspace);
+    return learnerWithAccountOf(
+        description.checkpoints().isOn() ? incarnation : 0, id, incarnation, workspace);
   }
 
   private Learner learnerWithAccountOf(

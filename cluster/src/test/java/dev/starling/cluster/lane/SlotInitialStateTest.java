@@ -47,6 +47,41 @@ class SlotInitialStateTest {
   @ValueSource(booleans = {false, true})
   void shouldContinueDpSgdWithoutALedgerOnlyFromAStateThatCountsAllSteps(
       boolean hasAllSteps, @TempDir Path folder) throws IOException, DamagedCheckpointException {
+    RunAssembly assembly = privateRun(folder, "");
+    try (Workspace workspace = assembly.newNodeWorkspace();
+        Learner first = assembly.newLearner(0, 0, workspace);
+        Learner next =
+            hasAllSteps
+                ? assembly.newMovedLearner(0, 1, workspace)
+                : assembly.newLearner(0, 1, workspace)) {
+      restore(first, next, StateSource.HANDED_OVER);
+      next.onStep(2 * PAUSE_NS, EFFECTS);
+
+      assertThat(next.parameters().get(0) != first.parameters().get(0)).isEqualTo(hasAllSteps);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void shouldContinueDpSgdWithCheckpointsOnlyWhereTheFirstLedgerIs(
+      boolean isMoved, boolean isShared, @TempDir Path folder)
+      throws IOException, DamagedCheckpointException {
+    RunAssembly before = privateRun(folder, folder.resolve("a").toString());
+    RunAssembly after = privateRun(folder, folder.resolve(isShared ? "a" : "b").toString());
+    assertThat(before.privacyPlans().orElseThrow().accountOf(0, 0).charge()).isTrue();
+    try (Workspace workspace = before.newNodeWorkspace();
+        Learner first = before.newLearner(0, 0, workspace);
+        Learner next =
+            isMoved ? after.newMovedLearner(0, 1, workspace) : after.newLearner(0, 1, workspace)) {
+      restore(first, next, StateSource.HANDED_OVER);
+      next.onStep(2 * PAUSE_NS, EFFECTS);
+
+      assertThat(next.parameters().get(0) != first.parameters().get(0)).isEqualTo(isShared);
+      assertThat(folder.resolve("b")).doesNotExist();
+    }
+  }
+
+  private static RunAssembly privateRun(Path folder, String checkpoints) throws IOException {
     Path table =
         Files.writeString(folder.resolve("rows.csv"), "x,y\n" + "0,no\n1,yes\n".repeat(100));
     Path schema =
@@ -63,19 +98,9 @@ class SlotInitialStateTest {
             "data.schema=" + schema,
             "privacy.epsilon=1",
             "run.learners=1",
-            "run.updates=2");
-    RunAssembly assembly = RunAssembly.open(RunConfig.load(Optional.empty(), keys).describe("run"));
-    try (Workspace workspace = assembly.newNodeWorkspace();
-        Learner first = assembly.newLearner(0, 0, workspace);
-        Learner next =
-            hasAllSteps
-                ? assembly.newMovedLearner(0, 1, workspace)
-                : assembly.newLearner(0, 1, workspace)) {
-      restore(first, next, StateSource.HANDED_OVER);
-      next.onStep(2 * PAUSE_NS, EFFECTS);
-
-      assertThat(next.parameters().get(0) != first.parameters().get(0)).isEqualTo(hasAllSteps);
-    }
+            "run.updates=2",
+            "checkpoint.dir=\"" + checkpoints + "\"");
+    return RunAssembly.open(RunConfig.load(Optional.empty(), keys).describe("run"));
   }
 
   private static void restore(Learner from, Learner to, StateSource source)

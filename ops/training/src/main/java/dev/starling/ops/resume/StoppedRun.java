@@ -114,6 +114,9 @@ public final class StoppedRun {
                     ? ""
                     : ", " + summary.fromPush() + " from the first pushes that reach them",
                 summary.updatesLost()));
+    if (run.privacy().isEnabled() && summary.fromPush() > 0) {
+      lines.add("a learner whose node lacks its privacy ledger takes no further step of DP-SGD");
+    }
     damaged.stream().limit(REASONS_SHOWN).map(reason -> "skipped " + reason).forEach(lines::add);
     if (config.recordedLearner().isPresent()) {
       lines.add("record.learner has no effect: a recording cannot start in a resumed run");
