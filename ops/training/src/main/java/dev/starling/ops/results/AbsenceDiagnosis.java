@@ -24,16 +24,11 @@ final class AbsenceDiagnosis {
    * Returns empty if all learners were present, or if the run's own schedule removed IID
    * partitions.
    *
-   * @param scores the final scores; with stages, one for each complete replica
+   * @param scores the final scores; a stage has the score of its replica
    */
   static Optional<Problem> of(
       RunDescription run, List<LearnerScore> scores, RunMeasurements.Host host) {
-    BitSet absent = new BitSet();
-    absent.set(0, run.learners());
-    for (LearnerScore score : scores) {
-      int first = score.learner() - score.learner() % run.stages();
-      absent.clear(first, first + run.stages());
-    }
+    BitSet absent = absent(run.learners(), run.stages(), scores);
     List<String> nodes =
         host.departures() == null
             ? List.of()
@@ -81,5 +76,26 @@ final class AbsenceDiagnosis {
                 what,
                 gone + " dropped out, and the run ended before they had restarted elsewhere",
                 "another run, which --from RUN_DIR starts from this model"));
+  }
+
+  /**
+   * Returns the learners without a score or without a whole model, which score NaN. If nothing was
+   * evaluated, NaN says nothing about a learner.
+   */
+  static BitSet absent(int learners, int stages, List<LearnerScore> scores) {
+    BitSet evaluatedReplicas = new BitSet();
+    for (LearnerScore score : scores) {
+      if (score.quarantined() || !Double.isNaN(score.loss()) || !Double.isNaN(score.accuracy())) {
+        evaluatedReplicas.set(score.learner() / stages);
+      }
+    }
+    BitSet absent = new BitSet();
+    absent.set(0, learners);
+    for (LearnerScore score : scores) {
+      if (evaluatedReplicas.isEmpty() || evaluatedReplicas.get(score.learner() / stages)) {
+        absent.clear(score.learner());
+      }
+    }
+    return absent;
   }
 }

@@ -49,6 +49,27 @@ class AbsenceDiagnosisTest {
         .contains("churn");
   }
 
+  @Test
+  void shouldCountALearnerWithoutAModelAsAbsentButNotADivergedOne() {
+    List<LearnerScore> scores =
+        List.of(
+            new LearnerScore(0, 100, 0.5, Double.NaN, false),
+            unscored(1, false),
+            unscored(2, true));
+
+    assertThat(AbsenceDiagnosis.absent(3, 1, scores).stream()).containsExactly(1);
+  }
+
+  @Test
+  void shouldNoticeALostStageBesideASurvivingOne() {
+    assertThat(AbsenceDiagnosis.absent(2, 2, List.of(unscored(0, false))).stream())
+        .containsExactly(1);
+  }
+
+  private static LearnerScore unscored(int learner, boolean hasDiverged) {
+    return new LearnerScore(learner, 100, Double.NaN, Double.NaN, hasDiverged);
+  }
+
   private static Optional<Problem> diagnose(
       int present, List<NodeDeparture> departures, String... keys) {
     RunDescription run =
