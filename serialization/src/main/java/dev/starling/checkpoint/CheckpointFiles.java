@@ -84,6 +84,26 @@ public final class CheckpointFiles {
   }
 
   /**
+   * Like {@link #save}, but first deletes the learner's files with a damaged body, whose headers
+   * could claim to be newer. Deletes nothing unless {@code image} is intact.
+   *
+   * @return the image's sequence number
+   */
+  public long saveOverDamaged(ByteBuffer image) throws IOException {
+    Checkpoint checkpoint = Checkpoint.of(image);
+    requireOfThisRun(checkpoint);
+    for (Path file : bySequence(checkpoint.learner()).values()) {
+      try {
+        read(file, checkpoint.learner());
+      } catch (DamagedCheckpointException damaged) {
+        Files.delete(file);
+      }
+    }
+    save(image);
+    return checkpoint.sequence();
+  }
+
+  /**
    * Finds a learner's newest intact checkpoint.
    *
    * @throws IOException if a file exists but cannot be read

@@ -1,10 +1,20 @@
 package dev.starling.cluster.files;
 
+import dev.starling.data.DataException;
 import dev.starling.data.SourceSpec;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelFinder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,8 +58,41 @@ final class Attachments {
     return files.description().equals(Optional.of(files.theta()));
   }
 
-  static boolean areAllHere(RunDescription run) {
-    return paths(run).values().stream().allMatch(Files::exists);
+  static boolean areNamedBy(RunDescription run) {
+    return !paths(run).isEmpty();
+  }
+
+  /**
+   * Returns this machine's versions of the listed attachments; empty if any is missing or differs.
+   */
+  static Optional<Map<String, Path>> matching(
+      RunDescription run, List<FileMessage.FileEntry> listed) {
+    try {
+      Map<String, Path> own = of(run);
+      Map<String, Path> same = new TreeMap<>();
+      for (FileMessage.FileEntry entry : listed) {
+        Path file = own.get(entry.name());
+        if (file == null || !sha256(file).equals(entry.sha256())) {
+          return Optional.empty();
+        }
+        same.put(entry.name(), file);
+      }
+      return Optional.of(same);
+    } catch (DataException | UncheckedIOException unusable) {
+      return Optional.empty();
+    }
+  }
+
+  static String sha256(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+      return HexFormat.of().formatHex(digest.digest());
+    } catch (IOException error) {
+      throw new UncheckedIOException("cannot read " + file + ": " + error, error);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every JVM has SHA-256", impossible);
+    }
   }
 
   /** Returns the run with the paths of {@code copies}, whose keys are those of {@link #of}. */

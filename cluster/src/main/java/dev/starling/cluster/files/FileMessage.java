@@ -42,8 +42,10 @@ public interface FileMessage extends ControlMessage {
 
   /**
    * @param name a relative path
+   * @param sha256 in hexadecimal; empty unless the file is an attachment
    */
-  record FileEntry(String name, long bytes, long modifiedMs) implements ControlMessage {}
+  record FileEntry(String name, long bytes, long modifiedMs, String sha256)
+      implements ControlMessage {}
 
   /** Answered by a {@link FileChunk}. */
   record ReadFile(FileSet set, String name, long offset) implements FileMessage {}

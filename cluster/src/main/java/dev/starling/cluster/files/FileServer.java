@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.slf4j.Logger;
@@ -62,6 +63,9 @@ final class FileServer {
   private final NanoClock clock;
   private final Deque<AttachmentsAt> submitters = new ConcurrentLinkedDeque<>();
   private volatile Map<String, Map<String, Path>> attachmentsByRun = Map.of();
+
+  /** Computed in advance, because hashing a large model could outlast a caller's timeout. */
+  private volatile Map<Path, String> digests = Map.of();
 
   FileServer(Optional<Path> sharedData, NanoClock clock) {
     data = sharedData.map(SharedFolder::new);
@@ -106,6 +110,10 @@ final class FileServer {
 
   /** Serves these files by name, in place of an earlier run's. */
   void attach(String runId, Map<String, Path> files) {
+    digests =
+        files.values().stream()
+            .distinct()
+            .collect(Collectors.toMap(file -> file, Attachments::sha256));
     attachmentsByRun = Map.of(runId, files);
   }
 
@@ -149,7 +157,8 @@ final class FileServer {
           new FileEntry(
               file.getKey(),
               Files.size(file.getValue()),
-              Files.getLastModifiedTime(file.getValue()).toMillis()));
+              Files.getLastModifiedTime(file.getValue()).toMillis(),
+              set instanceof Attached ? digests.getOrDefault(file.getValue(), "") : ""));
     }
     return new Listing(entries);
   }

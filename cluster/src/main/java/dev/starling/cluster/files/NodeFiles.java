@@ -5,48 +5,41 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.ClusterEvent;
 import akka.cluster.typed.Cluster;
-import dev.starling.checkpoint.CheckpointFiles;
+import dev.starling.checkpoint.Checkpoint;
 import dev.starling.checkpoint.DamagedCheckpointException;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeException;
-import dev.starling.cluster.files.FileMessage.Attached;
 import dev.starling.cluster.files.FileMessage.FileEntry;
-import dev.starling.cluster.files.FileMessage.FileSet;
 import dev.starling.cluster.files.FileMessage.NewerCheckpoint;
 import dev.starling.cluster.files.FileMessage.Store;
 import dev.starling.run.RunDescription;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.StreamSupport;
-import org.agrona.IoUtil;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves a node's files, and fetches those of a run that the node lacks. Thread-safe. */
 public final class NodeFiles {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeFiles.class);
-
   private final ActorSystem<?> system;
   private final FileServer server;
-  private final AtomicReference<Path> attachments = new AtomicReference<>();
+  private final NodeAttachments attachments;
+  private final Set<String> silentPeers = ConcurrentHashMap.newKeySet();
   private CompletableFuture<Void> lastFetch = CompletableFuture.completedFuture(null);
 
   private NodeFiles(ActorSystem<?> system, FileServer server) {
     this.system = system;
     this.server = server;
+    attachments = new NodeAttachments(server);
   }
 
   /**
@@ -54,55 +47,25 @@ public final class NodeFiles {
    */
   public static NodeFiles start(ActorSystem<?> system, Optional<Path> sharedData) {
     NodeFiles files = new NodeFiles(system, FileServer.startOnNode(system, sharedData));
-    Adapter.toClassic(system)
-        .registerOnTermination((Runnable) () -> files.replaceAttachments(null));
+    Adapter.toClassic(system).registerOnTermination((Runnable) files.attachments::deleteDownloads);
     return files;
   }
 
   /**
-   * Returns the run with paths that this node can open; blocks. If a file is missing, fetches the
-   * run's attachments from the submitter, or from a peer, as a node that joins later must. Returns
-   * {@code run} if nobody has them, so that opening it names the missing file.
+   * Calls {@code opener} with paths that this node can open; blocks. If an attachment is missing or
+   * differs, fetches them all from the submitter, or from a peer, as a node that joins later must.
+   * Keeps the paths if nobody has the files.
    */
-  public RunDescription localize(RunDescription run) {
-    if (Attachments.areAllHere(run)) {
-      return run;
+  public <T> T open(RunDescription run, Function<RunDescription, T> opener) {
+    silentPeers.clear();
+    if (!Attachments.areNamedBy(run)) {
+      return opener.apply(run);
     }
-    Attached set = new Attached(run.id());
     List<RemoteFiles> sources = new ArrayList<>(peers());
     server
         .submitterOf(run.id())
         .ifPresent(address -> sources.add(0, RemoteFiles.at(system, "the submitter", address)));
-    for (RemoteFiles source : sources) {
-      try {
-        List<FileEntry> files = source.list(set);
-        if (!files.isEmpty()) {
-          return Attachments.relocated(run, download(source, set, files));
-        }
-      } catch (NodeException | IOException error) {
-        LOG.warn("run {}: cannot fetch the run's files: {}", run.id(), error.getMessage());
-      }
-    }
-    return run;
-  }
-
-  private Map<String, Path> download(RemoteFiles source, Attached set, List<FileEntry> files)
-      throws IOException {
-    Path folder = Files.createTempDirectory("starling-attachments-");
-    replaceAttachments(folder);
-    Map<String, Path> copies = new TreeMap<>();
-    for (FileEntry file : files) {
-      copies.put(file.name(), source.download(set, file, folder));
-    }
-    server.attach(set.runId(), copies);
-    return copies;
-  }
-
-  private void replaceAttachments(Path folder) {
-    Path earlier = attachments.getAndSet(folder);
-    if (earlier != null) {
-      IoUtil.delete(earlier.toFile(), true);
-    }
+    return attachments.open(run, sources, opener);
   }
 
   /**
@@ -118,24 +81,42 @@ public final class NodeFiles {
             .exceptionally(earlier -> null)
             .thenRunAsync(
                 () ->
-                    peers().forEach(peer -> fetchCheckpoint(peer, Store.of(run), learner, onUnfit)),
+                    fetchCheckpoint(
+                        peers().stream().map(peer -> peer.unlessIn(silentPeers)).toList(),
+                        Store.of(run),
+                        learner,
+                        onUnfit),
                 system.dispatchers().lookup(DispatcherSelector.blocking()));
     return lastFetch;
   }
 
   static void fetchCheckpoint(
-      RemoteFiles peer, Store store, int learner, Consumer<String> onUnfit) {
+      List<RemoteFiles> peers, Store store, int learner, Consumer<String> onUnfit) {
+    if (peers.isEmpty()) {
+      return;
+    }
+    long sequence;
     try {
-      CheckpointFiles own = store.open();
-      NavigableMap<Long, Path> known = own.bySequence(learner);
-      FileSet newer = new NewerCheckpoint(store, learner, known.isEmpty() ? -1 : known.lastKey());
+      sequence = store.open().newest(learner).checkpoint().map(Checkpoint::sequence).orElse(-1L);
+    } catch (IOException error) {
+      onUnfit.accept("cannot read this node's checkpoints: " + error.getMessage());
+      return;
+    }
+    for (RemoteFiles peer : peers) {
+      sequence = fetchNewer(peer, new NewerCheckpoint(store, learner, sequence), onUnfit);
+    }
+  }
+
+  /** Returns the sequence number of the newest intact checkpoint that this node has afterwards. */
+  private static long fetchNewer(
+      RemoteFiles peer, NewerCheckpoint newer, Consumer<String> onUnfit) {
+    try {
       List<FileEntry> files = peer.list(newer);
       for (int index = files.size() - 1; index >= 0; index--) {
         ByteArrayOutputStream image = new ByteArrayOutputStream();
         peer.copy(newer, files.get(index), image);
         try {
-          own.save(ByteBuffer.wrap(image.toByteArray()));
-          return;
+          return newer.store().open().saveOverDamaged(ByteBuffer.wrap(image.toByteArray()));
         } catch (DamagedCheckpointException damaged) {
           onUnfit.accept(peer.name() + ": " + damaged.getMessage());
         }
@@ -143,17 +124,21 @@ public final class NodeFiles {
     } catch (NodeException | IOException error) {
       onUnfit.accept("cannot fetch a newer checkpoint: " + error.getMessage());
     }
+    return newer.sequence();
   }
 
   private List<RemoteFiles> peers() {
     Cluster cluster = Cluster.get(system);
     ClusterEvent.CurrentClusterState state = cluster.state();
     return StreamSupport.stream(state.getMembers().spliterator(), false)
-        .filter(
-            member ->
-                !member.equals(cluster.selfMember()) && !state.getUnreachable().contains(member))
-        .map(member -> NodeAddress.text(member.address()))
-        .map(address -> RemoteFiles.at(system, "node " + address, address))
+        .filter(member -> !member.equals(cluster.selfMember()))
+        .map(
+            member -> {
+              String address = NodeAddress.text(member.address());
+              return state.getUnreachable().contains(member)
+                  ? RemoteFiles.unreachable("node " + address)
+                  : RemoteFiles.at(system, "node " + address, address);
+            })
         .toList();
   }
 }

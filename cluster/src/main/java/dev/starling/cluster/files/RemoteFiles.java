@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
 
@@ -42,6 +43,9 @@ record RemoteFiles(String name, UnaryOperator<FileMessage> server) {
   /** A message is lost if its connection has just broken. */
   private static final int MAX_ATTEMPTS = 3;
 
+  static final Declined NO_ANSWER =
+      new Declined("it did not answer within " + MAX_ATTEMPTS * TIMEOUT.toSeconds() + " s");
+
   /**
    * @param address a control address, as {@code HOST:PORT}
    */
@@ -51,6 +55,26 @@ record RemoteFiles(String name, UnaryOperator<FileMessage> server) {
             .actorSelection(
                 "akka://" + system.name() + "@" + address + "/system/" + FileServer.NAME);
     return new RemoteFiles(name, request -> ask(actor, request));
+  }
+
+  static RemoteFiles unreachable(String name) {
+    return new RemoteFiles(name, request -> new Declined("it is unreachable"));
+  }
+
+  /**
+   * Returns a view that fails at once if its name is in {@code silent}, and adds it after a
+   * timeout.
+   */
+  RemoteFiles unlessIn(Set<String> silent) {
+    return new RemoteFiles(
+        name,
+        request -> {
+          FileMessage answer = silent.contains(name) ? NO_ANSWER : server.apply(request);
+          if (answer.equals(NO_ANSWER)) {
+            silent.add(name);
+          }
+          return answer;
+        });
   }
 
   private static FileMessage ask(ActorSelection actor, FileMessage request) {
@@ -68,7 +92,7 @@ record RemoteFiles(String name, UnaryOperator<FileMessage> server) {
         return new Declined("the wait for its answer was interrupted");
       }
     }
-    return new Declined("it did not answer within " + MAX_ATTEMPTS * TIMEOUT.toSeconds() + " s");
+    return NO_ANSWER;
   }
 
   FileMessage call(FileMessage request) {

@@ -107,7 +107,10 @@ final class LaneHost implements RunHost {
     endReports();
     if (description.data().placement().isUndivided()) {
       tasks.whenDone(
-          load(() -> RunAssembly.countOwn(node.files().localize(description), node.data())),
+          load(
+              () ->
+                  node.files()
+                      .open(description, local -> RunAssembly.countOwn(local, node.data()))),
           listener::onCounted);
       return;
     }
@@ -119,7 +122,8 @@ final class LaneHost implements RunHost {
   }
 
   private RunAssembly assemble(RunDescription description) {
-    RunAssembly assembly = RunAssembly.open(node.files().localize(description), node.data());
+    RunAssembly assembly =
+        node.files().open(description, local -> RunAssembly.open(local, node.data()));
     // A joining node that fails here is dismissed, whereas a learner that fails ends the run.
     assembly.shards().ifPresent(rows -> rows.requireHeapFor(1));
     return assembly;

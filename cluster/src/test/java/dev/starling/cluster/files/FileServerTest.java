@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,12 +78,12 @@ class FileServerTest {
     RemoteFiles node = node(Optional.of(disk));
     FileMessage.SharedData set = new FileMessage.SharedData("t.csv");
 
-    assertThatThrownBy(() -> node.download(set, new FileMessage.FileEntry("t.csv", 9, 0), here))
+    assertThatThrownBy(() -> node.download(set, new FileMessage.FileEntry("t.csv", 9, 0, ""), here))
         .hasMessageContaining("changed while");
     assertThatThrownBy(
             () ->
                 node.download(
-                    set, new FileMessage.FileEntry("../t.csv", 5, 0), here.resolve("copy")))
+                    set, new FileMessage.FileEntry("../t.csv", 5, 0, ""), here.resolve("copy")))
         .hasMessageContaining("leads out");
     assertThat(here).isEmptyDirectory();
   }
@@ -142,8 +144,87 @@ class FileServerTest {
     assertThat(moved.from()).isEqualTo(here + "/from/model.npy");
     assertThat(moved.model()).isEqualTo("dl4j:" + here + "/network/n.zip?option");
     assertThat(moved.topology()).isEqualTo("edges:" + here + "/edges/$1.txt");
-    assertThat(Attachments.areAllHere(run)).isTrue();
-    assertThat(Attachments.areAllHere(moved)).isFalse();
+    List<FileMessage.FileEntry> listed = submitter(run).list(new FileMessage.Attached(run.id()));
+    assertThat(Attachments.matching(run, listed)).isPresent();
+    assertThat(Attachments.matching(moved, listed)).isEmpty();
+    assertThat(Attachments.matching(run.withFrom(here.toString()), listed))
+        .as("an empty run directory")
+        .isEmpty();
+  }
+
+  @Test
+  void shouldReplaceADamagedCheckpointByAnIntactOlderOne() throws IOException {
+    save(here, 0, 3);
+    Files.write(store(here).open().bySequence(0).get(3L), new byte[1], StandardOpenOption.APPEND);
+    save(disk, 0, 2);
+
+    assertThat(fetchCheckpoint()).isEqualTo(2);
+  }
+
+  @Test
+  void shouldWaitForASilentPeerOnceAndReportEverySkippedPeer() {
+    RemoteFiles silent =
+        new RemoteFiles(
+            "node a",
+            request -> {
+              requests.add(request);
+              return RemoteFiles.NO_ANSWER;
+            });
+    List<RemoteFiles> peers =
+        List.of(silent.unlessIn(new HashSet<>()), RemoteFiles.unreachable("node b"));
+
+    NodeFiles.fetchCheckpoint(peers, store(here), 0, notices::add);
+    NodeFiles.fetchCheckpoint(peers, store(here), 1, notices::add);
+
+    assertThat(requests).hasSize(1);
+    assertThat(notices).hasSize(4);
+    assertThat(notices.get(2)).contains("node a: it did not answer");
+    assertThat(notices.get(3)).contains("node b: it is unreachable");
+  }
+
+  @Test
+  void shouldServeAnOwnFileOnlyIfTheSubmitterHasItAndTheRunHasOpened() throws IOException {
+    RunDescription run = withEdges(write("edges.txt", "0 1"));
+    FileServer server = new FileServer(Optional.empty(), () -> 0);
+    NodeAttachments node = new NodeAttachments(server);
+    Function<RunDescription, List<FileMessage.FileEntry>> served =
+        local ->
+            new RemoteFiles("node a", server::answer).list(new FileMessage.Attached(local.id()));
+
+    node.open(run, List.of(), served);
+    assertThat(served.apply(run)).as("only named").isEmpty();
+    assertThat(node.open(run, List.of(submitter(run)), served)).as("while opening").isEmpty();
+    assertThat(served.apply(run)).hasSize(1);
+    assertThat(node.open(run, List.of(submitter(run)), RunDescription::topology))
+        .isEqualTo(run.topology());
+  }
+
+  @Test
+  void shouldPreferTheSubmittersFileToAStaleOrEmptyOne() throws IOException {
+    RunDescription run = withEdges(write("edges.txt", "0 1"));
+    NodeAttachments node = new NodeAttachments(new FileServer(Optional.empty(), () -> 0));
+
+    for (String stale : List.of("0 2", "")) {
+      Path own = write("node/edges.txt", stale);
+      Map<String, Path> used =
+          node.open(run.withTopology("edges:" + own), List.of(submitter(run)), Attachments::of);
+
+      assertThat(used.get("edges/edges.txt")).hasContent("0 1");
+      assertThat(own).hasContent(stale);
+      node.deleteDownloads();
+    }
+  }
+
+  private static RunDescription withEdges(Path file) {
+    return RunConfig.load(Optional.empty(), List.of("data.source=digits"))
+        .describe()
+        .withTopology("edges:" + file);
+  }
+
+  private static RemoteFiles submitter(RunDescription run) {
+    FileServer server = new FileServer(Optional.empty(), () -> 0);
+    server.attach(run.id(), Attachments.of(run));
+    return new RemoteFiles("the submitter", server::answer);
   }
 
   /** Fetches from a node on which the same directory is another disk. */
@@ -158,7 +239,7 @@ class FileServerTest {
                         ? new FileMessage.ReadFile(onDisk(read.set()), read.name(), read.offset())
                         : new FileMessage.ListFiles(
                             onDisk(((FileMessage.ListFiles) request).set()))));
-    NodeFiles.fetchCheckpoint(peer, store(here), 0, notices::add);
+    NodeFiles.fetchCheckpoint(List.of(peer), store(here), 0, notices::add);
     return store(here).open().newest(0).checkpoint().orElseThrow().sequence();
   }
 
