@@ -136,7 +136,7 @@ public final class Keys {
               "Warm start from a saved model: a run directory, its model.npy, one of its"
                   + " models/, or a zip of it.",
               "The data are preprocessed as for that model, and run.model defaults to its"
-                  + " kind. On a cluster every node must see the path. Empty: a new model.");
+                  + " kind. A node that lacks the model fetches it. Empty: a new model.");
 
   public static final Key<String> TOPOLOGY =
       text("run.topology", "complete")
@@ -564,7 +564,7 @@ public final class Keys {
       choice("gossip.between-machines", "auto", "auto", "exchange", "push")
           .help(
               "How machines communicate under gossip.control.",
-              "exchange: they average in pairs as fast as the link allows and correct their drift, and no learner waits for the link. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip and primal-gossip with a natural clock, except among sites, with DP-SGD or divergence.recovery = stay-out, and if steps.atomic, a clock.lead above 0 or, for anchored-gossip, steps.tau is set.");
+              "exchange: they average in pairs as fast as the link allows and correct their drift, and learners wait only for gossip.max-staleness. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip and primal-gossip with a natural clock, except among sites, with DP-SGD or divergence.recovery = stay-out, and if steps.atomic, a clock.lead above 0 or, for anchored-gossip, steps.tau is set.");
 
   public static final Key<Double> MAX_STALENESS =
       number("gossip.max-staleness", "auto", "[1, inf)")
@@ -951,7 +951,7 @@ public final class Keys {
               "Directory of the learners' checkpoints, for train --resume and for learners"
                   + " whose node is lost; empty for none.",
               "Relative to the run directory; train --cluster requires an absolute path that"
-                  + " each node can write, on a shared or its own disk. Real time only.");
+                  + " each node can write, on a shared or its own disk. With DP-SGD it must be shared: a learner takes no step on a node that lacks its privacy ledger. Real time only.");
 
   public static final Key<Double> CHECKPOINT_INTERVAL =
       duration("checkpoint.interval", "10s", "[0.1, 86400]")

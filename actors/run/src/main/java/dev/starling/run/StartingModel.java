@@ -27,7 +27,7 @@ final class StartingModel {
         throw fault;
       }
       throw new DataException(
-          "node %s: %s; run.from has to name a path that every node sees"
+          "node %s: %s; run.from has to name a model that the node has or can fetch"
               .formatted(node.node(), fault.getMessage()),
           fault);
     }

@@ -85,7 +85,7 @@ class WarmStartDefaultsTest {
     assertThatThrownBy(() -> RunAssembly.open(run, east))
         .isInstanceOf(DataException.class)
         .hasMessageStartingWith("node east: " + folder + " contains no model.npy")
-        .hasMessageEndingWith("run.from has to name a path that every node sees");
+        .hasMessageEndingWith("run.from has to name a model that the node has or can fetch");
   }
 
   private RunDescription run(String... overrides) {
