@@ -69,7 +69,7 @@ public final class ExchangeController implements NodeController {
   /** Share of the time with an exchange in progress above which the link limits the rate. */
   private static final double SATURATED = 0.8;
 
-  /** That share below which stored runs try 32 bits, which gain no accuracy. */
+  /** Share of the time with an exchange in progress below which the former rules try 32 bits. */
   private static final double AMPLE = 0.15;
 
   /**

@@ -4,7 +4,7 @@ package dev.starling.cluster.coordinator;
 enum RunPhase {
   /** Nodes load the data. */
   PREPARING,
-  /** Learners take their slots. */
+  /** Learners are placed in their slots. The name is part of the JSON of {@code status}. */
   SEATING,
   /** Nodes open their streams. */
   CONNECTING,

@@ -47,7 +47,7 @@ final class HostedLearners {
      * The first incarnation that has read the whole image. It may have taken steps that the image
      * lacks.
      */
-    int heir = NodePlan.Incoming.NOT_YET;
+    int firstReader = NodePlan.Incoming.NOT_YET;
 
     ResumedLearner resumed;
 
@@ -187,8 +187,8 @@ final class HostedLearners {
     }
     byte[] bytes = stay.image.bytes();
     int end = read.offset() + Math.min(bytes.length - read.offset(), StateDownload.PART_BYTES);
-    if (end == bytes.length && stay.heir == NodePlan.Incoming.NOT_YET) {
-      stay.heir = read.incarnation();
+    if (end == bytes.length && stay.firstReader == NodePlan.Incoming.NOT_YET) {
+      stay.firstReader = read.incarnation();
     }
     read.replyTo()
         .tell(
@@ -198,7 +198,7 @@ final class HostedLearners {
                 read.incarnation(),
                 read.offset(),
                 bytes.length,
-                stay.image.hasAllSteps() && stay.heir == read.incarnation(),
+                stay.image.hasAllSteps() && stay.firstReader == read.incarnation(),
                 Arrays.copyOfRange(bytes, read.offset(), end)));
   }
 

@@ -20,7 +20,10 @@ final class ExchangeInitiator {
   /** Exchanges that may follow each other at once after a delay. */
   private static final int BURST = 2;
 
-  /** Exchanges per second moment of Adam, whose 32 bits add an eighth to 8-bit exchanges. */
+  /**
+   * Most exchanges per second moment of Adam, whose 32 bits triple the 8-bit exchange that carries
+   * it.
+   */
   private static final int SECOND_MOMENT_PERIOD = 16;
 
   private static final double NS_PER_SECOND = 1e9;
