@@ -270,13 +270,17 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   private int run(NodeSettings settings) throws InterruptedException {
-    // The run of a child process is already waiting.
+    Thread warmUp = JitWarmUp.start();
+    // A child process joins meanwhile, because its run is already waiting.
     if (!endsWithInput) {
-      JitWarmUp.run();
+      warmUp.join();
     }
     try (TimelineOutput output =
         TimelineOutput.ofLanes(console, timeline.file(Path.of("")), settings.name())) {
       return run(settings, output.timeline());
+    } finally {
+      // The process must not unload BLAS while the simulation is calling it.
+      warmUp.join();
     }
   }
 

@@ -10,14 +10,16 @@ import dev.starling.sim.VirtualRunListener;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Simulates a short run before a node joins its cluster, so that the JIT compiler has compiled the
- * loops over a model. Otherwise the compiler shares the cores with the first seconds of the node's
- * first run.
+ * Simulates a short run when a node starts, so that the JIT compiler has compiled the loops over a
+ * model. Otherwise the compiler shares the cores with the first seconds of the node's first run.
  */
 public final class JitWarmUp {
+  private static final Logger LOG = LoggerFactory.getLogger(JitWarmUp.class);
+
   /** Two machines, so that models are also quantized, sent and mixed. */
   private static final List<String> RUN =
       List.of(
@@ -37,18 +39,23 @@ public final class JitWarmUp {
   private JitWarmUp() {}
 
   /**
-   * Blocks until the simulation has ended. Does nothing if the JVM runs without its optimizing
-   * compiler.
+   * Starts the simulation, and returns its thread. The thread ends at once if the JVM runs without
+   * its optimizing compiler.
    */
-  public static void run() {
+  public static Thread start() {
+    Thread thread = new Thread(JitWarmUp::run, "jit-warm-up");
+    thread.start();
+    return thread;
+  }
+
+  private static void run() {
     if (!ManagementFactory.getRuntimeMXBean()
         .getInputArguments()
         .contains("-XX:TieredStopAtLevel=1")) {
       try {
         simulate();
       } catch (RuntimeException | LinkageError fault) {
-        LoggerFactory.getLogger(JitWarmUp.class)
-            .warn("the node starts without its warm-up: {}", fault.toString());
+        LOG.warn("the node starts without its warm-up: {}", fault.toString());
       }
     }
   }
