@@ -31,8 +31,12 @@ final class StalenessBoundRule {
               BETWEEN_MACHINES, SPLIT, PLACEMENT, UPDATES, MEAN_UPDATES, TAU, OPTIMIZER, STEP_SIZE)
           .reads(ALGORITHM, CAPACITY, CLOCK, DP_EPSILON, STAGES, STALENESS_TARGET);
 
-  /** The number of times that the models must cross the links in a run of automatic length. */
-  private static final double MIXING_ROUNDS = 100;
+  /**
+   * The number of times that the models must cross the links in a run of automatic length. Under
+   * strong label skew, fewer rounds cost more than a point of accuracy, also with synchronous
+   * averaging.
+   */
+  private static final double MIXING_ROUNDS = 250;
 
   /**
    * The distance by which a parameter may move before the other machines hear of it; about the size

@@ -174,8 +174,8 @@ class ControlRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "run.seed=1, 20",
-    "run.mean-updates=5000, 50",
+    "run.seed=1, 8",
+    "run.mean-updates=5000, 20",
     "run.mean-updates=10, 2",
     "gossip.staleness-target=50, 100",
     "run.updates=2000, Infinity",
@@ -183,7 +183,7 @@ class ControlRulesTest {
     "data.split=iid, Infinity",
     "gossip.max-staleness=0, Infinity",
     "run.updates=2000 steps.optimizer=adam steps.size=0.001, 200",
-    "steps.optimizer=adam steps.size=0.02, 10"
+    "steps.optimizer=adam steps.size=0.04, 5"
   })
   void shouldBoundTheStalenessOfNonIidDataByTheAutomaticLengthAndByAdamsRate(
       String overrides, double steps) {
