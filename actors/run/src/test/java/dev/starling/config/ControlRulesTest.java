@@ -59,7 +59,7 @@ class ControlRulesTest {
     assertThat(stored)
         .contains("tau = auto", "lead = auto", "compression = \"auto\"", "control = \"auto\"");
     assertThat(reload(stored).describe().gossip().control())
-        .isEqualTo(ControlSettings.ofExchange(true, 20));
+        .isEqualTo(ControlSettings.ofExchange(true, 8));
   }
 
   @Test
@@ -160,7 +160,7 @@ class ControlRulesTest {
   @Test
   void shouldExchangeWholeParametersWithoutCompression() {
     assertThat(control("algorithm.compression=none"))
-        .isEqualTo(ControlSettings.ofExchange(false, 20));
+        .isEqualTo(ControlSettings.ofExchange(false, 8));
   }
 
   @Test
