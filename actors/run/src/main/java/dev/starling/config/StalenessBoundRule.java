@@ -33,7 +33,7 @@ final class StalenessBoundRule {
 
   /**
    * The number of times that the models must cross the links in a run of automatic length. Under
-   * strong label skew, fewer rounds cost more than a point of accuracy, also with synchronous
+   * strong label skew, 100 rounds cost more than a point of accuracy, also with synchronous
    * averaging.
    */
   private static final double MIXING_ROUNDS = 250;
