@@ -37,6 +37,7 @@ public final class AdamOptimizer implements Optimizer {
   private final AdamKernel kernel;
   private final ParameterVector mean;
   private final ParameterVector square;
+  private final MomentFlush flush = new MomentFlush();
 
   /**
    * β₁ᵗ and β₂ᵗ, for bias correction: the remaining weight of the zero initialization of m and v.
@@ -69,6 +70,10 @@ public final class AdamOptimizer implements Optimizer {
         (float) (size / (1 - zerosInMean)),
         (float) (1 / Math.sqrt(1 - zerosInSquare)),
         EPSILON);
+    if (flush.countStep()) {
+      MomentFlush.flushMean(mean, theta);
+      MomentFlush.flushSquare(square);
+    }
   }
 
   /** Returns v, without bias correction; this object keeps ownership. */

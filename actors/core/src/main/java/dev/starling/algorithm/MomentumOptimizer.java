@@ -18,6 +18,7 @@ public final class MomentumOptimizer implements Optimizer {
   private final float momentum;
   private final float weightDecay;
   private final ParameterVector velocity;
+  private final MomentFlush flush = new MomentFlush();
 
   /**
    * @param momentum β, in (0, 1)
@@ -36,6 +37,9 @@ public final class MomentumOptimizer implements Optimizer {
       Kernels.axpy(weightDecay, theta, velocity);
     }
     Kernels.axpy((float) -size, velocity, theta);
+    if (flush.countStep()) {
+      MomentFlush.flushMean(velocity, theta);
+    }
   }
 
   @Override

@@ -8,8 +8,10 @@ import dev.starling.learning.StateBuffer;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.OptimizerSettings.Rule;
 import dev.starling.learning.settings.StepSchedule;
+import dev.starling.params.AdamKernel;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -115,6 +117,61 @@ class OptimizersTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"MOMENTUM", "ADAM"})
+  void shouldHoldNoSubnormalMomentAfterTheGradientHasVanished(Rule rule) {
+    try (Optimizer optimizer = optimizer(rule, 0, 1);
+        ParameterVector theta = filled(1, 1);
+        ParameterVector gradient = filled(1, 1e-3f)) {
+      optimizer.step(theta, gradient, 0.1);
+      gradient.fill(0);
+      // Unflushed, the first moment is subnormal after 800 steps, and the second after 67,000.
+      for (int step = 1; step < 70_000; step++) {
+        optimizer.step(theta, gradient, 0.1);
+        if (step % 100 == 0) {
+          assertThat(moments(optimizer, rule))
+              .as("after step %d", step)
+              .allMatch(moment -> moment == 0 || moment >= Float.MIN_NORMAL);
+        }
+      }
+    }
+  }
+
+  @Test
+  void shouldGiveTheBitsOfAnAdamThatNeverFlushes() {
+    AdamKernel unflushed = new AdamKernel(0.9, 0.999, PARAMETERS);
+    RandomStream random = RandomStream.named(SEED, "gradient", 0);
+    try (Optimizer adam = optimizer(Rule.ADAM, 8, PARAMETERS);
+        ParameterVector theta = filled(PARAMETERS, 0.1f);
+        ParameterVector expected = filled(PARAMETERS, 0.1f);
+        ParameterVector mean = filled(PARAMETERS, 0);
+        ParameterVector square = filled(PARAMETERS, 0);
+        ParameterVector gradient = filled(PARAMETERS, 0)) {
+      double zerosInMean = 1;
+      double zerosInSquare = 1;
+      for (int step = 0; step < 2_000; step++) {
+        for (int i = 0; i < PARAMETERS; i++) {
+          // Parameter i has a gradient in every (i + 1)-th step, of a size from 1 to 2⁻³⁹.
+          gradient.set(
+              i, step % (i + 1) == 0 ? Math.scalb((float) random.nextGaussian(), -(i % 40)) : 0);
+        }
+        adam.step(theta, gradient, 0.001);
+        zerosInMean *= 0.9;
+        zerosInSquare *= 0.999;
+        unflushed.step(
+            expected,
+            gradient,
+            mean,
+            square,
+            (float) (1 - 0.001 * 8),
+            (float) (0.001 / (1 - zerosInMean)),
+            (float) (1 / Math.sqrt(1 - zerosInSquare)),
+            1e-8f);
+      }
+      assertThat(theta.toArray()).as("seed %d", SEED).isEqualTo(expected.toArray());
+    }
+  }
+
   @Test
   void shouldSaveNothingForSgdAndOnlyTheVelocityForMomentum() {
     // Checkpoints are read by these lengths: saved ones must go on fitting.
@@ -134,6 +191,21 @@ class OptimizersTest {
       StateBuffer state = new StateBuffer();
       optimizer.save(state);
       return state.rewind().remaining();
+    }
+  }
+
+  /** Returns the moments of an optimizer of one parameter, with which its state ends. */
+  private static List<Float> moments(Optimizer optimizer, Rule rule) {
+    StateBuffer state = new StateBuffer();
+    optimizer.save(state);
+    state.rewind();
+    if (rule == Rule.ADAM) {
+      state.getDouble();
+      state.getDouble();
+    }
+    try (ParameterVector moments = ParameterVector.allocate(rule == Rule.ADAM ? 2 : 1)) {
+      state.getParameters(moments);
+      return List.of(moments.get(0), moments.get(moments.length() - 1));
     }
   }
 
