@@ -32,7 +32,6 @@ set "_flags=%_flags% -Dorg.bytedeco.javacpp.maxphysicalbytes=0"
 set "_flags=%_flags% -Djava.awt.headless=true"
 set "_flags=%_flags% -Dsun.misc.unsafe.memory.access=allow"
 rem With the default thresholds, the JIT competes with the lanes, for code that hardly matters.
-set "_flags=%_flags% -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=10000"
 set "_flags=%_flags% -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000"
 set "_flags=%_flags% -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.
