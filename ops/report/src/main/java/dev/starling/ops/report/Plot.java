@@ -69,6 +69,11 @@ public final class Plot {
 
   /** Renders the plot as PNG, at two pixels per SVG unit. */
   public byte[] toPng() {
+    return encodePng(toImage());
+  }
+
+  /** Renders the pixels of {@link #toPng}. */
+  BufferedImage toImage() {
     BufferedImage image =
         new BufferedImage(
             PNG_PIXELS_PER_UNIT * width, PNG_PIXELS_PER_UNIT * height, BufferedImage.TYPE_INT_RGB);
@@ -78,6 +83,11 @@ public final class Plot {
     graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
     painter.paint(graphics, width, height);
     graphics.dispose();
+    return image;
+  }
+
+  /** Encodes the result of {@link #toImage}. Any thread may call this method. */
+  byte[] encodePng(BufferedImage image) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
       ImageIO.write(image, "png", bytes);
