@@ -51,6 +51,7 @@ public final class BackPressureLimiter {
   private double delaySum;
 
   private boolean holding;
+  private boolean hasHeld;
   private boolean byLane;
   private double ceiling;
   private double sentInWindow;
@@ -75,10 +76,11 @@ public final class BackPressureLimiter {
 
   /**
    * Returns the effective push delay: the send time plus, if the transport reports it, the transit
-   * time; see {@link PushDelay}. Returns 0 unless the limit is engaged.
+   * time; see {@link PushDelay}. Returns 0 until the limit has first been engaged. The estimate
+   * continues after that, because a busy link often lifts the limit while pushes still queue.
    */
   public double delaySeconds() {
-    return holding ? delay.seconds(carriedRate()) : 0;
+    return hasHeld ? delay.seconds(carriedRate()) : 0;
   }
 
   /**
@@ -118,7 +120,7 @@ public final class BackPressureLimiter {
     transitNs = 0;
     sent++;
     delaySum += seconds;
-    if (holding) {
+    if (hasHeld) {
       delay.add(seconds, carriedRate());
     }
   }
@@ -167,6 +169,7 @@ public final class BackPressureLimiter {
     byLane = laneFull;
     ceiling = laneFull ? sent / windowSeconds * RELIEF : carriedRate() * PROBE;
     holding = true;
+    hasHeld = true;
   }
 
   /**

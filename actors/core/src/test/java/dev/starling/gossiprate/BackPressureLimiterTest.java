@@ -41,7 +41,11 @@ class BackPressureLimiterTest {
     tick(100, 2);
     tick(100, 1000);
     assertThat(clamp.isHolding()).isFalse();
-    assertThat(clamp.delaySeconds()).isZero();
+    assertThat(clamp.delaySeconds()).as("each still takes 0.1 s").isCloseTo(0.1, within(0.01));
+    for (int push = 0; push < 500; push++) {
+      clamp.onSent(0);
+    }
+    assertThat(clamp.delaySeconds()).as("after prompt pushes").isCloseTo(0, within(1e-3));
   }
 
   @Test

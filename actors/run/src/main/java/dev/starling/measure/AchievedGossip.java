@@ -12,7 +12,7 @@ import dev.starling.learning.Learner;
  * @param rateSum sum of the achieved rates, in pushes per second
  * @param predicting number of learners with a staleness prediction, which requires the complete
  *     graph and gossip to have started
- * @param predictedSum sum of their predicted staleness, in updates
+ * @param inverseSum sum of the reciprocals of their predicted staleness, per update
  * @param anchors the sums over the learners that have an anchor
  */
 public record AchievedGossip(
@@ -20,15 +20,15 @@ public record AchievedGossip(
     long clamped,
     double rateSum,
     long predicting,
-    double predictedSum,
+    double inverseSum,
     Anchors anchors) {
   /** The empty sum. */
   public static final AchievedGossip NONE = new AchievedGossip(0, 0, 0, 0, 0);
 
   /** Creates a sum over learners without anchors. */
   public AchievedGossip(
-      long learners, long clamped, double rateSum, long predicting, double predictedSum) {
-    this(learners, clamped, rateSum, predicting, predictedSum, new Anchors(0, 0, 0));
+      long learners, long clamped, double rateSum, long predicting, double inverseSum) {
+    this(learners, clamped, rateSum, predicting, inverseSum, new Anchors(0, 0, 0));
   }
 
   /** Returns this sum with one more learner sampled. */
@@ -40,20 +40,34 @@ public record AchievedGossip(
         clamped + (learner.gossip().isClamped() ? 1 : 0),
         rateSum + learner.gossip().clampedRate(),
         predicting + (predicts ? 1 : 0),
-        predictedSum + (predicts ? predicted : 0),
+        inverseSum + (predicts ? 1 / predicted : 0),
         Double.isNaN(learner.anchorLagUpdates())
             ? anchors
             : anchors.plus(new Anchors(1, learner.anchorLagUpdates(), learner.pendingSteps())));
   }
 
-  /** Returns the sum with samples of other learners, or of the same learners at another time. */
+  /** Returns the sum with samples of other learners at the same time. */
   public AchievedGossip plus(AchievedGossip more) {
+    return plus(more, inverseSum + more.inverseSum);
+  }
+
+  /** Returns the sum with a later sample; its prediction is the arithmetic mean over time. */
+  public AchievedGossip plusLater(AchievedGossip later) {
+    if (predicting == 0 || later.predicting == 0) {
+      return plus(later);
+    }
+    double count = predicting + later.predicting;
+    double sum = predicting * predictedStaleness() + later.predicting * later.predictedStaleness();
+    return plus(later, count * count / sum);
+  }
+
+  private AchievedGossip plus(AchievedGossip more, double newInverseSum) {
     return new AchievedGossip(
         learners + more.learners,
         clamped + more.clamped,
         rateSum + more.rateSum,
         predicting + more.predicting,
-        predictedSum + more.predictedSum,
+        newInverseSum,
         anchors.plus(more.anchors));
   }
 
@@ -67,9 +81,13 @@ public record AchievedGossip(
     return rateSum / learners;
   }
 
-  /** Returns the mean predicted staleness in updates; NaN if no learner has a prediction. */
+  /**
+   * Returns the predicted staleness in updates; NaN if no learner has a prediction. Each learner
+   * predicts as if all behaved like it, in inverse proportion to the rate at which it spreads
+   * updates. Those rates add up, so the learners' predictions are combined by their harmonic mean.
+   */
   public double predictedStaleness() {
-    return predictedSum / predicting;
+    return predicting / inverseSum;
   }
 
   /**

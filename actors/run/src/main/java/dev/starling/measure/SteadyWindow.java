@@ -21,7 +21,7 @@ public final class SteadyWindow {
   /** Adds a sample of the back-pressure; ignored before the window has begun. */
   public void sample(AchievedGossip now) {
     if (hasBegun()) {
-      achieved = achieved.plus(now);
+      achieved = achieved.plusLater(now);
     }
   }
 
