@@ -11,8 +11,10 @@ from fake_node import FakeNode
 import starling
 
 torch.set_num_threads(1)
-# The nodes of the tests are short-lived, and start faster without the optimizing compiler.
-os.environ.setdefault("STARLING_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC")
+# The nodes of the tests are short-lived, and start faster without the optimizing compiler, and without
+# relocating their class data archive.
+os.environ.setdefault("STARLING_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+                      " -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0")
 
 
 def new_group():

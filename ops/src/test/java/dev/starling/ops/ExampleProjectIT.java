@@ -48,6 +48,9 @@ class ExampleProjectIT {
             .redirectErrorStream(true)
             .redirectOutput(said.toFile());
     maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    maven
+        .environment()
+        .merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (its, ours) -> its + " " + ours);
     Process build = maven.start();
     boolean hasEnded = build.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     build.destroyForcibly().waitFor();

@@ -47,6 +47,15 @@ public final class Installation {
     }
   }
 
+  /**
+   * Returns a stand-in that has only the command, which starts a {@link StarlingJvm}. It spares
+   * tests of other things than the archive its unpacking and a class data archive of their own.
+   */
+  public static Installation ofBuild(Path folder) throws IOException {
+    StarlingJvm.writeLauncher(folder, "-Djava.awt.headless=true");
+    return new Installation(folder, folder);
+  }
+
   static Path archive(String platform) throws IOException {
     try (Stream<Path> files = Files.list(Path.of("target"))) {
       List<Path> archives =

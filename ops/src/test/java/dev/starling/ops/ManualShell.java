@@ -7,7 +7,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -68,10 +67,6 @@ record ManualShell(Path folder) {
   /** Returns the directory of the launcher. */
   private Path writeLauncher() throws IOException {
     // The file of these counters is named after the process id, which is not unique in a namespace.
-    List<String> words = StarlingJvm.command("-XX:-UsePerfData");
-    Path launcher = Files.createDirectories(folder.resolve("bin")).resolve("starling");
-    Files.writeString(launcher, "#!/bin/sh\nexec '" + String.join("' '", words) + "' \"$@\"\n");
-    Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
-    return launcher.getParent();
+    return StarlingJvm.writeLauncher(folder, "-XX:-UsePerfData").getParent();
   }
 }

@@ -1,7 +1,10 @@
 package dev.starling.ops;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -27,10 +30,26 @@ public final class StarlingJvm {
       command.addAll(List.of("-cp", testClassPath()));
     } else {
       command.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds*=off"));
+      // Relocating the archive would take 0.2 s of each start.
+      command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
       command.addAll(List.of("-cp", packagedClassPath()));
     }
     command.add(Starling.class.getName());
     return command;
+  }
+
+  /**
+   * Writes {@code bin/starling} into {@code home}, for scripts, and returns its path. It runs
+   * {@link #command}, and passes on STARLING_JAVA_OPTS as the real start script does.
+   */
+  static Path writeLauncher(Path home, String... jvmFlags) throws IOException {
+    List<String> words = new ArrayList<>();
+    command(jvmFlags).forEach(word -> words.add("'" + word + "'"));
+    words.add(1, "$STARLING_JAVA_OPTS");
+    Path launcher = Files.createDirectories(home.resolve("bin")).resolve("starling");
+    Files.writeString(launcher, "#!/bin/sh\nexec " + String.join(" ", words) + " \"$@\"\n");
+    Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+    return launcher;
   }
 
   private static String packagedClassPath() {

@@ -19,29 +19,28 @@ class OutagesIT {
   private static final Path SCRIPT = Path.of("src/test/bash/outages").toAbsolutePath();
   private static final long TIMEOUT_SECONDS = 400;
 
-  @TempDir private static Path folder;
-  private static Installation installation;
+  @TempDir private Path folder;
 
   @BeforeAll
-  static void unpack() throws IOException, InterruptedException {
+  static void requireNamespaces() {
     Lan.of(2, "five machines that are cut off or restarted one after the other").close();
-    installation = Installation.in(folder);
   }
 
   @Test
   void shouldGoOnWithThreeOfFiveWhenTwoAreCutOffOneAfterTheOther()
       throws IOException, InterruptedException {
-    assertGoesWell("splits");
+    assertGoesWell("splits", Installation.ofBuild(folder));
   }
 
   @Test
   @Tag("long")
   void shouldFormTheClusterAgainWhenAllAreRestartedOneAfterTheOther()
       throws IOException, InterruptedException {
-    assertGoesWell("reboots");
+    assertGoesWell("reboots", Installation.in(folder));
   }
 
-  private static void assertGoesWell(String what) throws IOException, InterruptedException {
+  private static void assertGoesWell(String what, Installation installation)
+      throws IOException, InterruptedException {
     Installation.Answer answer =
         installation.run(
             Map.of("REBOOT_SECONDS", "12"),

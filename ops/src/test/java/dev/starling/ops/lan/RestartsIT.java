@@ -24,7 +24,7 @@ class RestartsIT {
   @Test
   void shouldTakeARunAgainWhenTwoOfThreeNodesReturnWithNewAddresses(@TempDir Path folder)
       throws IOException, InterruptedException {
-    Installation installation = Installation.in(folder);
+    Installation installation = Installation.ofBuild(folder);
     Installation.Answer answer =
         installation.run(
             Map.of(),
