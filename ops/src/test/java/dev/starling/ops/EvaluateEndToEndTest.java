@@ -42,6 +42,8 @@ class EvaluateEndToEndTest {
             "--updates",
             "100",
             "--no-bounds",
+            "--set",
+            "output.report=false",
             "--quiet",
             "--out",
             run.toString());

@@ -36,6 +36,8 @@ class PredictEndToEndTest {
             "--updates",
             "200",
             "--no-bounds",
+            "--set",
+            "output.report=false",
             "--quiet",
             "--out",
             run.toString());

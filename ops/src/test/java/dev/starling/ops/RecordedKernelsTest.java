@@ -34,7 +34,8 @@ class RecordedKernelsTest {
     starling(
         0,
         OLDER,
-        "simulate --data digits --model mlp:16 --learners 2 --updates 20 --no-bounds --out run");
+        "simulate --data digits --model mlp:16 --learners 2 --updates 20 --no-bounds --out run"
+            + " --set output.report=false");
     assertThat(folder.resolve("run/versions.txt")).content().contains("blas-kernels " + OLDER);
 
     assertThat(starling(0, UNSET, "replay run")).doesNotContain("warning");

@@ -39,7 +39,7 @@ class SmallSharedMemoryTest {
         run(
             starling(
                 "local --jvms 3 --learners 20 --data digits --model softmax --updates 50"
-                    + " --no-bounds --out run"));
+                    + " --no-bounds --set output.report=false --out run"));
     assertThat(exit).as(output()).isZero();
     assertThat(output()).contains("3 JVMs with 6 lanes each", "using 6 of 20 possible lanes");
     assertThat(folder.resolve("run/summary.json")).exists();

@@ -223,11 +223,12 @@ class MachinesTest {
   void shouldChargeLessCpuTimeForTcpThanForUdp() {
     String run = THREE + "gossip.control=off run.updates=300 ";
     double overUdp = Configured.run(run + "machines.transport=udp").seconds();
+    double overTcp = Configured.run(run).seconds();
 
-    assertThat(Configured.run(run).seconds()).isLessThan(0.7 * overUdp);
+    assertThat(overTcp).isLessThan(0.7 * overUdp);
     assertThat(
             Configured.run(run + "machines.transport=udp machines.packet-time=0.003ms").seconds())
-        .isCloseTo(Configured.run(run).seconds(), withinPercentage(1));
+        .isCloseTo(overTcp, withinPercentage(1));
   }
 
   @Test

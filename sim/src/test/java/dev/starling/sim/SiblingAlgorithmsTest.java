@@ -2,6 +2,8 @@ package dev.starling.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,9 @@ class SiblingAlgorithmsTest {
       "run.seed=3 run.learners=7 run.updates=110 data.source=digits data.split=sorted"
           + " steps.batch=4 steps.size=0.1 steps.schedule=constant clock.kind=paced"
           + " network.latency=fixed:0.2 algorithm.name=";
+
+  /** The learners' test losses by algorithm. Many algorithms occur in several pairs. */
+  private static final Map<String, double[]> LOSSES = new HashMap<>();
 
   @ParameterizedTest
   @CsvSource({
@@ -53,25 +58,28 @@ class SiblingAlgorithmsTest {
     "epidemic, dsgd run.topology=ring"
   })
   void shouldEndWithOtherModelsThanItsSibling(String algorithm, String sibling) {
-    assertThat(
-            largestLossDifference(Configured.run(RUN + algorithm), Configured.run(RUN + sibling)))
-        .isGreaterThan(1e-3);
+    assertThat(largestLossDifference(algorithm, sibling)).isGreaterThan(1e-3);
   }
 
   @Test
   void shouldEqualEpidemicLearningWhenAgeDoesNotCount() {
-    VirtualOutcome ageless = Configured.run(RUN + "age-aware algorithm.age-scale=100000000");
+    String ageless = "age-aware algorithm.age-scale=100000000";
 
-    assertThat(largestLossDifference(ageless, Configured.run(RUN + "wait-free-epidemic")))
-        .isLessThan(1e-4);
+    assertThat(largestLossDifference(ageless, "wait-free-epidemic")).isLessThan(1e-4);
   }
 
-  private static double largestLossDifference(VirtualOutcome one, VirtualOutcome other) {
-    return IntStream.range(0, one.learners().size())
-        .mapToDouble(
-            id -> one.learners().get(id).test().loss() - other.learners().get(id).test().loss())
-        .map(Math::abs)
+  private static double largestLossDifference(String algorithm, String sibling) {
+    double[] one = LOSSES.computeIfAbsent(algorithm, SiblingAlgorithmsTest::losses);
+    double[] other = LOSSES.computeIfAbsent(sibling, SiblingAlgorithmsTest::losses);
+    return IntStream.range(0, one.length)
+        .mapToDouble(id -> Math.abs(one[id] - other[id]))
         .max()
         .orElseThrow();
+  }
+
+  private static double[] losses(String algorithm) {
+    return Configured.run(RUN + algorithm).learners().stream()
+        .mapToDouble(learner -> learner.test().loss())
+        .toArray();
   }
 }
