@@ -84,12 +84,17 @@ class AnchoredGossipTest {
       strings = {
         "run.learners=3 virtual.bursts=[0.33,0.33,0.33]",
         "run.learners=4 virtual.bursts=[0.5,0.5]",
-        "run.learners=4 virtual.bursts=[0.5,0.5] data.split=sorted",
         "run.learners=16 virtual.bursts=[0.5,0.5] data.split=sorted clock.lead=8 run.updates=800"
       })
-  @Tag("compute")
+  @Tag("long")
   void shouldLearnOnMoreMachinesThatRunAlternately(String machines) {
     assertLearnsAlternately(machines);
+  }
+
+  @Test
+  @Tag("compute")
+  void shouldLearnSortedDataOnMachinesThatRunAlternately() {
+    assertLearnsAlternately("run.learners=4 virtual.bursts=[0.5,0.5] data.split=sorted");
   }
 
   @Test

@@ -45,7 +45,11 @@ class MachineExchangesTest {
   private static final double ACCURATE = 0.9;
 
   static IntStream seeds() {
-    return IntStream.rangeClosed(1, 12);
+    return IntStream.rangeClosed(1, 4);
+  }
+
+  static IntStream furtherSeeds() {
+    return IntStream.rangeClosed(5, 12);
   }
 
   @Test
@@ -80,7 +84,14 @@ class MachineExchangesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"2ms", "20ms", "100ms"})
+  @ValueSource(strings = {"2ms", "20ms"})
+  @Tag("long")
+  void shouldNotSlowDownForShorterLatencies(String latency) {
+    shouldNotSlowDownForLatency(latency);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = "100ms")
   void shouldNotSlowDownForLatency(String latency) {
     VirtualOutcome outcome = run(FOUR + "machines.latency=" + latency);
 
@@ -97,12 +108,17 @@ class MachineExchangesTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"data.split=sorted", "run.learners=8 machines.cores=2"})
+  @Tag("long")
+  void shouldLearnOnASlowLinkInFurtherConditions(String condition) {
+    shouldLearnOnASlowLink(condition);
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "steps.optimizer=adam gossip.max-staleness=0",
-        "data.split=sorted",
         "data.split=quantity:0.5",
-        "run.learners=8 machines.cores=2",
         "run.learners=7 machines.count=3 machines.cores=3",
         "machines.transport=udp",
         "network.loss=0.05"
@@ -186,6 +202,13 @@ class MachineExchangesTest {
 
     assertThat(Configured.worstAccuracy(run(bursts)))
         .isGreaterThan(Configured.worstAccuracy(run(bursts + "algorithm.name=gossip")) - 0.02);
+  }
+
+  @ParameterizedTest
+  @MethodSource("furtherSeeds")
+  @Tag("long")
+  void shouldFinishTheWorkOfFurtherRandomClusters(int seed) {
+    shouldFinishTheWorkOfARandomCluster(seed);
   }
 
   @ParameterizedTest

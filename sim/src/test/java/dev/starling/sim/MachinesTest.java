@@ -30,11 +30,11 @@ class MachinesTest {
   private static final String THREE = TINY + "run.learners=15 machines.count=3 ";
 
   static IntStream seeds() {
-    return IntStream.rangeClosed(1, 6);
+    return IntStream.rangeClosed(1, 3);
   }
 
   static IntStream furtherSeeds() {
-    return IntStream.rangeClosed(7, 24);
+    return IntStream.rangeClosed(4, 24);
   }
 
   @ParameterizedTest

@@ -51,12 +51,21 @@ class PackedPushRunTest {
   @ValueSource(
       strings = {
         "network.loss=0.2",
+        "run.learners=2",
+        "run.seconds=40 churn.mean-up=15s churn.mean-down=1s"
+      })
+  @Tag("long")
+  void shouldLearnInFurtherTrouble(String trouble) {
+    shouldLearnThoughCopiesComeApart(trouble);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "network.duplication=0.2 network.latency=exponential:0.02",
         "network.frame=16 network.frame-loss=0.01",
         "run.init=own",
         "run.learners=1",
-        "run.learners=2",
-        "run.seconds=40 churn.mean-up=15s churn.mean-down=1s",
         "run.seconds=40 churn.mean-up=15s churn.mean-down=1s churn.checkpoint=1s"
       })
   void shouldLearnThoughCopiesComeApart(String trouble) {

@@ -40,12 +40,15 @@ class RunningStatisticsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "anchored-gossip, dirichlet:0.5, true",
-    "anchored-gossip, dirichlet:0.5, false",
-    "primal-gossip, iid, true",
-    "primal-gossip, iid, false"
-  })
+  @CsvSource({"anchored-gossip, dirichlet:0.5, true", "primal-gossip, iid, false"})
+  @Tag("long")
+  void shouldStayValidWithTheOtherFormOfTheVariance(
+      String algorithm, String split, boolean keepsLogarithms) throws IOException {
+    shouldStayValidWhenMachinesExchangeOnASlowLink(algorithm, split, keepsLogarithms);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"anchored-gossip, dirichlet:0.5, false", "primal-gossip, iid, true"})
   void shouldStayValidWhenMachinesExchangeOnASlowLink(
       String algorithm, String split, boolean keepsLogarithms) throws IOException {
     VirtualOutcome outcome =

@@ -18,7 +18,14 @@ class SharedLimitTest {
   private static final long LIMIT = 2000;
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 3, 16})
+  @ValueSource(ints = {2, 16})
+  @Tag("long")
+  void shouldEndOnTimeWithOtherNumbersOfLearners(int learners) {
+    shouldEndJustAfterTheLearnersTogetherHaveMadeTheUpdates(learners);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = 3)
   void shouldEndJustAfterTheLearnersTogetherHaveMadeTheUpdates(int learners) {
     VirtualOutcome outcome = Configured.run(RUN + "run.learners=" + learners);
 

@@ -25,7 +25,7 @@ class CoordinatorSchedulesTest {
   }
 
   @Test
-  @Tag("compute")
+  @Tag("long")
   void shouldDoSoInAThousandSchedules() {
     check(QUICK_SCHEDULES, 1000);
   }
