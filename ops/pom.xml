@@ -218,6 +218,13 @@
       </properties>
     </profile>
     <profile>
+      <id>long</id>
+      <properties>
+        <!-- As in the system tier: some of these tests measure real time. -->
+        <test.processes>1</test.processes>
+      </properties>
+    </profile>
+    <profile>
       <id>system</id>
       <properties>
         <!-- Clusters of several processes need both cores to meet their timeouts. -->

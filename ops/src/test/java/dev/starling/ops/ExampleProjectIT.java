@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Builds the project that the manual shows, with nothing of Starling but what {@code mvn install}
@@ -27,10 +26,18 @@ class ExampleProjectIT {
 
   @TempDir private Path folder;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"starling-api", "starling-ops"})
-  void shouldTrainAndPredictInAMavenProjectOfItsOwn(String artifact)
-      throws IOException, InterruptedException {
+  @Test
+  void shouldTrainAndPredictInAMavenProjectOfItsOwn() throws IOException, InterruptedException {
+    assertTrainsAndPredicts("starling-api");
+  }
+
+  @Test
+  @Tag("long")
+  void shouldDoSoWithAllOfStarlingAsItsDependency() throws IOException, InterruptedException {
+    assertTrainsAndPredicts("starling-ops");
+  }
+
+  private void assertTrainsAndPredicts(String artifact) throws IOException, InterruptedException {
     ManualPage page = ManualPage.named("embed");
     Path project = Files.createDirectories(folder.resolve("sums"));
     Path source = Files.createDirectories(project.resolve("src/main/java"));

@@ -34,6 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Low rates keep those delays small against the time between events. No count, rate or mean of a
  * paced run has a tolerance that would hide a factor of 2, except counts below 36. The delay of a
  * stage depends on the step time, and only has to be present.
+ *
+ * <p>Three JVMs with two learners each send both within a node and between nodes. So for the paced
+ * runs of other algorithms than the default, the comparison with one JVM is in the long tier.
  */
 @Tag("system")
 class HostAgreementTest {
@@ -41,6 +44,9 @@ class HostAgreementTest {
       " --learners 6 --data digits --split iid --seed 7 --quiet --set output.report=false";
 
   private static final String PACED = " --model softmax --update-rate 10 --updates 150";
+
+  private static final String ONE_JVM = "train";
+  private static final String THREE_JVMS = "local --jvms 3";
 
   /** Names of timing, memory and transport, which a host may lack. */
   private static final String OF_ONE_HOST =
@@ -117,7 +123,18 @@ class HostAgreementTest {
 
   @Test
   void shouldAgreeOnGossip() throws IOException {
+    assertAgreementOnGossip(THREE_JVMS);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldAgreeOnGossipInOneJvm() throws IOException {
+    assertAgreementOnGossip(ONE_JVM);
+  }
+
+  private void assertAgreementOnGossip(String command) throws IOException {
     assertAgreement(
+        List.of(command),
         "--algorithm gossip --gossip-rate 10" + PACED,
         OF_ONE_HOST,
         "gossip.bytesPerSent",
@@ -129,6 +146,7 @@ class HostAgreementTest {
   @Test
   void shouldAgreeOnAnchoredGossip() throws IOException {
     assertAgreement(
+        List.of(ONE_JVM, THREE_JVMS),
         "--algorithm anchored-gossip --gossip-rate 10 --lr 0.3 --no-bounds" + PACED,
         OF_ONE_HOST,
         "anchor.lagUpdates",
@@ -138,13 +156,22 @@ class HostAgreementTest {
 
   @Test
   void shouldCountTheSameShareOfLostPushes() throws IOException {
+    assertShareOfLostPushes(THREE_JVMS);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldCountTheSameShareOfLostPushesInOneJvm() throws IOException {
+    assertShareOfLostPushes(ONE_JVM);
+  }
+
+  private void assertShareOfLostPushes(String command) throws IOException {
     String run = "--algorithm gossip --gossip-rate 10 --no-bounds" + PACED;
     String faults = " --set faults.enabled=true --set faults.loss=0.2";
     for (Map<String, Object> figures :
         List.of(
             figuresOf("simulate", run + " --set network.loss=0.2"),
-            figuresOf("train", run + faults),
-            figuresOf("local --jvms 3", run + faults))) {
+            figuresOf(command, run + faults))) {
       // The hosts draw their losses differently; the standard error over 900 pushes is 0.013.
       assertThat((Double) figures.get("gossip.lost") / (Double) figures.get("gossip.sent"))
           .as("seed 7 on %s", figures.get("run.host"))
@@ -154,8 +181,19 @@ class HostAgreementTest {
 
   @Test
   void shouldAgreeOnASynchronousAlgorithm() throws IOException {
+    assertAgreementOnASynchronousAlgorithm(THREE_JVMS);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldAgreeOnASynchronousAlgorithmInOneJvm() throws IOException {
+    assertAgreementOnASynchronousAlgorithm(ONE_JVM);
+  }
+
+  private void assertAgreementOnASynchronousAlgorithm(String command) throws IOException {
     // With measured timeouts, a stall of the machine would cause retransmissions.
     assertAgreement(
+        List.of(command),
         "--algorithm dsgd --topology ring --no-bounds --set gossip.timeout=1s" + PACED,
         OF_ONE_HOST,
         "gossip.bytesPerSent",
@@ -167,6 +205,7 @@ class HostAgreementTest {
   void shouldAgreeOnARunWithStages() throws IOException {
     // Without gossip the three replicas stay apart, so their consensus distance is not just 0.
     assertAgreement(
+        List.of(ONE_JVM, THREE_JVMS),
         "--algorithm gossip --gossip-rate 0 --stages 2 --model mlp:16,16 --step-size 0.02 --updates 600 --no-bounds",
         OF_ONE_HOST + "|" + OF_STEP_TIME,
         "consensus.rms",
@@ -175,12 +214,12 @@ class HostAgreementTest {
         "stages.delay.0");
   }
 
-  private void assertAgreement(String options, String exempt, String... expected)
-      throws IOException {
+  private void assertAgreement(
+      List<String> commands, String options, String exempt, String... expected) throws IOException {
     Map<String, Object> simulated = figuresOf("simulate", options);
     SoftAssertions softly = new SoftAssertions();
     assertThat(simulated).containsKeys(expected);
-    for (String command : List.of("train", "local --jvms 3")) {
+    for (String command : commands) {
       Map<String, Object> real = figuresOf(command, options);
       Set<String> names = new TreeSet<>(simulated.keySet());
       names.addAll(real.keySet());
