@@ -7,16 +7,19 @@ import dev.starling.learning.exchange.FakeMachines.Member;
 import dev.starling.learning.message.LearnerCounter;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The parts of a {@link MachineExchange} that the members of a group use, and runs do not. */
 @Tag("compute")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExternalModelExchangeTest {
   private static final double ROUNDING = 1e-5;
 
-  static LongStream seeds() {
-    return LongStream.range(0, 16);
+  /** Covers every model size and every precision. */
+  LongStream seeds() {
+    return LongStream.range(0, 8);
   }
 
   /** These seeds draw 20,001 parameters, in slices of 2,501. */

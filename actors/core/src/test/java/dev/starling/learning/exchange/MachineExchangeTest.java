@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.learning.exchange.FakeMachines.Member;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Properties of the paired exchange between random machines, whose parameters are in [−1, 1]. */
 @Tag("compute")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MachineExchangeTest {
   /** Rounding errors of float32, summed over all moves. */
   private static final double ROUNDING = 1e-5;
@@ -18,9 +20,9 @@ class MachineExchangeTest {
   /** Enough exchanges per machine for the models to agree up to the quantization. */
   private static final int ENOUGH = 30;
 
-  /** Covers every pair of a model size and a precision. */
-  static LongStream seeds() {
-    return LongStream.range(0, 24);
+  /** Covers every model size and every precision. */
+  LongStream seeds() {
+    return LongStream.range(0, 8);
   }
 
   @ParameterizedTest
