@@ -1,6 +1,7 @@
 package dev.starling.cluster.placement;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,7 +51,8 @@ final class LaneBalance implements Balance {
 
   /**
    * Moves up to {@code limit} learners, each to a less loaded lane or node; none while a learner
-   * lacks a node.
+   * lacks a node. No node both gives and takes learners in one call, because it would hold the rows
+   * of both during the moves. A further call makes the moves that this rule defers.
    *
    * @return the new node of each moved learner
    */
@@ -59,19 +61,21 @@ final class LaneBalance implements Balance {
     Map<Integer, Integer> moves = new HashMap<>();
     if (Arrays.stream(nodeByLearner).noneMatch(node -> node == NOWHERE)) {
       // Learners that share a lane go first, because their moves add speed.
-      move(2, limit, moves);
-      move(1, limit, moves);
+      BitSet givers = new BitSet();
+      move(2, limit, moves, givers);
+      move(1, limit, moves, givers);
     }
     return moves;
   }
 
-  private void move(int minLaneLoad, int limit, Map<Integer, Integer> moves) {
+  private void move(int minLaneLoad, int limit, Map<Integer, Integer> moves, BitSet givers) {
     for (int learner = 0; learner < nodeByLearner.length && moves.size() < limit; learner++) {
       int node = nodeByLearner[learner];
-      if (laneLoad(learner, node) >= minLaneLoad) {
+      if (laneLoad(learner, node) >= minLaneLoad && !moves.containsValue(node)) {
         count(learner, node, -1);
         int best = least(byLoad(learner));
-        if (byLoad(learner).compare(best, node) < 0) {
+        if (byLoad(learner).compare(best, node) < 0 && !givers.get(best)) {
+          givers.set(node);
           node = best;
           moves.put(learner, node);
         }

@@ -48,6 +48,24 @@ class LaneBalanceTest {
   }
 
   @Test
+  void shouldLetNoNodeGiveAndTakeAtOnceAndStillReachTheBalance() {
+    for (int sizes = 0; sizes < 6 * 6 * 6; sizes++) {
+      int[] lanes = {1 + sizes % 6, 1 + sizes / 6 % 6, 1 + sizes / 36};
+      int learners = lanes[0] + lanes[1];
+      int[] nodes = start(learners, lanes[0], lanes[1]);
+      for (int round = 0; round < learners; round++) {
+        Map<Integer, Integer> moves = placed(nodes, lanes).rebalance(learners);
+        assertThat(moves.keySet()).noneMatch(learner -> moves.containsValue(nodes[learner]));
+        moves.forEach((learner, node) -> nodes[learner] = node);
+      }
+
+      assertThat(placed(nodes, lanes).rebalance(learners)).isEmpty();
+      assertThat(busyLanes(nodes, lanes)).isEqualTo(learners);
+      assertThat(learners == 2 || IntStream.of(nodes).anyMatch(node -> node == 2)).isTrue();
+    }
+  }
+
+  @Test
   void shouldNotTakeTheOnlyLearnerOfANode() {
     assertThat(placed(new int[] {0, 1}, 1, 1, 8).rebalance(2)).isEmpty();
   }
