@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Versions;
@@ -19,7 +21,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -91,6 +95,24 @@ class FollowAgainEndToEndTest {
           .isEqualTo(
               "starling: run some-run is neither the current nor the most recent run"
                   + " of this cluster, and it saved no checkpoints (checkpoint.dir)");
+    }
+  }
+
+  @Test
+  void shouldTurnToTheCheckpointsIfTheLastAttemptDidNotStart() throws Exception {
+    RunConfig config =
+        RunConfig.load(Optional.empty(), List.of("data.source=digits", "checkpoint.dir=saved"));
+    RunDirectory out = RunDirectory.create(folder.resolve("run"));
+    out.write(out.config(), config.render());
+    new ResumeNote("refused", Versions.starling(), 0, "", Optional.empty()).write(out);
+    try (ClusterNode node = start();
+        ClusterClient client = clientOf(node)) {
+      BlockingQueue<RunEvent> events = new LinkedBlockingQueue<>();
+      client.submit(config.describe("refused").withDataFingerprint("other data"), events::add);
+      await("the refusal", () -> events.stream().anyMatch(RunEvent.Refused.class::isInstance));
+
+      assertThat(resume(node, out.root()).err())
+          .contains("run refused did not start (", "holds no checkpoint of run refused");
     }
   }
 

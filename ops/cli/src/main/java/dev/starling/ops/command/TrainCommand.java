@@ -322,6 +322,9 @@ public final class TrainCommand implements Callable<Integer> {
         return goOn(
             request, cluster, run + " failed on the cluster (" + broken.cause() + "), and ");
       }
+      if (answer instanceof RunEvent.Refused refused && request.run().checkpoints().isOn()) {
+        return goOn(request, cluster, run + " did not start (" + refused.cause() + "), and ");
+      }
       console
           .people()
           .println(
