@@ -7,6 +7,7 @@ import java.awt.image.BufferedImage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** Writes the plots, as SVG and PNG, and the HTML report of a finished run. Stateless. */
 public final class RunReport implements ReportWriter {
@@ -19,8 +20,20 @@ public final class RunReport implements ReportWriter {
       CompletableFuture<byte[]> png = CompletableFuture.supplyAsync(() -> plot.encodePng(image));
       directory.write(
           directory.plot(plot.name(), "svg"), plot.toSvg().getBytes(StandardCharsets.UTF_8));
-      directory.write(directory.plot(plot.name(), "png"), png.join());
+      directory.write(directory.plot(plot.name(), "png"), await(png));
     }
     directory.write(directory.report(), HtmlReport.render(input, plots));
+  }
+
+  /** Throws the encoder's own failure, by which the caller tells a full disk from missing fonts. */
+  private static byte[] await(CompletableFuture<byte[]> png) {
+    try {
+      return png.join();
+    } catch (CompletionException failed) {
+      if (failed.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw (RuntimeException) failed.getCause();
+    }
   }
 }
