@@ -34,7 +34,8 @@ public record AchievedGossip(
   /** Returns this sum with one more learner sampled. */
   public AchievedGossip plus(Learner learner) {
     double predicted = learner.gossip().predictedStaleness();
-    boolean predicts = Double.isFinite(predicted);
+    boolean predicts =
+        Double.isFinite(predicted) && (predicted > 0 || learner.gossip().updateRate() > 0);
     return new AchievedGossip(
         learners + 1,
         clamped + (learner.gossip().isClamped() ? 1 : 0),
