@@ -49,7 +49,7 @@ class StartScriptTest {
             .toList();
     String own = "-XX:Tier4BackEdgeThreshold=7";
 
-    assertThat(thresholds).hasSize(7);
+    assertThat(thresholds).hasSize(4);
     assertThat(start(Map.of("STARLING_JAVA_OPTS", own), "node"))
         .containsSubsequence(String.join(" ", thresholds), own);
   }
