@@ -164,7 +164,8 @@ public final class Keys {
   public static final Key<String> SOURCE =
       text("data.source", "fashion-mini")
           .help(
-              "The data set: a CSV, JSON lines, ARFF or LIBSVM FILE, a folder or quoted glob with a table"
+              "The data set: a CSV, Parquet, JSON lines, ARFF or LIBSVM FILE, a folder of part files,"
+                  + " a folder or quoted glob with a table"
                   + " per client, LEAF's JSON, or a DIR of IDX files, detected by content (csv:FILE, libsvm:FILE"
                   + " or idx:DIR force the format); or fashion-mini, digits, fashion-mnist, synthetic:linear,"
                   + " synthetic:sine, synthetic:teacher or synthetic:two-means.",
