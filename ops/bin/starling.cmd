@@ -31,7 +31,7 @@ set "_flags=%_flags% --add-opens=java.base/sun.nio.ch=ALL-UNNAMED"
 set "_flags=%_flags% -Dorg.bytedeco.javacpp.maxphysicalbytes=0"
 set "_flags=%_flags% -Djava.awt.headless=true"
 set "_flags=%_flags% -Dsun.misc.unsafe.memory.access=allow"
-rem With the default thresholds, the JIT competes with the lanes, for code that hardly matters.
+rem With the default thresholds, the C2 compiler competes with the lanes, for code that hardly matters.
 set "_flags=%_flags% -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000"
 set "_flags=%_flags% -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.

@@ -5,8 +5,8 @@ import dev.starling.params.ParameterVector;
 /**
  * Sets an optimizer's moving averages to zero before they decay to subnormal numbers. The gradient
  * of a dead ReLU unit or a rare feature is zero, and rounding keeps its average subnormal for ever.
- * Intel processors multiply such numbers about a hundred times more slowly, and Java cannot switch
- * on their flush-to-zero mode.
+ * Intel processors multiply such numbers slowly, and Java cannot switch on their flush-to-zero
+ * mode.
  *
  * <p>Only values far too small to change a parameter are flushed. The time of a flush therefore
  * does not affect the model, and is not part of a checkpoint. Used by one thread.
