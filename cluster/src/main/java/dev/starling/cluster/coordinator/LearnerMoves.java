@@ -9,6 +9,7 @@ import dev.starling.run.NodeCapacity;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
  *   <li>The source discards the state.
  * </ol>
  *
- * <p>A new or lost learner has no source. Used by the coordinator's thread.
+ * <p>A new or lost learner has no source. If the target has no room for the rows, a move that only
+ * balances the load is cancelled. Used by the coordinator's thread.
  */
 final class LearnerMoves {
   /** A tenth of the learners pause at a time, which also bounds the memory of their states. */
@@ -47,6 +49,12 @@ final class LearnerMoves {
    * back.
    */
   private final Map<Integer, RunNode> sources = new TreeMap<>();
+
+  /** The learners whose latest move only balances the load. */
+  private final BitSet optional = new BitSet();
+
+  /** The nodes that had no room for an optional move, and get no further one. */
+  private final Set<RunNode> full = new HashSet<>();
 
   /**
    * @param onChanged called when the nodes need new plans
@@ -83,9 +91,22 @@ final class LearnerMoves {
           && held.status().hasSlot()
           && held.incarnation() == slots.nextIncarnation(learner)) {
         onStarted(node, held);
+      } else if (node.equals(targets.get(learner))
+          && held.status() == NodeState.Status.NO_ROOM
+          && optional.get(learner)) {
+        onNoRoom(node, learner);
       }
     }
     unconfirmed.stream().forEach(this::release);
+  }
+
+  private void onNoRoom(RunNode node, int learner) {
+    cancel(learner);
+    if (full.add(node)) {
+      String line =
+          "node %s has too little heap for the rows of further learners, so the load stays unbalanced";
+      run.tell(new RunEvent.Placed(line.formatted(node.name()), clock.nowSeconds()));
+    }
   }
 
   private void release(int learner) {
@@ -182,7 +203,14 @@ final class LearnerMoves {
             && sources.isEmpty()
             && run.nodes().stream().allMatch(RunNode::isReachable);
     if (isCalm && run.isRunning() && !run.isEndRequested()) {
-      balance.rebalance(run.size()).forEach((learner, index) -> move(learner, nodes.get(index)));
+      balance.rebalance(run.size()).forEach((learner, index) -> offer(learner, nodes.get(index)));
+    }
+  }
+
+  private void offer(int learner, RunNode target) {
+    if (!full.contains(target)) {
+      move(learner, target);
+      optional.set(learner);
     }
   }
 
@@ -216,6 +244,7 @@ final class LearnerMoves {
       slots.release(learner);
     }
     targets.put(learner, target);
+    optional.clear(learner);
     onChanged.run();
   }
 
@@ -224,7 +253,9 @@ final class LearnerMoves {
     for (RunNode node : run.nodes()) {
       for (NodeState.Held held : node.latest().map(NodeState::learners).orElse(List.of())) {
         int learner = held.learner();
-        if (held.status() == NodeState.Status.LOADED
+        // A required move goes on without room, so that its target reports the heap that it needs.
+        boolean isForced = held.status() == NodeState.Status.NO_ROOM && !optional.get(learner);
+        if ((held.status() == NodeState.Status.LOADED || isForced)
             && node.equals(targets.get(learner))
             && node.isReachable()
             && slots.home(learner) != null

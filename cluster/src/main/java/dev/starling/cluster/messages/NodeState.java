@@ -63,6 +63,8 @@ public record NodeState(
   public enum Status {
     /** The node reads the learner's rows. */
     LOADING,
+    /** The rows do not fit the heap. The node fails if it is told to start the learner anyway. */
+    NO_ROOM,
     /** The learner waits for its incarnation or its state. */
     LOADED,
     STARTING,

@@ -121,15 +121,24 @@ final class HostedLearners {
     Stay stay = stays.computeIfAbsent(order.learner(), learner -> new Stay());
     boolean isNew = stay.order == null;
     stay.order = order;
-    if (isNew) {
-      host.loadRows(order.learner(), () -> onLoaded(stay));
+    int learner = order.learner();
+    Runnable loaded = () -> onLoadEnded(stay, Status.LOADED);
+    boolean trainsElsewhere = order.incarnation() == NodePlan.Incoming.NOT_YET;
+    if (isNew && trainsElsewhere) {
+      host.tryLoadRows(learner, loaded, () -> onLoadEnded(stay, Status.NO_ROOM));
+    } else if (isNew) {
+      host.loadRows(learner, loaded);
+    } else if (stay.status == Status.NO_ROOM && !trainsElsewhere) {
+      stay.status = Status.LOADING;
+      host.discard(learner);
+      host.loadRows(learner, loaded);
     }
     startIfReady(stay);
   }
 
-  private void onLoaded(Stay stay) {
+  private void onLoadEnded(Stay stay, Status status) {
     if (stay.equals(stays.get(stay.order.learner()))) {
-      stay.status = Status.LOADED;
+      stay.status = status;
       startIfReady(stay);
       onChanged.run();
     }

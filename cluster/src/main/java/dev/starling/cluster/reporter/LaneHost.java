@@ -20,6 +20,7 @@ import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
 import dev.starling.run.NodeCapacity;
 import dev.starling.run.RunAssembly;
@@ -284,6 +285,22 @@ final class LaneHost implements RunHost {
   @Override
   public void loadRows(int learner, Runnable done) {
     tasks.whenDone(node.laneOf(learner).loadRows(learner), loaded -> done.run());
+  }
+
+  @Override
+  public void tryLoadRows(int learner, Runnable done, Runnable noRoom) {
+    tasks.whenDone(
+        node.laneOf(learner).loadRows(learner).handle((loaded, fault) -> fault),
+        fault -> {
+          if (fault == null) {
+            done.run();
+          } else if (ErrorLine.unwrapped(fault) instanceof HeapFullException full) {
+            warn(full.getMessage());
+            noRoom.run();
+          } else {
+            giveUp(fault);
+          }
+        });
   }
 
   @Override

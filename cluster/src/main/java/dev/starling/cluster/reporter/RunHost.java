@@ -38,7 +38,11 @@ public interface RunHost {
    */
   void change(List<LearnerChange> changes, BitSet live, BitSet known);
 
+  /** Loads a learner's rows. The node fails if they do not fit its heap. */
   void loadRows(int learner, Runnable done);
+
+  /** Like {@link #loadRows}, but calls {@code noRoom} instead of failing for lack of heap. */
+  void tryLoadRows(int learner, Runnable done, Runnable noRoom);
 
   /**
    * Gives a learner a slot.

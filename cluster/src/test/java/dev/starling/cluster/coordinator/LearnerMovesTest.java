@@ -162,6 +162,30 @@ class LearnerMovesTest {
   }
 
   @Test
+  void shouldLeaveALearnerWhereItIsIfABalancingMoveDoesNotFit() {
+    cluster.submit(VirtualNodes.describe(6, 0, 60, List.of()));
+    network.run(5);
+    VirtualNode joiner = cluster.join();
+    joiner.maxLearners = 1;
+
+    assertThat(cluster.awaitResult().test()).hasSize(6).allMatch(score -> score.updates() == 60);
+    assertThat(cluster.shares()).containsExactlyInAnyOrder(3, 2, 1);
+    assertThat(joiner.rowRequests).as("no refused move is repeated").isEqualTo(2);
+    assertThat(cluster.notices())
+        .containsOnlyOnce(
+            "node n3 has too little heap for the rows of further learners, so the load stays unbalanced");
+  }
+
+  @Test
+  void shouldNameTheCauseIfTheLearnersOfALeavingNodeDoNotFitOnTheOther() {
+    train();
+    second.maxLearners = 2;
+    first.askToLeave();
+
+    assertThat(cluster.awaitEnd()).isEqualTo(new RunEvent.Failed("node n2: too little heap"));
+  }
+
+  @Test
   void shouldIgnoreTheUpdatesThatARemovedNodeReports() {
     train();
     cluster.kill(second);

@@ -64,6 +64,7 @@ final class VirtualNode implements RunHost {
   final List<String> warnings = new ArrayList<>();
   NodeStrength strength = NodeStrength.UNKNOWN;
   int maxLearners = Integer.MAX_VALUE;
+  int rowRequests;
   Route route;
   double loadSeconds = 0.1;
   double rowSeconds;
@@ -77,6 +78,7 @@ final class VirtualNode implements RunHost {
 
   private final VirtualNodes cluster;
   private final VirtualNetwork network;
+  private final Set<Integer> rows = new HashSet<>();
   private RunDescription run;
   private Listener listener;
   private boolean isLoaded;
@@ -156,12 +158,17 @@ final class VirtualNode implements RunHost {
     run = description;
     listener = next;
     slots.clear();
+    rows.clear();
     isLoaded = false;
     isRunning = false;
     hasStopped = false;
     later(
         loadSeconds,
         () -> {
+          if (maxLearners == 0) {
+            failForHeap();
+            return;
+          }
           isLoaded = true;
           listener.onPrepared(new NodeState.Prepared(route, strength, List.of()), sites);
         });
@@ -234,14 +241,19 @@ final class VirtualNode implements RunHost {
 
   @Override
   public void loadRows(int learner, Runnable done) {
+    tryLoadRows(learner, done, this::failForHeap);
+  }
+
+  @Override
+  public void tryLoadRows(int learner, Runnable done, Runnable noRoom) {
     assertThat(isLoaded).as("%s gets a learner before its data", name).isTrue();
-    later(
-        rowSeconds,
-        slots.size() < maxLearners
-            ? done
-            : () ->
-                listener.onFailed(
-                    new NodeState.Failure("node " + name + ": too little heap", false)));
+    rowRequests++;
+    rows.add(learner);
+    later(rowSeconds, rows.size() <= maxLearners ? done : noRoom);
+  }
+
+  private void failForHeap() {
+    listener.onFailed(new NodeState.Failure("node " + name + ": too little heap", false));
   }
 
   @Override
@@ -284,6 +296,7 @@ final class VirtualNode implements RunHost {
 
   @Override
   public void save(int learner, Consumer<LearnerImage> done) {
+    rows.remove(learner);
     Slot slot = slots.remove(learner);
     if (slot.hasAllSteps) {
       cluster.unclaimedBudgets.add(learner);
@@ -295,6 +308,7 @@ final class VirtualNode implements RunHost {
 
   @Override
   public void discard(int learner) {
+    rows.remove(learner);
     slots.remove(learner);
   }
 
