@@ -64,6 +64,7 @@ class ResumeEndToEndTest {
     assertThat(summary.resumed().updatesLost()).isBetween(0L, LEARNERS * run.updates());
     assertThat(directory.readMetrics())
         .isSortedAccordingTo(Comparator.comparingDouble(MetricsRow::seconds));
+    assertThat(directory.resume()).content().contains("complete = true");
 
     assertThat(Capture.of("train", "--resume", out.toString()).err())
         .contains("cannot be resumed: the run has already finished (updates)");

@@ -8,6 +8,7 @@ import dev.starling.ops.process.Versions;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.ResumeSummary;
+import java.nio.file.Files;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,8 @@ public record ResumeNote(
     String id, String version, int part, String data, Optional<ResumeSummary> resumed) {
   /** Version of the file's format; raise it only together with a migration. */
   private static final int FORMAT = 1;
+
+  private static final String COMPLETE = "complete";
 
   /** Creates the note of a part that is about to start. */
   public static ResumeNote of(RunDescription run, Optional<ResumeSummary> resumed) {
@@ -62,6 +65,10 @@ public record ResumeNote(
   }
 
   public void write(RunDirectory directory) {
+    directory.write(directory.resume(), text());
+  }
+
+  private String text() {
     StringBuilder text = new StringBuilder("# For starling train --resume.\n");
     line(text, "format", FORMAT);
     line(text, "id", ConfigUtil.quoteString(id));
@@ -77,7 +84,19 @@ public record ResumeNote(
           line(text, "from-push", how.fromPush());
           line(text, "updates-lost", how.updatesLost());
         });
-    directory.write(directory.resume(), text.toString());
+    return text.toString();
+  }
+
+  /** Records that all results of the last part are written. The next part's note drops the mark. */
+  public static void markComplete(RunDirectory directory) {
+    if (Files.isRegularFile(directory.resume())) {
+      directory.write(directory.resume(), read(directory).text() + COMPLETE + " = true\n");
+    }
+  }
+
+  /** Returns whether a readable note has the mark of {@link #markComplete}. */
+  static boolean isComplete(RunDirectory directory) {
+    return ConfigFactory.parseFile(directory.resume().toFile()).hasPath(COMPLETE);
   }
 
   private static void line(StringBuilder text, String key, Object value) {

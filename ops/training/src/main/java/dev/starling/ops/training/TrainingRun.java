@@ -178,6 +178,7 @@ public final class TrainingRun {
     if (request.config().isReportDrawn()) {
       results.draw(console.people());
     }
+    ResumeNote.markComplete(directory);
     text.println(where(directory));
     page.offer(directory);
     page.enter(isStopped ? "stopped" : "finished");

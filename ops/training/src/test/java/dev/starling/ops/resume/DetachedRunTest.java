@@ -86,6 +86,16 @@ class DetachedRunTest {
   }
 
   @Test
+  void shouldNotBeFollowedOnceItIsCompleteWithoutAReport() {
+    note(Optional.of(SECOND_PART));
+    summarise("updates", SECOND_PART);
+    ResumeNote.markComplete(directory);
+
+    assertThat(DetachedRun.find(directory.root(), DataDownload.NONE)).isEmpty();
+    assertThat(ResumeNote.read(directory).resumed()).contains(SECOND_PART);
+  }
+
+  @Test
   void shouldFindARunThatAnotherVersionSubmitted() {
     // As the first releases wrote it, without a format.
     directory.write(directory.resume(), "id = a-run\nversion = \"0.0.1-other\"\npart = 0\n");
