@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
@@ -24,6 +25,9 @@ final class TableColumns {
 
   /** Maximum number of columns listed in a message. */
   private static final int MAX_LISTED = 10;
+
+  private static final String ONE_HOT_NOTE =
+      "categorical columns are one-hot encoded; categories: ";
 
   /** Common names of a row index column. */
   private static final Pattern ROW_INDEX_NAMES =
@@ -100,7 +104,7 @@ final class TableColumns {
     }
     columns.dropRowIndices();
     columns.requireSome();
-    columns.noteOneHotEncoding();
+    oneHotNote(columns.format, columns.encoders).ifPresent(notes::add);
     return columns.encoders;
   }
 
@@ -247,14 +251,19 @@ final class TableColumns {
     encoders.add(ColumnEncoder.ofNumbers(column, name, null, numbers()).with(categories, isPooled));
   }
 
-  private void noteOneHotEncoding() {
+  /** Replaces the counts of categories in {@code notes} by those of {@code encoders}. */
+  static void recountCategories(
+      TableFormat format, List<ColumnEncoder> encoders, List<String> notes) {
+    oneHotNote(format, encoders)
+        .ifPresent(own -> notes.replaceAll(note -> note.startsWith(ONE_HOT_NOTE) ? own : note));
+  }
+
+  private static Optional<String> oneHotNote(TableFormat format, List<ColumnEncoder> encoders) {
     List<ColumnEncoder> oneHot =
         encoders.stream().filter(encoder -> encoder.categories() != null).toList();
-    if (!oneHot.isEmpty()) {
-      notes.add(
-          "categorical columns are one-hot encoded; categories: "
-              + counted(format, oneHot, ColumnEncoder::categoriesInFile));
-    }
+    return oneHot.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ONE_HOT_NOTE + counted(format, oneHot, ColumnEncoder::categoriesInFile));
   }
 
   /** Formats a count for each of {@code columns}: {@code 3 in column 'sex', 2 in …}. */

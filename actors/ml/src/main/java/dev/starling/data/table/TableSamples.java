@@ -153,6 +153,7 @@ final class TableSamples implements SampleFile {
                         ? all
                         : counts.get(all.column()).encoder(options.maxCategories()))
             .toList();
+    TableColumns.recountCategories(format, fitted, notes);
     DataSchema own = unscaled(fitted, schema.target());
     int fewer = schema.features() - own.features();
     if (fewer > 0) {

@@ -267,6 +267,8 @@ class SiteDataTest {
       DataSplit data = DataSources.open(file + "?holdout-by=time:day" + options, SEED);
 
       assertThat(data.schema().columns().get(1).categories()).containsExactly("old");
+      assertThat(data.notes())
+          .contains("categorical columns are one-hot encoded; categories: 1 in column 'ward'");
     }
   }
 
