@@ -254,7 +254,7 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
   }
 
   /** A part's path may hold values of a column, so other machines learn only its number. */
-  private DataException numbered(Part part, DataException error) {
+  DataException numbered(Part part, DataException error) {
     return ShareableText.attachInput(
         error,
         "part %d of %d, in the order of their names"

@@ -9,17 +9,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -125,11 +128,7 @@ public final class PartTable extends TableInput {
         throw text.unreadable(error);
       }
     }
-    return isDelimited(model) ? model : inputs.get(part).format(options, known);
-  }
-
-  private static boolean isDelimited(TableFormat format) {
-    return format.syntax() instanceof CheckedQuotes || format.syntax() instanceof Separator;
+    return model.isDelimited() ? model : inputs.get(part).format(options, known);
   }
 
   /** Spark's JSON omits the keys of nulls, so a sound part may lack a column. */
@@ -157,8 +156,7 @@ public final class PartTable extends TableInput {
     long lines = 0;
     for (PartFolder.Part part : parts) {
       starts.put(lines, part.path());
-      Pass pass = new Pass(part, lines, action);
-      lines = folder.reading(part, () -> pass.read(line -> true));
+      lines = read(new Pass(part, lines, action), line -> true);
     }
   }
 
@@ -169,8 +167,65 @@ public final class PartTable extends TableInput {
 
   @Override
   void forEachRow(TableFormat format, int slice, LongPredicate wanted, Consumer<Row> action) {
-    PartFolder.Part part = parts.get(slice);
-    folder.reading(part, () -> new Pass(part, slice * LINES_PER_PART, action).read(wanted));
+    read(new Pass(parts.get(slice), slice * LINES_PER_PART, action), wanted);
+  }
+
+  private long read(Pass pass, LongPredicate wanted) {
+    try {
+      return folder.reading(pass.part, () -> pass.read(wanted));
+    } catch (DataException error) {
+      if (pass.hasOtherColumns) {
+        requireCommonColumnsInLargest();
+      }
+      throw error;
+    }
+  }
+
+  /** An extra column tends to make its part the largest, from which all sound parts then differ. */
+  private void requireCommonColumnsInLargest() {
+    Map<Set<String>, List<PartFolder.Part>> byColumns =
+        parts.stream()
+            .collect(
+                Collectors.groupingBy(
+                    part -> Set.copyOf(columnsOf(part)), LinkedHashMap::new, Collectors.toList()));
+    List<PartFolder.Part> most =
+        Collections.max(byColumns.values(), Comparator.comparingInt(List::size));
+    List<String> own = columnsOf(largest);
+    if (most.size() > byColumns.get(Set.copyOf(own)).size()) {
+      List<String> common = columnsOf(most.get(0));
+      try {
+        requireSameColumns(largest, own, most.get(0), common);
+      } catch (DataException error) {
+        throw folder.numbered(largest, error);
+      }
+    }
+  }
+
+  private List<String> columnsOf(PartFolder.Part part) {
+    return folder.reading(part, () -> inputs.get(part).columns(formats.get(part)));
+  }
+
+  private static void requireSameColumns(
+      PartFolder.Part part, List<String> names, PartFolder.Part model, List<String> expected) {
+    requireAll(expected, names, "%s lacks the column '%s' of %s", part, model);
+    requireAll(names, expected, "%s has a column '%s', unlike %s", part, model);
+  }
+
+  private static void requireAll(
+      List<String> wanted,
+      List<String> present,
+      String message,
+      PartFolder.Part part,
+      PartFolder.Part model) {
+    for (String name : wanted) {
+      if (!present.contains(name)) {
+        throw ShareableText.attach(
+            new DataException(
+                message.formatted(part.path(), name, model.path())
+                    + "; all parts need the same columns"),
+            "the file differs in its columns from another part; all parts need the same columns");
+      }
+    }
   }
 
   /** One pass over one part. */
@@ -184,6 +239,8 @@ public final class PartTable extends TableInput {
     /** Where the part has each column; null until its header is read. */
     private int[] places;
 
+    private boolean hasOtherColumns;
+
     Pass(PartFolder.Part part, long linesBefore, Consumer<Row> action) {
       this.part = part;
       this.linesBefore = linesBefore;
@@ -193,13 +250,13 @@ public final class PartTable extends TableInput {
 
     /** Returns the number of the last line among all parts. */
     long read(LongPredicate wanted) {
-      if (!isDelimited(own) || !own.hasHeader()) {
+      if (!own.isDelimited() || !own.hasHeader()) {
         places = placesOf(own.hasHeader() ? own.names() : columns);
       }
       TableInput input = inputs.get(part);
       for (int slice = 0; slice < input.slices(); slice++) {
         input.forEachRow(
-            isDelimited(own) ? own.withHeaderAsRow() : own,
+            own.isDelimited() ? own.withHeaderAsRow() : own,
             slice,
             line -> places == null || wanted.test(linesBefore + line),
             this::accept);
@@ -213,6 +270,7 @@ public final class PartTable extends TableInput {
         return;
       }
       if (row.size() <= own.lastColumn() || row.hasCellsFrom(own.columns())) {
+        hasOtherColumns = own.isDelimited();
         throw RowErrors.of(
             part.path().toString(),
             row.line(),
@@ -240,22 +298,10 @@ public final class PartTable extends TableInput {
         return IntStream.range(0, names.size()).toArray();
       }
       if (!(own.syntax() instanceof JsonLines)) {
-        requireAll(columns, names, "%s lacks the column '%s' of %s");
-        requireAll(names, columns, "%s has a column '%s', unlike %s");
+        hasOtherColumns = !Set.copyOf(names).equals(Set.copyOf(columns));
+        requireSameColumns(part, names, largest, columns);
       }
       return columns.stream().mapToInt(names::indexOf).toArray();
-    }
-
-    private void requireAll(List<String> wanted, List<String> present, String message) {
-      for (String name : wanted) {
-        if (!present.contains(name)) {
-          throw ShareableText.attach(
-              new DataException(
-                  message.formatted(part.path(), name, largest.path())
-                      + "; all parts need the same columns"),
-              "the file has other columns than the largest part; all parts need the same columns");
-        }
-      }
     }
   }
 

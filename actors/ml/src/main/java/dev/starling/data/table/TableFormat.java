@@ -6,10 +6,12 @@ import dev.starling.data.text.TextCell;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The syntax and layout of a table.
@@ -142,6 +144,35 @@ record TableFormat(
     } catch (IOException error) {
       throw file.unreadable(error);
     }
+  }
+
+  /**
+   * Returns the columns of a delimited text of this layout: its own header, or else the numbers of
+   * the cells in its first row. Reads no further.
+   */
+  List<String> columnsIn(TextFile file) {
+    List<String> cells = new ArrayList<>();
+    int[] toSkip = {hasHeader() ? skippedRows : 0};
+    try (Reader text = file.open()) {
+      syntax.forEachRow(
+          file.name(),
+          text,
+          row -> {
+            if (toSkip[0]-- == 0) {
+              cells.addAll(row.cells());
+            }
+            return cells.isEmpty();
+          });
+    } catch (IOException error) {
+      throw file.unreadable(error);
+    }
+    return hasHeader()
+        ? ColumnNames.unique(cells)
+        : IntStream.rangeClosed(1, cells.size()).mapToObj(Integer::toString).toList();
+  }
+
+  boolean isDelimited() {
+    return syntax instanceof CheckedQuotes || syntax instanceof Separator;
   }
 
   boolean hasHeader() {

@@ -72,6 +72,11 @@ public abstract class TableInput {
   /** Passes on the rows below the header, in the format that {@link #format} has returned. */
   abstract void forEachRow(TableFormat format, Consumer<Row> action, Consumer<Row> repeatedHeaders);
 
+  /** Returns this input's own columns, even if {@code format} was inferred from another part. */
+  List<String> columns(TableFormat format) {
+    return format.names();
+  }
+
   /** Returns the number of pieces that can be read independently: part files or row groups. */
   int slices() {
     return 1;
@@ -122,6 +127,11 @@ public abstract class TableInput {
     @Override
     void forEachRow(TableFormat format, Consumer<Row> action, Consumer<Row> repeatedHeaders) {
       format.forEachRow(all, action, repeatedHeaders);
+    }
+
+    @Override
+    List<String> columns(TableFormat format) {
+      return format.isDelimited() ? format.columnsIn(head) : format.names();
     }
   }
 

@@ -128,6 +128,25 @@ class PartFilesTest {
     assertThatThrownBy(() -> open("")).hasMessageContaining(message);
   }
 
+  @ParameterizedTest
+  @CsvSource({"part-0000#.csv,true,z", "part-0000#,false,4", "part-0000#.parquet,true,z"})
+  void shouldBlameTheLargestPartIfItAloneHasAnExtraColumn(
+      String pattern, boolean hasHeader, String column) throws IOException {
+    parts(pattern, hasHeader ? HEADER : "", ROWS);
+    Path odd = folder.resolve(pattern.replace('#', '3'));
+    List<String> rows = ROWS.stream().map(row -> row + ",1").toList();
+    if (pattern.endsWith("parquet")) {
+      ParquetFiles.write(odd, FIELDS + " optional double z;", "{}", rows);
+    } else {
+      write(odd, hasHeader ? "size,colour,kind,z\n" : "", rows);
+    }
+
+    assertThatThrownBy(() -> open(""))
+        .hasMessageStartingWith(odd + " has a column '" + column + "'")
+        .satisfies(
+            error -> assertThat(ShareableText.of(error).orElseThrow()).startsWith("part 4 of 4"));
+  }
+
   @Test
   void shouldTellOtherMachinesOnlyTheNumberOfADamagedPart() throws IOException {
     parts("name=secret#/a.parquet", HEADER, ROWS);
