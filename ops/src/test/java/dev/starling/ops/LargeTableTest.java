@@ -58,6 +58,11 @@ class LargeTableTest {
   }
 
   @Test
+  void shouldGiveTheBaselinesNoMoreRowsIfTheBatchesAreLarger() {
+    assertThat(run("simulate --batch 128")).contains("baselines were cut to 4,000 updates");
+  }
+
+  @Test
   void shouldSayThatARunWasTooShort() {
     assertThat(run("simulate --epochs 0.5"))
         .contains("too short: try --epochs 20")

@@ -978,7 +978,7 @@ public final class Keys {
           .help(
               "Whether to compute the baselines: local-only training and centralised SGD on"
                   + " the same data.",
-              "They cost about twice the run's own compute, and are cached. Unless run.updates is set to a number above 0, they make at most 2000 updates per learner, or 32,000 in all if that is more.");
+              "They cost about twice the run's own compute, and are cached. Unless run.updates is set to a number above 0, they make at most 2000 updates per learner, or 32,000 in all if that is more; that total falls in proportion to a batch size above 32.");
 
   public static final Key<String> BASELINES_CACHE =
       text("bounds.cache", "")

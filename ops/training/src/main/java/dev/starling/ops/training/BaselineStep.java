@@ -32,6 +32,9 @@ final class BaselineStep {
   private static final long MIN_LIMIT_PER_LEARNER = 2000;
   private static final long LIMIT_IN_ALL = 32_000;
 
+  /** The batch size up to which {@link #LIMIT_IN_ALL} holds; larger batches get as many rows. */
+  private static final int BATCH_OF_LIMIT = 32;
+
   private final TrainRequest request;
   private final Console console;
   private final RunDisplay page;
@@ -71,7 +74,9 @@ final class BaselineStep {
    */
   private Baselines withinLimit(RunAssembly assembly, Outcome outcome) throws InterruptedException {
     long[] updates = budgets(outcome.measured());
-    long limit = Math.max(MIN_LIMIT_PER_LEARNER, LIMIT_IN_ALL / updates.length);
+    int batch = Math.max(BATCH_OF_LIMIT, request.run().steps().batch());
+    long limit =
+        Math.max(MIN_LIMIT_PER_LEARNER, LIMIT_IN_ALL * BATCH_OF_LIMIT / batch / updates.length);
     // A client's gain compares its model with a baseline of the same length.
     if (!assembly.partitions().siteNames().isEmpty()
         || request.config().statesUpdates()
