@@ -17,9 +17,6 @@ import org.agrona.concurrent.status.CountersReader;
  * receiver has consumed as a counter, for the sending node to read. Used by the driver's thread.
  */
 final class AcknowledgedPosition extends UnicastFlowControl {
-  /** Follows the type id in {@link SharedDriver}. */
-  private static final int COUNTER_TYPE = 1002;
-
   private AtomicCounter counter;
 
   /**
@@ -28,7 +25,7 @@ final class AcknowledgedPosition extends UnicastFlowControl {
    * @throws DataPlaneException if the driver keeps no such counter
    */
   static LongSupplier of(CountersReader counters, long registrationId) {
-    int id = counters.findByTypeIdAndRegistrationId(COUNTER_TYPE, registrationId);
+    int id = counters.findByTypeIdAndRegistrationId(CounterType.ACKNOWLEDGED_POSITION.id(), registrationId);
     if (id == CountersReader.NULL_COUNTER_ID) {
       throw new DataPlaneException(
           "the media driver was started by another build of Starling: stop that build's nodes on"
@@ -50,7 +47,7 @@ final class AcknowledgedPosition extends UnicastFlowControl {
       int termBytes) {
     super.initialize(
         context, counters, channel, streamId, sessionId, registrationId, initialTermId, termBytes);
-    counter = counters.newCounter("snd-ack: " + registrationId, COUNTER_TYPE);
+    counter = counters.newCounter("snd-ack: " + registrationId, CounterType.ACKNOWLEDGED_POSITION.id());
     counters.setCounterRegistrationId(counter.id(), registrationId);
   }
 

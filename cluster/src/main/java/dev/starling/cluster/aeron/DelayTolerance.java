@@ -11,14 +11,11 @@ import org.agrona.concurrent.status.CountersReader;
  * with the run that stated it. Thread-safe.
  */
 final class DelayTolerance implements LongSupplier {
-  /** Follows the type id of {@link DriverWorkTime}. */
-  static final int TYPE_ID = 1002;
-
   private volatile long toleratedNs;
 
   /** Allocates a client's counter, which is freed with the client. Blocks. */
   static AtomicCounter addCounter(Aeron client) {
-    return client.addCounter(TYPE_ID, "Tolerated delay in ns");
+    return client.addCounter(CounterType.TOLERATED_DELAY.id(), "Tolerated delay in ns");
   }
 
   /** Takes the smallest value that the clients have written since the last call. */
@@ -29,7 +26,7 @@ final class DelayTolerance implements LongSupplier {
             && counters.getCounterState(id) != CountersReader.RECORD_UNUSED;
         id++) {
       if (counters.getCounterState(id) == CountersReader.RECORD_ALLOCATED
-          && counters.getCounterTypeId(id) == TYPE_ID) {
+          && counters.getCounterTypeId(id) == CounterType.TOLERATED_DELAY.id()) {
         smallestNs =
             Math.min(
                 smallestNs,

@@ -11,9 +11,6 @@ import org.agrona.concurrent.status.CountersReader;
  * and mixing. Written by the driver's thread.
  */
 final class DriverWorkTime implements LongConsumer {
-  /** Aeron reserves the type ids below 1,000. */
-  private static final int TYPE_ID = 1001;
-
   private final MediaDriver.Context context;
   private AtomicCounter counter;
 
@@ -27,7 +24,7 @@ final class DriverWorkTime implements LongConsumer {
         id <= counters.maxCounterId()
             && counters.getCounterState(id) != CountersReader.RECORD_UNUSED;
         id++) {
-      if (counters.getCounterTypeId(id) == TYPE_ID) {
+      if (counters.getCounterTypeId(id) == CounterType.DRIVER_WORK_TIME.id()) {
         return counters.getCounterValue(id);
       }
     }
@@ -38,7 +35,7 @@ final class DriverWorkTime implements LongConsumer {
   public void accept(long workNs) {
     if (counter == null) {
       // Only the driver's thread may allocate counters.
-      counter = context.countersManager().newCounter("Driver work time in ns", TYPE_ID);
+      counter = context.countersManager().newCounter("Driver work time in ns", CounterType.DRIVER_WORK_TIME.id());
     }
     counter.getAndAddRelease(workNs);
   }

@@ -33,9 +33,6 @@ public final class SharedDriver extends NodeDriver {
   /** The logs for one more node take at most an eighth of the space that is still free. */
   private static final int FREE_SPACE_PER_ROUTE = 8;
 
-  /** Type id of the counter that registers a node with the driver; the first id not reserved. */
-  private static final int NODE_COUNTER_TYPE = 1001;
-
   /**
    * Keeps Ctrl-C in the terminal of the node that started the driver from killing it while others
    * use it. The JVM installs no handler for a signal that is ignored at its start.
@@ -204,7 +201,7 @@ public final class SharedDriver extends NodeDriver {
   /** Registers the client before the lock is released, after which an unused driver may exit. */
   private static Aeron register(Aeron client) {
     try {
-      client.addCounter(NODE_COUNTER_TYPE, "starling node");
+      client.addCounter(CounterType.NODE.id(), "starling node");
       return client;
     } catch (RuntimeException fault) {
       CloseHelper.quietClose(client);

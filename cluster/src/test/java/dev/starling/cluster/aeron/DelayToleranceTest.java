@@ -3,6 +3,8 @@ package dev.starling.cluster.aeron;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
@@ -18,8 +20,8 @@ class DelayToleranceTest {
   @Test
   void shouldFollowTheLeastTolerantClientWhileAllRenewTheirValues() {
     assertThat(refreshed()).isZero();
-    AtomicCounter first = counters.newCounter("first", DelayTolerance.TYPE_ID);
-    AtomicCounter second = counters.newCounter("second", DelayTolerance.TYPE_ID);
+    AtomicCounter first = counters.newCounter("first", CounterType.TOLERATED_DELAY.id());
+    AtomicCounter second = counters.newCounter("second", CounterType.TOLERATED_DELAY.id());
     first.set(7);
     second.set(5);
     assertThat(refreshed()).isEqualTo(5);
@@ -30,6 +32,20 @@ class DelayToleranceTest {
     second.close();
     first.set(7);
     assertThat(refreshed()).isEqualTo(7);
+  }
+
+  @Test
+  void shouldNeitherReadNorClearTheCountersOfOtherTypes() {
+    List<AtomicCounter> others =
+        EnumSet.complementOf(EnumSet.of(CounterType.TOLERATED_DELAY)).stream()
+            .map(type -> counters.newCounter(type.name(), type.id()))
+            .toList();
+    others.forEach(counter -> counter.set(3));
+    counters.newCounter("client", CounterType.TOLERATED_DELAY.id()).set(7);
+
+    assertThat(refreshed()).isEqualTo(7);
+    assertThat(others).hasSize(3).allMatch(counter -> counter.get() == 3);
+    assertThat(CounterType.values()).extracting(CounterType::id).doesNotHaveDuplicates();
   }
 
   private long refreshed() {
