@@ -7,6 +7,7 @@ import dev.starling.privacy.PrivacyLedger;
 import dev.starling.privacy.RdpAccountant;
 import dev.starling.privacy.SampledGaussian;
 import dev.starling.privacy.StepAccount;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -85,9 +86,7 @@ final class PartitionPlans implements PrivacyPlans {
     if (!run.checkpoints().isOn()) {
       return StepAccount.of(incarnation == 0 ? planned.steps() : 0);
     }
-    Path file =
-        Path.of(run.checkpoints().directory(), "privacy-%016x".formatted(run.key()))
-            .resolve("learner-" + learner + ".jsonl");
+    Path file = ledgerOf(learner);
     if (incarnation > 0 && Files.notExists(file)) {
       LoggerFactory.getLogger(PartitionPlans.class)
           .warn(
@@ -99,5 +98,25 @@ final class PartitionPlans implements PrivacyPlans {
     }
     return new PrivacyLedger(file, SystemEpochClock.INSTANCE)
         .account(run.id(), planned, Optional.empty());
+  }
+
+  /** Creates an empty ledger, which tells a successor that no step has been taken yet. */
+  @Override
+  public void openAccount(int learner) {
+    if (!run.checkpoints().isOn()) {
+      return;
+    }
+    Path file = ledgerOf(learner);
+    try {
+      Files.createDirectories(file.getParent());
+      Files.createFile(file);
+    } catch (IOException existsOrUnwritable) {
+      // The first charge reports a ledger that cannot be written.
+    }
+  }
+
+  private Path ledgerOf(int learner) {
+    return Path.of(run.checkpoints().directory(), "privacy-%016x".formatted(run.key()))
+        .resolve("learner-" + learner + ".jsonl");
   }
 }

@@ -12,4 +12,10 @@ public interface PrivacyPlans {
 
   /** Returns the account of a learner in real time, where its earlier incarnations may be lost. */
   StepAccount accountOf(int learner, int incarnation);
+
+  /**
+   * Prepares the account for the learner's later incarnations. Call when the clocks start on the
+   * node of its first one, and not earlier: until then, the learner may still be placed elsewhere.
+   */
+  default void openAccount(int learner) {}
 }

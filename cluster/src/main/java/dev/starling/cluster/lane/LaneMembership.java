@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Applies joins and departures to a lane's learners and tracks the absent ones. An absent learner
@@ -40,9 +41,10 @@ final class LaneMembership {
     return present == null ? absent.get(learner) : present;
   }
 
-  void dismissAll() {
-    slots.forEach(LearnerSlot::evict);
-    List.copyOf(absent.values()).forEach(LearnerSlot::evict);
+  /** Runs {@code action} on the slots of present and absent learners. */
+  void forEach(Consumer<LearnerSlot> action) {
+    slots.forEach(action);
+    List.copyOf(absent.values()).forEach(action);
   }
 
   /** Applies the changes for this lane, and tells present learners which peers are reachable. */

@@ -234,6 +234,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   void begin() {
     if (!begun) {
       begun = true;
+      membership.forEach(this::openPrivacyAccount);
       grid = prepared.grid();
       machineStartNs = clock.nanoTime();
       log.startTimes(machineStartNs);
@@ -243,6 +244,12 @@ public final class LaneRun implements FrameRun, AutoCloseable {
       startNs = nowNs - (machineStartNs - grid.timeNs(0));
       slots.forEach(slot -> slot.begin(known, nowNs));
       checkpoints.begin();
+    }
+  }
+
+  private void openPrivacyAccount(LearnerSlot slot) {
+    if (slot.incarnation() == 0) {
+      prepared.assembly().privacyPlans().ifPresent(plans -> plans.openAccount(slot.learnerId()));
     }
   }
 
@@ -473,7 +480,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
 
   @Override
   public void close() {
-    membership.dismissAll();
+    membership.forEach(LearnerSlot::evict);
     if (exchanges() != null) {
       exchanges().close();
     }
