@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.concurrent.SystemEpochClock;
-import org.slf4j.LoggerFactory;
 
 /**
  * Plans DP-SGD for a run on shared data. Each learner has the run's whole budget for its partition,
@@ -82,22 +81,27 @@ final class PartitionPlans implements PrivacyPlans {
    */
   @Override
   public StepAccount accountOf(int learner, int incarnation) {
-    SampledGaussian planned = planOf(learner).mechanism();
-    if (!run.checkpoints().isOn()) {
-      return StepAccount.of(incarnation == 0 ? planned.steps() : 0);
-    }
-    Path file = ledgerOf(learner);
-    if (incarnation > 0 && Files.notExists(file)) {
-      LoggerFactory.getLogger(PartitionPlans.class)
-          .warn(
-              "learner {} only follows its peers: its privacy ledger {} is not on this node;"
-                  + " with DP-SGD, put checkpoint.dir on a shared file system",
-              learner,
-              file);
+    if (refusalOf(learner, incarnation).isPresent()) {
       return StepAccount.of(0);
     }
-    return new PrivacyLedger(file, SystemEpochClock.INSTANCE)
-        .account(run.id(), planned, Optional.empty());
+    SampledGaussian planned = planOf(learner).mechanism();
+    return run.checkpoints().isOn()
+        ? new PrivacyLedger(ledgerOf(learner), SystemEpochClock.INSTANCE)
+            .account(run.id(), planned, Optional.empty())
+        : StepAccount.of(planned.steps());
+  }
+
+  @Override
+  public Optional<String> refusalOf(int learner, int incarnation) {
+    if (incarnation == 0) {
+      return Optional.empty();
+    }
+    if (!run.checkpoints().isOn()) {
+      return Optional.of("its spent budget is unknown without checkpoint.dir");
+    }
+    return Files.notExists(ledgerOf(learner))
+        ? Optional.of("its node lacks the privacy ledger " + ledgerOf(learner))
+        : Optional.empty();
   }
 
   /** Creates an empty ledger, which tells a successor that no step has been taken yet. */

@@ -374,8 +374,21 @@ public final class RunAssembly {
    * checkpoints must still charge the first ledger, on which a later restart relies.
    */
   public Learner newMovedLearner(int id, int incarnation, Workspace workspace) {
-    return learnerWithAccountOf(
-        description.checkpoints().isOn() ? incarnation : 0, id, incarnation, workspace);
+    return learnerWithAccountOf(accountAfterMove(incarnation), id, incarnation, workspace);
+  }
+
+  private int accountAfterMove(int incarnation) {
+    return description.checkpoints().isOn() ? incarnation : 0;
+  }
+
+  /**
+   * Returns why a new learner may take no step of DP-SGD; empty if it may, or without privacy.
+   *
+   * @param isMoved whether the learner is one of {@link #newMovedLearner}
+   */
+  public Optional<String> privacyRefusalOf(int id, int incarnation, boolean isMoved) {
+    int account = isMoved ? accountAfterMove(incarnation) : incarnation;
+    return privacyPlans.flatMap(plans -> plans.refusalOf(id, account));
   }
 
   private Learner learnerWithAccountOf(

@@ -39,6 +39,9 @@ final class RunLifecycle {
   /** One on the validation set and one on the test set. */
   private static final double SCORES_PER_LEARNER = 2;
 
+  /** The client hears of so many learners that may take no step. */
+  private static final int MAX_REFUSALS_TOLD = 12;
+
   private final CoordinatorContext coordinator;
   private final RunState run;
   private final RunClock clock;
@@ -50,6 +53,7 @@ final class RunLifecycle {
   private final Map<String, Integer> scores = new HashMap<>();
 
   private final Set<String> nodesThatLostState = new HashSet<>();
+  private final Set<Integer> refusedLearners = new HashSet<>();
 
   /** The run time for which a timer is pending; NaN without one. */
   private double awaitedSeconds = Double.NaN;
@@ -179,6 +183,9 @@ final class RunLifecycle {
     } else if (message instanceof CoordinatorMessage.Resumed resumed
         && id.equals(resumed.runId())) {
       onResumed(resumed);
+    } else if (message instanceof CoordinatorMessage.StepsRefused refused
+        && id.equals(refused.runId())) {
+      onStepsRefused(refused);
     } else if (message instanceof CoordinatorMessage.NodeLoading loading
         && id.equals(loading.runId())) {
       onLoading(loading);
@@ -514,6 +521,15 @@ final class RunLifecycle {
                 coordinator.log().warn("run {}: {}", run.id(), line);
                 run.tell(new RunEvent.Placed(line, clock.nowSeconds()));
               });
+    }
+  }
+
+  private void onStepsRefused(CoordinatorMessage.StepsRefused refused) {
+    if (refusedLearners.add(refused.learner()) && refusedLearners.size() <= MAX_REFUSALS_TOLD) {
+      String more =
+          refusedLearners.size() == MAX_REFUSALS_TOLD ? "; the nodes' logs name any others" : "";
+      double atSeconds = run.hasNotBegun() ? 0 : clock.nowSeconds();
+      run.tell(new RunEvent.Placed(refused.text() + more, atSeconds));
     }
   }
 

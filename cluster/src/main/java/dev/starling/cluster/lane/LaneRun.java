@@ -177,6 +177,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
         state.hasAllSteps()
             ? prepared.assembly().newMovedLearner(learner, incarnation, workspace)
             : prepared.assembly().newLearner(learner, incarnation, workspace);
+    reportIfStepsAreRefused(learner, incarnation, state.hasAllSteps());
     cursors = fresh -> new FrameSender(fresh, plane, directory, lane, this, log, clock);
     if (exchanges() == null && prepared.description().gossip().control().exchanges()) {
       control.exchangeThrough(
@@ -273,7 +274,15 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     if (slot.learner().state() != LearnerState.CREATED) {
       Learner fresh = prepared.assembly().newLearner(learner, incarnation, workspace);
       slot.replaceLearner(fresh, cursors.apply(fresh), logOf(fresh, incarnation));
+      reportIfStepsAreRefused(learner, incarnation, false);
     }
+  }
+
+  private void reportIfStepsAreRefused(int learner, int incarnation, boolean isMoved) {
+    prepared
+        .assembly()
+        .privacyRefusalOf(learner, incarnation, isMoved)
+        .ifPresent(reason -> prepared.listener().onStepsRefused(learner, reason));
   }
 
   private InputLog logOf(Learner fresh, int incarnation) {

@@ -240,6 +240,9 @@ public final class PreparedRun {
     /** Called when a restarted learner received no model from peers and starts from a fresh one. */
     void onFreshModel(int learner);
 
+    /** Called when a restarted or moved learner may take no further step of DP-SGD. */
+    void onStepsRefused(int learner, String reason);
+
     /** Called when a learner throws. */
     void onFailed(int learner, Throwable fault);
 

@@ -85,6 +85,15 @@ public interface CoordinatorMessage extends ControlMessage {
     }
   }
 
+  /** Reports that a restarted or moved learner may take no further step of DP-SGD. */
+  record StepsRefused(String runId, int learner, String reason) implements CoordinatorMessage {
+    /** Returns one line for the user. */
+    public String text() {
+      return "learner %d takes no further step of DP-SGD, because %s; put checkpoint.dir on a shared file system"
+          .formatted(learner, reason);
+    }
+  }
+
   /**
    * Carries a node's periodic report.
    *

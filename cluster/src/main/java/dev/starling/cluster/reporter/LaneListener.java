@@ -2,6 +2,7 @@ package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -43,6 +44,14 @@ record LaneListener(
   @Override
   public void onFreshModel(int learner) {
     log.warn("learner {} restarted, received no model, and starts with a fresh one", learner);
+  }
+
+  @Override
+  public void onStepsRefused(int learner, String reason) {
+    CoordinatorMessage.StepsRefused refused =
+        new CoordinatorMessage.StepsRefused(runId, learner, reason);
+    log.warn("run {}: {}", runId, refused.text());
+    asReporter.accept(() -> run.report(refused));
   }
 
   @Override

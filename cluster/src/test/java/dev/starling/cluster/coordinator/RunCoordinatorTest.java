@@ -234,6 +234,20 @@ class RunCoordinatorTest {
         .containsExactly(true, false, true);
   }
 
+  @Test
+  void shouldTellTheClientOnceOfEachOfTheFirstLearnersThatMayTakeNoPrivateStep() {
+    train(20);
+    for (int report = 0; report < 40; report++) {
+      cluster.request(new CoordinatorMessage.StepsRefused("run", report / 2, "of a test"));
+    }
+    network.run(1);
+
+    assertThat(cluster.notices()).hasSize(12).doesNotHaveDuplicates();
+    assertThat(cluster.notices().get(11))
+        .startsWith("learner 11 takes no further step of DP-SGD, because of a test")
+        .endsWith("the nodes' logs name any others");
+  }
+
   private List<Object> recordMessages() {
     List<Object> sent = new ArrayList<>();
     network.drops = message -> !sent.add(message);

@@ -258,6 +258,9 @@ final class FuzzedLane implements AutoCloseable {
     public void onFreshModel(int learner) {}
 
     @Override
+    public void onStepsRefused(int learner, String reason) {}
+
+    @Override
     public void onFailed(int learner, Throwable fault) {}
 
     @Override

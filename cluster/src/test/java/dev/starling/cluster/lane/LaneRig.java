@@ -68,6 +68,9 @@ public final class LaneRig implements AutoCloseable {
   /** Messages reported about checkpoints. */
   final Queue<String> unfit = new ConcurrentLinkedQueue<>();
 
+  /** The reasons why learners may take no step of DP-SGD. */
+  final Queue<String> refusals = new ConcurrentLinkedQueue<>();
+
   /** Learners that have gone on after they had come back. */
   final Queue<ResumedLearner> resumed = new ConcurrentLinkedQueue<>();
 
@@ -346,6 +349,11 @@ public final class LaneRig implements AutoCloseable {
 
     @Override
     public void onFreshModel(int learner) {}
+
+    @Override
+    public void onStepsRefused(int learner, String reason) {
+      refusals.add(learner + ": " + reason);
+    }
 
     @Override
     public void onFailed(int learner, Throwable cause) {

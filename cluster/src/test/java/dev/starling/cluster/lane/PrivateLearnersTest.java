@@ -51,6 +51,32 @@ class PrivateLearnersTest {
       rig.begin();
 
       assertThat(stepsOfSuccessor(rig, 2)).isZero();
+      assertThat(rig.refusals).singleElement().asString().contains("learner-0.jsonl");
+    }
+  }
+
+  @Test
+  void shouldRefuseNoStepAfterAMoveWithinReachOfTheLedger() throws Exception {
+    try (LaneRig rig = new LaneRig(1, describe(folder.toString()))) {
+      rig.begin();
+      rig.start(0, 1, Optional.of(rig.save(0)));
+
+      assertThat(rig.refusals).isEmpty();
+      LaneRig.await(rig.run.flushCheckpoints());
+    }
+  }
+
+  @Test
+  void shouldReportThatALostLearnerTakesNoStepWithoutCheckpointsButNotAMovedOne() throws Exception {
+    try (LaneRig rig = new LaneRig(1, describe(""))) {
+      rig.begin();
+      rig.start(0, 1, Optional.of(rig.save(0)));
+      assertThat(rig.refusals).isEmpty();
+
+      rig.stop(0);
+      rig.comeBack(0, 2);
+      assertThat(rig.refusals)
+          .containsExactly("0: its spent budget is unknown without checkpoint.dir");
     }
   }
 
