@@ -69,6 +69,9 @@ public final class ClusterClient implements AutoCloseable {
   private volatile Runnable onWait = () -> {};
   private volatile boolean isSealing;
 
+  /** The latest coordinator of a run that this client follows; null before the first. */
+  private volatile ActorRef<CoordinatorMessage> coordinator;
+
   private ClusterClient(
       ActorSystem<Void> system,
       ActorRef<CoordinatorMessage> gate,
@@ -266,12 +269,21 @@ public final class ClusterClient implements AutoCloseable {
 
   private ActorRef<RunEvent> listenerActor(Consumer<RunEvent> listener) {
     return system.systemActorOf(
-        EventForwarder.create(listener), "submitter-" + UUID.randomUUID(), Props.empty());
+        EventForwarder.create(listener, latest -> coordinator = latest),
+        "submitter-" + UUID.randomUUID(),
+        Props.empty());
   }
 
-  /** Asks the coordinator to end a run early, with a result; "" means the run in progress. */
+  /**
+   * Asks the coordinator to end a run early, with a result; "" means the run in progress. A client
+   * that follows the run can name and end it even after the contact node has gone.
+   */
   public void endRun(String runId) {
     gate.tell(new CoordinatorMessage.EndRun(runId));
+    // A second request without an id could end the next run.
+    if (coordinator != null && !runId.isEmpty()) {
+      coordinator.tell(new CoordinatorMessage.EndRun(runId));
+    }
   }
 
   /** Asks the named node to leave the cluster, or all nodes for "". */

@@ -14,15 +14,26 @@ public final class EventForwarder {
   private EventForwarder() {}
 
   public static Behavior<RunEvent> create(Consumer<RunEvent> listener) {
-    return WholeMessages.joined(forwarding(listener, Optional.empty()));
+    return create(listener, coordinator -> {});
+  }
+
+  /**
+   * @param coordinators receives the run's coordinator whenever that names itself
+   */
+  static Behavior<RunEvent> create(
+      Consumer<RunEvent> listener, Consumer<ActorRef<CoordinatorMessage>> coordinators) {
+    return WholeMessages.joined(forwarding(listener, coordinators, Optional.empty()));
   }
 
   private static Behavior<RunEvent> forwarding(
-      Consumer<RunEvent> listener, Optional<ActorRef<CoordinatorMessage>> receiptTo) {
+      Consumer<RunEvent> listener,
+      Consumer<ActorRef<CoordinatorMessage>> coordinators,
+      Optional<ActorRef<CoordinatorMessage>> receiptTo) {
     return Behaviors.receive(
         (context, event) -> {
-          if (event instanceof RunEvent.ReceiptRequest request) {
-            return forwarding(listener, Optional.of(request.coordinator()));
+          if (event instanceof RunEvent.Contact contact) {
+            coordinators.accept(contact.coordinator());
+            return forwarding(listener, coordinators, Optional.of(contact.coordinator()));
           }
           if (event.isLast()) {
             receiptTo.ifPresent(

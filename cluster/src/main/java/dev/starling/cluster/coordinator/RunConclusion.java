@@ -61,7 +61,7 @@ final class RunConclusion {
       return;
     }
     ActorRef<RunEvent> client = outcome.client().get(0);
-    client.tell(new RunEvent.ReceiptRequest(coordinator.self()));
+    client.tell(new RunEvent.Contact(coordinator.self()));
     coordinator.parts().tell(client, outcome.finalEvent(), outcome.learners());
     if (++deliveries == MAX_DELIVERIES) {
       onReceipt(client);

@@ -79,6 +79,7 @@ final class RunLifecycle {
       List<NodeState> states,
       Set<ActorRef<ReporterMessage>> reachable,
       Set<ActorRef<ReporterMessage>> all) {
+    run.tell(new RunEvent.Contact(coordinator.self()));
     if (backup.elapsedNs() >= 0) {
       run.resume(backup);
       clock.adopt(backup.elapsedNs());
@@ -211,8 +212,9 @@ final class RunLifecycle {
     return run.id().equals(runId) && run.node(node).isPresent();
   }
 
-  /** Repeats the plans, and checks the deadline of the phase. */
+  /** Repeats the plans and the coordinator's address, and checks the deadline of the phase. */
   void tick() {
+    run.tell(new RunEvent.Contact(coordinator.self()));
     if (!run.isRunning() && deadline.hasPassed()) {
       fail(deadline.describe(), false);
     }

@@ -309,7 +309,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(668, NodeState.Held.class)
         .record(669, ReporterMessage.ReadState.class)
         .record(670, ReporterMessage.StatePart.class)
-        .record(671, RunEvent.ReceiptRequest.class)
+        .record(671, RunEvent.Contact.class)
         .record(672, CoordinatorMessage.Receipt.class)
         .record(673, CoordinatorMessage.StepsRefused.class);
   }

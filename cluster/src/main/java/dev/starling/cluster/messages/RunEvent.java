@@ -123,8 +123,8 @@ public sealed interface RunEvent extends ControlMessage {
   record Failed(String cause) implements RunEvent {}
 
   /**
-   * Precedes the final event, which is repeated until the client confirms it. Listeners do not see
-   * this request.
+   * Names the coordinator, once per second and before the final event. The client sends it the
+   * receipt for that event, and requests to stop. Listeners do not see this event.
    */
-  record ReceiptRequest(ActorRef<CoordinatorMessage> coordinator) implements RunEvent {}
+  record Contact(ActorRef<CoordinatorMessage> coordinator) implements RunEvent {}
 }

@@ -133,6 +133,16 @@ class RunCoordinatorTest {
   }
 
   @Test
+  void shouldLetTheClientStopTheRunAtTheSuccessorOfItsCoordinator() {
+    train(3);
+    first.askToLeave();
+    network.run(10);
+    cluster.contact.tell(new CoordinatorMessage.EndRun("run"));
+
+    assertThat(cluster.awaitResult().end()).isEqualTo(RunEnd.STOPPED);
+  }
+
+  @Test
   void shouldDismissAJoinerWithTooLittleSharedMemoryWithoutPublishingItsRoute() {
     first.route = new Route("n1", "127.0.0.1", "a", 1, 1, 42, 64L << 30);
     train(3);
@@ -192,6 +202,7 @@ class RunCoordinatorTest {
     network.run(10);
 
     assertThat(sent)
+        .filteredOn(message -> !(message instanceof RunEvent.Contact))
         .hasSize(60)
         .filteredOn(ReporterMessage.Sync.class::isInstance)
         .hasSize(30)

@@ -49,12 +49,14 @@ final class VirtualNodes {
    */
   final Set<Integer> lostWithNode = new HashSet<>();
 
+  /** The coordinator that the client has last heard of. */
+  ActorRef<CoordinatorMessage> contact;
+
   private CoordinatorProtocol coordinator;
   private VirtualNode coordinatorNode;
   private int generation;
   private int joined;
   private ActorRef<RunEvent> client;
-  private ActorRef<CoordinatorMessage> receiptTo;
 
   VirtualNodes(long seed, int nodes) {
     network = new VirtualNetwork(seed);
@@ -193,11 +195,13 @@ final class VirtualNodes {
   }
 
   private void onEvent(RunEvent event) {
+    if (event instanceof RunEvent.Contact latest) {
+      contact = latest.coordinator();
+      return;
+    }
     events.add(event);
-    if (event instanceof RunEvent.ReceiptRequest request) {
-      receiptTo = request.coordinator();
-    } else if (event.isLast() && receiptTo != null) {
-      receiptTo.tell(new CoordinatorMessage.Receipt(client));
+    if (event.isLast() && contact != null) {
+      contact.tell(new CoordinatorMessage.Receipt(client));
     }
   }
 

@@ -67,7 +67,8 @@ class RollingRestartTest {
                 run.attended.stream()
                     .anyMatch(change -> change.text().startsWith("node " + name + " has joined")));
       }
-      nodes.getLast().endRun("rolling");
+      // The client's contact node has gone too.
+      client.endRun("rolling");
       disturbed = TestRun.resultOf(run.awaitEnd());
     }
     long updates = (long) mean(disturbed, LearnerScore::updates);
