@@ -22,6 +22,8 @@ import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.GossipSummary;
 import dev.starling.summary.MeasuredStaleness;
 import dev.starling.summary.Problem;
+import dev.starling.summary.ReturnedLearner;
+import dev.starling.summary.ReturnsSummary;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SampleSummary;
 import dev.starling.summary.Spread;
@@ -231,6 +233,28 @@ class ProblemDetectorTest {
 
     assertThat(ProblemDetector.detect(stale("none"), List.of(), describe(), PETS, absence))
         .isEqualTo(absence);
+  }
+
+  @Test
+  void shouldBlameALateRestartWithoutAModelAndNotTheLearningRate() {
+    assertThat(onlyOf(judge(restarted("fresh", 1900), PETS)).cause())
+        .isEqualTo(
+            "learner 0 lost its model on node n1 after 1,900 updates, and restarted untrained");
+    assertThat(onlyOf(judge(restarted("fresh", 100), PETS)).cause())
+        .startsWith("the learning rate");
+    assertThat(onlyOf(judge(restarted("push", 1900), PETS)).cause())
+        .startsWith("the learning rate");
+  }
+
+  /** Returns a run of 2,000 updates that ends with a high loss, and has lost a learner once. */
+  private static RunSummary restarted(String origin, long updates) {
+    ReturnedLearner back =
+        new ReturnedLearner(
+            0, "lost", "n1", "n2", 5.0, 30.0, 0, updates, 1, updates, origin, null, 0.9, 1.0, 0.5);
+    return ofAccuracy(0.5, 0.6).toBuilder()
+        .loss(new Spread(2, 3, 4))
+        .returns(ReturnsSummary.of(List.of(back), 0, 0))
+        .build();
   }
 
   /** Returns a run whose loss has risen at a staleness of 80 steps. */

@@ -10,6 +10,7 @@ import dev.starling.summary.ControlSummary;
 import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
+import dev.starling.summary.ReturnedLearner;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
 import java.util.ArrayList;
@@ -200,6 +201,17 @@ public final class ProblemDetector {
    * @param isOnlyWorst whether the median learner does beat the trivial predictor
    */
   private Problem useless(String what, boolean isOnlyWorst) {
+    Optional<ReturnedLearner> untrained = lateRestartWithoutModel();
+    if (untrained.isPresent()) {
+      return new Problem(
+          what,
+          "learner %d lost its model on node %s after %s updates, and restarted untrained"
+              .formatted(
+                  untrained.get().learner(),
+                  untrained.get().from(),
+                  NumberFormats.count(untrained.get().updatesAfter())),
+          "another run, with checkpoint.dir on a shared file system");
+    }
     if (summary.run().isInterrupted()) {
       return new Problem(
           what,
@@ -269,6 +281,15 @@ public final class ProblemDetector {
                 + " unsuitable")
             .formatted(run.model(), stepSize()),
         "another --step-size or --model, and check the target column");
+  }
+
+  /** Returns a learner that restarted from a fresh model in the second half of its updates. */
+  private Optional<ReturnedLearner> lateRestartWithoutModel() {
+    return Stream.ofNullable(summary.returns())
+        .flatMap(returns -> returns.learners().stream())
+        .filter(back -> back.origin().equals("fresh"))
+        .filter(back -> 2 * back.updatesAfter() > summary.run().updatesPerLearner())
+        .findFirst();
   }
 
   private Problem tooLittleMixing(String what) {
