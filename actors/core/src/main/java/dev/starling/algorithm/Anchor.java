@@ -102,6 +102,9 @@ public final class Anchor implements AutoCloseable {
   /** See {@link #allowLag}. */
   private double linkLag;
 
+  /** 1/k; see {@link #move}. */
+  private float machineShare = 1;
+
   /** R. */
   private double receiptsPerUpdate;
 
@@ -304,11 +307,22 @@ public final class Anchor implements AutoCloseable {
     }
   }
 
-  /** Adds a slice of a move between machines to y and z, and releases that slice of p. */
+  /** Sets k, the number of learners that apply each {@link #move} together; at least 1. */
+  public void shareMoves(int machineLearners) {
+    machineShare = 1f / machineLearners;
+  }
+
+  /**
+   * Adds a slice of a move between machines to y and z, and releases that slice of p. The move
+   * brings y into z with the weight 1/k, which is the share of y in the machine's mean, and counts
+   * as 1/k of a received model. A larger weight would pull z, and so the point of the gradient,
+   * toward the learner's own data.
+   */
   public void move(ParameterVector y, int offset, ParameterView move) {
     double share = pendingSteps > NEGLIGIBLE_STEPS ? releasedShare() : 0;
-    AnchorKernels.move(y, anchor, pending, offset, move, (float) rate(), (float) share);
-    receipts += (double) move.length() / anchor.length();
+    AnchorKernels.move(
+        y, anchor, pending, offset, move, (float) rate(), machineShare, (float) share);
+    receipts += (double) machineShare * move.length() / anchor.length();
     if (offset + move.length() == anchor.length()) {
       pendingSteps *= 1 - share;
     }

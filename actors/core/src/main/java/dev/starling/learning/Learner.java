@@ -343,6 +343,8 @@ public final class Learner implements LearnerView, AutoCloseable {
     peers.follow(plan);
     if (parts.anchor().isPresent()) {
       parts.anchor().get().allowLag(plan.isLocal() ? plan.updateLength() : 0);
+      boolean sharesMoves = plan.isLocal() && !settings.updates().hasFormerMoves();
+      parts.anchor().get().shareMoves(sharesMoves ? plan.neighbours().length : 1);
     }
     updates.follow(plan);
     gossip.follow(plan, nowNs, effects);

@@ -43,10 +43,11 @@ public final class AnchorKernels {
   }
 
   /**
-   * Adds a slice m of a move, which starts at {@code offset}. The anchor takes y + 2·m as a
-   * received model, because mixing that model would move y by m:
+   * Adds a slice m of a move, which starts at {@code offset}. The anchor takes the other machine's
+   * mean model as a received one. That model lies 2·m from this machine's mean, of which y is the
+   * share s, and z stands for the rest:
    *
-   * <pre>  z ← (1−a)·z + a·(y + 2·m)     y ← y + m − q·p     p ← (1−q)·p</pre>
+   * <pre>  z ← z + a·(s·(y − z) + 2·m)     y ← y + m − q·p     p ← (1−q)·p</pre>
    */
   public static void move(
       ParameterVector y,
@@ -55,13 +56,14 @@ public final class AnchorKernels {
       int offset,
       ParameterView move,
       float a,
+      float s,
       float q) {
     for (int from = 0; from < move.length(); from += BLOCK) {
       int count = Math.min(BLOCK, move.length() - from);
       FloatCursor slice = move.cursorAt(from);
       FloatCursor pushed = y.cursorAt(offset + from, count);
       FloatCursor anchor = z.cursorAt(offset + from, count);
-      blend(count, a, pushed, anchor);
+      blend(count, a * s, pushed, anchor);
       openblas.cblas_saxpy(count, 2 * a, slice, 1, anchor, 1);
       openblas.cblas_saxpy(count, 1, slice, 1, pushed, 1);
       if (q > 0) {

@@ -82,6 +82,20 @@ class AnchorTest {
   }
 
   @Test
+  void shouldTakeAMoveFromTheMeanOfAMachineWithSeveralLearners() {
+    settleAtFourReceiptsPerUpdate();
+    anchor.shareMoves(4);
+    // As above: y = -0.2, p = 0.8 and z = 0, so the machine's mean is -0.05.
+    step(1);
+    received.fill(5);
+
+    anchor.move(y, 0, new ParameterView().wrap(received, 0, LENGTH));
+
+    assertThat(anchor.model().get(LAST)).isCloseTo(0.02f * (10 - 0.05f), within(1e-5f));
+    assertThat(y.get(LAST)).isCloseTo(5 - 0.2f - 0.2f * 0.8f, within(1e-5f));
+  }
+
+  @Test
   void shouldApplyAWholeStepOnceEnoughMovesHaveArrived() {
     settleAtFourReceiptsPerUpdate();
     step(1);

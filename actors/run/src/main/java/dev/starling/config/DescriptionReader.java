@@ -186,7 +186,8 @@ final class DescriptionReader {
   private RunDescription.Steps steps(RunDescription.Limits limits) {
     return new RunDescription.Steps(
         new UpdateSettings(resolver.get(Keys.TAU), 0, settings.get(Keys.ATOMIC), UpdatePace.NATURAL)
-            .withHasWholeRunSpeed(hasWholeRunSpeed()),
+            .withHasWholeRunSpeed(hasWholeRunSpeed())
+            .withHasFormerMoves(settings.get(Keys.BEHAVIOUR) <= 5),
         settings.get(Keys.BATCH),
         new OptimizerSettings(
             optimizerRule(),

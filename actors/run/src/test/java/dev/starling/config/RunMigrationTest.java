@@ -44,6 +44,7 @@ class RunMigrationTest {
     assertThat(run.data().source()).isEqualTo("csv:a.csv?reading=1");
     assertThat(run.clock().lead()).isZero();
     assertThat(run.steps().updates().hasWholeRunSpeed()).isFalse();
+    assertThat(run.steps().updates().hasFormerMoves()).isTrue();
     assertThat(run.gossip().timeoutSeconds()).isEqualTo(1);
     assertThat(RunConfig.open(RunDirectory.at(folder)).describe()).isEqualTo(run);
   }

@@ -25,7 +25,9 @@ final class AcknowledgedPosition extends UnicastFlowControl {
    * @throws DataPlaneException if the driver keeps no such counter
    */
   static LongSupplier of(CountersReader counters, long registrationId) {
-    int id = counters.findByTypeIdAndRegistrationId(CounterType.ACKNOWLEDGED_POSITION.id(), registrationId);
+    int id =
+        counters.findByTypeIdAndRegistrationId(
+            CounterType.ACKNOWLEDGED_POSITION.id(), registrationId);
     if (id == CountersReader.NULL_COUNTER_ID) {
       throw new DataPlaneException(
           "the media driver was started by another build of Starling: stop that build's nodes on"
@@ -47,7 +49,8 @@ final class AcknowledgedPosition extends UnicastFlowControl {
       int termBytes) {
     super.initialize(
         context, counters, channel, streamId, sessionId, registrationId, initialTermId, termBytes);
-    counter = counters.newCounter("snd-ack: " + registrationId, CounterType.ACKNOWLEDGED_POSITION.id());
+    counter =
+        counters.newCounter("snd-ack: " + registrationId, CounterType.ACKNOWLEDGED_POSITION.id());
     counters.setCounterRegistrationId(counter.id(), registrationId);
   }
 

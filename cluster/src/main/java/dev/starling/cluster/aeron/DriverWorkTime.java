@@ -35,7 +35,10 @@ final class DriverWorkTime implements LongConsumer {
   public void accept(long workNs) {
     if (counter == null) {
       // Only the driver's thread may allocate counters.
-      counter = context.countersManager().newCounter("Driver work time in ns", CounterType.DRIVER_WORK_TIME.id());
+      counter =
+          context
+              .countersManager()
+              .newCounter("Driver work time in ns", CounterType.DRIVER_WORK_TIME.id());
     }
     counter.getAndAddRelease(workNs);
   }

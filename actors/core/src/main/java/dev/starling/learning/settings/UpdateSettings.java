@@ -18,6 +18,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param resumedUpdates mean updates per learner with which the run was last resumed
  * @param hasWholeRunSpeed whether the objective scale compares speeds over the whole run, and not
  *     over the latest updates; ignored in rounds and at fixed gossip rates
+ * @param hasFormerMoves whether the anchor takes a move as if the learner were alone on its
+ *     machine, as in behaviour version 5
  */
 @RecordBuilder
 public record UpdateSettings(
@@ -29,12 +31,13 @@ public record UpdateSettings(
     boolean isLimitShared,
     int firstIncarnation,
     long resumedUpdates,
-    boolean hasWholeRunSpeed)
+    boolean hasWholeRunSpeed,
+    boolean hasFormerMoves)
     implements UpdateSettingsBuilder.With {
 
   /** Creates settings with a limit for each learner. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead) {
-    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false);
+    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false, false);
   }
 
   /** Creates settings without a staleness bound. */
