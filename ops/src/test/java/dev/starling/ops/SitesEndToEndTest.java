@@ -22,7 +22,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Natural partitions, early stopping and the defaults for small tables, through the command line.
@@ -106,16 +106,21 @@ class SitesEndToEndTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"simulate", "train"})
-  void shouldKeepEachLearnersBestModelWhenStoppingEarly(String command) throws IOException {
+  @CsvSource({
+    "simulate, --update-rate, 200",
+    "train, --update-rate, 200",
+    "simulate, --algorithm, primal-gossip"
+  })
+  void shouldKeepEachLearnersBestModelWhenStoppingEarly(String command, String option, String value)
+      throws IOException {
     RunDirectory directory =
         run(
             command,
             noisyTable(),
             "--learners",
             "2",
-            "--update-rate",
-            "200",
+            option,
+            value,
             "--patience",
             "3",
             "--no-bounds",
