@@ -7,6 +7,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
 import dev.starling.random.RandomStream;
 import dev.starling.summary.ControlSummary;
+import dev.starling.summary.RunSummariser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,14 @@ class MachineExchangesTest {
 
   static IntStream furtherSeeds() {
     return IntStream.rangeClosed(5, 12);
+  }
+
+  @Test
+  void shouldLoseLittleToOneMachineWithSeveralLearnersOnEach() {
+    String twelve = "algorithm.name=anchored-gossip run.learners=12 run.updates=2000";
+
+    assertThat(worstLoss(twelve + " machines.count=3 machines.cores=4"))
+        .isLessThan(1.015 * worstLoss(twelve));
   }
 
   @Test
@@ -246,6 +255,10 @@ class MachineExchangesTest {
     assertThat(second.traceHash()).isEqualTo(first.traceHash());
     assertThat(second.parameterHash()).isEqualTo(first.parameterHash());
     assertThat(run(keys + "run.seed=99").parameterHash()).isNotEqualTo(first.parameterHash());
+  }
+
+  private static double worstLoss(String keys) {
+    return RunSummariser.summarise(run(keys).measured(), "test", null, null).loss().max();
   }
 
   private static double shareOfPossibleSteps(VirtualOutcome outcome) {
