@@ -87,9 +87,19 @@ def test_without_a_jdk_the_thin_package_finds_its_node_or_says_how_to_install_on
     assert "building the thin package" in said
     assert ("not inside Starling's source tree" if origin == "archive" else "no JDK") in said
     assert (site / "starling" / "py.typed").exists()
+    info, = site.glob("*.dist-info")
+    assert "License-Expression: Apache-2.0\nLicense-File: LICENSE\n" in (info / "METADATA").read_text()
+    assert "Apache License" in (info / "licenses" / "LICENSE").read_text()
     assert [script.name for script in (site / "bin").iterdir()] == ["starling-run"]
     error = run(sys.executable, "-c", JOIN, code=1, cwd=tmp_path, env={**without_java, "PYTHONPATH": str(site)})
     assert ("set STARLING_HOME to the unpacked folder" if origin == "git" else "exit code 42") in error
+
+
+def test_the_backend_works_in_a_top_level_folder_and_prepares_no_metadata_that_it_would_change():
+    script = ("import pathlib, starling_build as backend; "
+              "print(backend.source_tree(pathlib.Path('/python/backend/starling_build.py')), "
+              "hasattr(backend, 'prepare_metadata_for_build_wheel'))")
+    assert run(sys.executable, "-B", "-W", "ignore", "-c", script, cwd=SOURCE / "backend") == "/ False\n"
 
 
 def test_a_wheel_that_must_have_the_node_is_not_built_without_a_jdk(tree, without_java, tmp_path):
@@ -116,6 +126,8 @@ def test_the_wheel_from_a_git_url_trains_in_a_fresh_environment_without_java(tre
     with zipfile.ZipFile(wheel) as content:
         assert {"starling/_bundle/NOTICE", "starling/_bundle/runtime/legal/java.base/ASSEMBLY_EXCEPTION"} <= set(
             content.namelist())
+        metadata, = (content.read(name) for name in content.namelist() if name.endswith(".dist-info/METADATA"))
+        assert b"Classpath-exception" in metadata and b"License-File: NOTICE" in metadata
 
     # PyTorch and pip come from this interpreter.
     commands = tmp_path / "venv" / "bin"
