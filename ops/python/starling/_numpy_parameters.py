@@ -7,6 +7,7 @@ import numpy as np
 
 from ._exclusion import Exclusion
 from ._parameters import boxes, overlapping
+from ._sample import Sample
 
 
 class NumpyParameters:
@@ -70,6 +71,9 @@ class NumpyParameters:
 
     def complete_join(self) -> None:
         """Does nothing, because arrays are never only copied."""
+
+    def sample(self) -> Sample:
+        return Sample([view[(0,) * (view.ndim - 1)] for view in (self._views[0], self._views[-1])])
 
     def _parts(self, offset: int, values: memoryview) -> Iterator[tuple[Any, Any]]:
         """Yields views of the arrays in a fragment, each with its part of `values`."""

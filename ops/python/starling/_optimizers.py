@@ -6,8 +6,8 @@ import functools
 import types
 from typing import Any, Callable, Iterator
 
-# The attributes in which Accelerate, Lightning and Opacus keep the optimizer that they wrap.
-INNER_ATTRIBUTES = ("optimizer", "_optimizer", "original_optimizer")
+# The attributes in which Accelerate, Lightning, Opacus and sharpness-aware optimizers keep the one that they wrap.
+INNER_ATTRIBUTES = ("optimizer", "_optimizer", "original_optimizer", "base_optimizer")
 
 
 def unwrapped_optimizers(given: Any) -> list[Any]:
@@ -15,15 +15,26 @@ def unwrapped_optimizers(given: Any) -> list[Any]:
 
     Only the innermost step changes the parameters: a wrapper skips it while gradients accumulate or overflow.
     """
-    found = {}
+    return list({id(layers[-1]): layers[-1] for layers in _layers(given)}.values())
+
+
+def optimizers_and_wrappers(given: Any) -> list[Any]:
+    """Returns the distinct optimizers, with their wrappers and all optimizers that they hold. Each may have state."""
+    outer = [each for layers in _layers(given) for each in layers]
+    held = [each for optimizer in outer for each in vars(optimizer).values() if hasattr(each, "param_groups")]
+    return list({id(each): each for each in outer + held}.values())
+
+
+def _layers(given: Any) -> Iterator[list[Any]]:
+    """Yields each optimizer as a list from the outermost wrapper to the innermost optimizer."""
     for optimizer in [] if given is None else given if isinstance(given, (list, tuple)) else [given]:
         if not hasattr(optimizer, "param_groups"):
             raise TypeError(f"the optimizer is a {type(optimizer).__name__}, but must be a torch.optim.Optimizer")
+        layers = [optimizer]
         while inner := [each for name in INNER_ATTRIBUTES
-                        if hasattr(each := vars(optimizer).get(name), "param_groups") and each is not optimizer]:
-            optimizer = inner[0]
-        found[id(optimizer)] = optimizer
-    return list(found.values())
+                        if hasattr(each := vars(layers[-1]).get(name), "param_groups") and each not in layers]:
+            layers.append(inner[0])
+        yield layers
 
 
 def steps_in_state(optimizer: Any) -> int:

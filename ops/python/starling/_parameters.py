@@ -4,6 +4,8 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right
 from typing import Any, Iterator, Protocol, Sequence
 
+from ._sample import Sample
+
 
 class Parameters(Protocol):
     """A model's tensors as the float32 vector θ. The tensors stay in their own memory.
@@ -41,6 +43,9 @@ class Parameters(Protocol):
 
     def complete_join(self) -> None:
         """Notes that the member has joined, so that later assignments are not reported."""
+
+    def sample(self) -> Sample:
+        """Returns a few of this process's weights. It makes no call to a GPU, so any thread may ask."""
 
 
 def overlapping(bounds: Sequence[int], start: int, end: int) -> range:

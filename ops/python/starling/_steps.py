@@ -6,7 +6,8 @@ import sys
 from typing import Any, Callable, Sequence
 
 from ._adam_correction import AdamCorrection
-from ._optimizers import hooked, wrapped_step
+from ._log import LOG
+from ._optimizers import hooked, unwrapped_optimizers, wrapped_step
 
 
 class Observer:
@@ -25,22 +26,64 @@ class Observer:
         """Runs when the member finishes or leaves after so many steps."""
 
 
-class OptimizerSteps:
-    """Hooks the optimizers. Those that take turns make one step of the member per round.
+class StepCount:
+    """Decides which steps of the optimizers are steps of the member: those of one optimizer, or one per round.
 
     A new round begins when an optimizer steps for the second time in a round, so any pattern of steps counts.
     """
 
+    def __init__(self, optimizers: Sequence[Any], counted: Any = None) -> None:
+        """`counted` is the keyword `counted_optimizer` of `join`."""
+        self._counted = _index_of(counted, optimizers)
+        self._last = len(optimizers) - 1
+        self._round = set(range(len(optimizers)))
+        # The rounds minus the last optimizer's steps, or None once there is nothing to warn of.
+        self._lead: int | None = 0 if counted is None and len(optimizers) > 1 else None
+
+    def counts(self, index: int) -> bool:
+        """Notes a step of the optimizer with this index."""
+        if self._counted is not None:
+            return index == self._counted
+        begins_round = index in self._round
+        if begins_round:
+            self._round.clear()
+        self._round.add(index)
+        if self._lead is not None:
+            self._lead += begins_round - (index == self._last)
+            if self._lead > 1:
+                self._lead = None
+                LOG.warning("starling: the optimizers step at different rates, and progress() follows the most "
+                            "frequent one. To count only the last optimizer's steps, as Starling 0.3 did, pass "
+                            'counted_optimizer=-1; counted_optimizer="any" keeps this count without the warning')
+        return begins_round
+
+
+def _index_of(counted: Any, optimizers: Sequence[Any]) -> int | None:
+    if counted is None or counted == "any":
+        return None
+    if type(counted) is int and -len(optimizers) <= counted < len(optimizers):
+        return counted % len(optimizers)
+    if hasattr(counted, "param_groups") and (inner := unwrapped_optimizers(counted)[0]) in optimizers:
+        return optimizers.index(inner)
+    given = repr(counted) if isinstance(counted, (int, str)) else f"another {type(counted).__name__}"
+    raise ValueError(f"counted_optimizer is {given}, but must be one of the {len(optimizers)} optimizers that join was "
+                     'given, its index, or "any"')
+
+
+class OptimizerSteps:
+    """Hooks the optimizers."""
+
     def __init__(self, optimizers: Sequence[Any], before: Callable[[int], None],
-                 after: Callable[[bool, Any, int], None], adam_gain: Callable[[], float] | None) -> None:
-        """`before` gets the optimizer's index; `after` whether a round has begun, the optimizer, and its steps."""
+                 after: Callable[[bool, Any, int], None], adam_gain: Callable[[], float] | None,
+                 count: StepCount | None = None) -> None:
+        """`before` gets the optimizer's index; `after` whether the step counts, the optimizer, and its steps."""
         self._optimizers = optimizers
+        self._count = count or StepCount(optimizers)
         self._before_step, self._after_step = before, after
         self._adam_gain = adam_gain
         self._corrections = [AdamCorrection(optimizer) for optimizer in optimizers] if adam_gain else []
         self._steps = [0] * len(optimizers)
         self._is_stepping = [False] * len(optimizers)
-        self._round = set(range(len(optimizers)))
 
     def install(self, cleanup: contextlib.ExitStack) -> None:
         """Adds the hooks, which `cleanup` removes."""
@@ -62,12 +105,8 @@ class OptimizerSteps:
         self._is_stepping[index] = False
         if self._corrections:
             self._corrections[index].restore()
-        begins_round = index in self._round
-        if begins_round:
-            self._round.clear()
-        self._round.add(index)
         self._steps[index] += 1
-        self._after_step(begins_round, self._optimizers[index], self._steps[index])
+        self._after_step(self._count.counts(index), self._optimizers[index], self._steps[index])
 
 
 def _eager(hook: Callable[[int], None], index: int) -> Callable[[], None]:

@@ -17,8 +17,10 @@ UNUSED_AFTER_STEPS = 256
 class Audit:
     """Compares the optimizers' parameters with the shared ones. Each tensor is reported once for each reason."""
 
-    def __init__(self, selection: Selection, optimizers: Sequence[Any]) -> None:
+    def __init__(self, selection: Selection, optimizers: Sequence[Any], ranks: int) -> None:
+        """`ranks` is the number of processes that act as this member."""
         self._selection = selection
+        self._ranks = ranks
         self._optimizers = optimizers
         self._shared = {id(entry.tensor): entry for entry in selection.trained}
         # These include excluded parameters, and those that lie in the memory of a shared one.
@@ -75,6 +77,11 @@ class Audit:
                     if not (entry.tensor.requires_grad or key in may_be_frozen)
                     or (self._optimizers and key not in optimized)))
 
+    def lacks_optimizers(self) -> bool:
+        """Returns whether `join` was given optimizers, but none for some shared parameter."""
+        optimized = {id(each) for optimizer in self._optimizers for each in _parameters_of(optimizer)}
+        return bool(self._optimizers) and not optimized.issuperset(self._shared)
+
     def note_gradients(self, optimizer: Any, steps: int) -> None:
         """Notes which parameters are in use, after each of the optimizer's steps. Soon none is left to look at."""
         if self._unused and optimizer is not None:
@@ -103,11 +110,13 @@ class Audit:
         for wrapper in gc.get_objects():
             if issubclass(type(wrapper), nn.parallel.DistributedDataParallel) and hasattr(wrapper, "reducer"):
                 size = wrapper.process_group.size()
-                if size > 1 and any(id(each) in self._shared for each in wrapper.parameters()):
+                if size > self._ranks and any(id(each) in self._shared for each in wrapper.parameters()):
                     LOG.warning(
-                        "starling: the model is wrapped in DistributedDataParallel across %d processes, so each step "
-                        "waits for all of them, and one failure stops all. Remove the wrapper. Under torchrun, "
-                        "Accelerate and the Transformers Trainer add it themselves: use starling-run instead", size)
+                        "starling: the model is wrapped in DistributedDataParallel across %d processes, but this "
+                        "member has %d. So gossip drives the replicas apart, each step waits for all of them, and one "
+                        "failure stops all. Remove the wrapper, or keep it inside each machine and pass its "
+                        "process_group to join on every rank. Under torchrun, Accelerate and the Transformers Trainer "
+                        "add the wrapper themselves: use starling-run instead", size, self._ranks)
                     return
 
     def owners(self) -> list[frozenset[int]]:

@@ -10,6 +10,7 @@ from ._steps import Observer
 from ._torch_audit import Audit
 from ._torch_parameters import TorchParameters
 from ._torch_selection import Selection
+from ._torch_wrappers import reshard
 
 AUDIT_PERIOD_STEPS = 32
 
@@ -17,16 +18,20 @@ AUDIT_PERIOD_STEPS = 32
 class TorchObserver(Observer):
     """Audits at `join`, at the first step and every 32nd, when a parameter group is added, and at the end."""
 
-    def __init__(self, selection: Selection, parameters: TorchParameters, optimizers: Sequence[Any]) -> None:
+    def __init__(self, selection: Selection, parameters: TorchParameters, optimizers: Sequence[Any],
+                 ranks: int = 1) -> None:
+        self._model = selection.model
         self._parameters = parameters
         self._optimizers = optimizers
-        self._audit = Audit(selection, optimizers)
+        self._audit = Audit(selection, optimizers, ranks)
         self._group_counts = [0] * len(optimizers)
 
     def review(self, stepping: Any = None) -> None:
         self._group_counts = [len(optimizer.param_groups) for optimizer in self._optimizers]
         if self._audit.has_changed(stepping):
             self._audit.check(stepping)
+            # Without all optimizers, no moment is known at which the other tensors have no backward pass pending.
+            self._parameters.set_tracked(not self._audit.lacks_optimizers())
             if len(self._optimizers) > 1:
                 self._parameters.set_owners(self._audit.owners())
 
@@ -40,11 +45,14 @@ class TorchObserver(Observer):
 
     def after_step(self, optimizer: Any, steps: int) -> None:
         self._audit.note_gradients(optimizer, steps)
+        if steps & (steps - 1) == 0:  # An optimizer creates its state in its first steps: look at 1, 2, 4 and so on.
+            self._parameters.state_copies.review(is_first_step=steps == 1)
         if steps == 1 or steps % AUDIT_PERIOD_STEPS == 0:
             self._audit.check_ddp()
             self.review(optimizer)
 
     def conclude(self, steps: int) -> None:
+        reshard(self._model)
         self._audit.check(None)
         self._audit.check_hooks(steps)
         if steps:

@@ -9,9 +9,12 @@ from torch import Tensor
 
 from ._log import LOG, listed
 from ._parameters import overlapping
+from ._sample import Sample
 from ._torch_copied import CopiedTensor
 from ._torch_pending import PendingMoves
-from ._torch_selection import Selection, describe, digest
+from ._torch_sample import sample_of
+from ._torch_selection import Entry, Selection, describe, digest
+from ._torch_state_copies import StateCopies
 from ._torch_vector import TorchVector
 
 # An optimizer has stopped once the others have made so many steps. A Wasserstein GAN's critic makes up to 100 in a row.
@@ -26,12 +29,16 @@ class TorchParameters:
     include them, so that the node cannot tell the difference. No move waits for an optimizer that has stopped.
     """
 
-    def __init__(self, selection: Selection) -> None:
+    def __init__(self, selection: Selection, optimizers: Sequence[Any] = ()) -> None:
+        """`optimizers` are searched for copies of the weights, and include the wrappers of optimizers."""
         self._selection = selection
+        self.state_copies = StateCopies(selection.trained, optimizers)
+        self.state_copies.review()
         self._mixed = [*selection.trained, *selection.statistics]
         self._copied = [CopiedTensor(entry) for entry in selection.copied]
         self._has_joined = False
-        self._replaced: list[str] = []
+        self._replaced: list[Entry] = []
+        self._reports_buffers = selection.reports_buffers
         self._stepping: int | None = None
         self._steps = 0
         self._last_steps: dict[int, int] = {}
@@ -56,14 +63,19 @@ class TorchParameters:
         self._owners = [owners[index] for index in changes]
         self._owner_bounds = [*(self._bounds[index] for index in changes), self._bounds[-1]]
 
+    def set_tracked(self, is_tracked: bool) -> None:
+        """Sets whether autograd refuses a backward pass through a tensor that has changed since the forward pass."""
+        self._vector.set_tracked(is_tracked)
+
     def note_step(self, optimizer: int) -> None:
         self._last_steps[optimizer] = self._steps = self._steps + 1
 
     def open_for(self, optimizer: int | None) -> None:
         self._stepping = optimizer
+        self.state_copies.refresh(self._vector)
         for owners in list(filter(self._may_change, self._pending)):
             for offset, move in self._pending.pop(owners).take():
-                self._vector.add(offset, move)
+                self._add(offset, move)
 
     def has_due_moves(self, optimizer: int | None) -> bool:
         return bool(self._pending) and any(self._is_open(owners, optimizer) for owners in self._pending)
@@ -82,11 +94,11 @@ class TorchParameters:
     def add(self, offset: int, values: memoryview) -> None:
         floats = torch.frombuffer(values, dtype=torch.float32)
         if len(self._owners) == 1 and self._may_change(self._owners[0]):
-            self._vector.add(offset, floats)
+            self._add(offset, floats)
             return
         for index, start, part in _parts(self._owner_bounds, offset, floats):
             if self._may_change(self._owners[index]):
-                self._vector.add(start, part)
+                self._add(start, part)
             else:
                 self._pending[self._owners[index]].add(start, part)
 
@@ -94,6 +106,7 @@ class TorchParameters:
         floats = torch.frombuffer(values, dtype=torch.float32)
         for index, start, part in _parts(self._owner_bounds, offset, floats):
             if self._may_change(self._owners[index]):
+                self.state_copies.assign(start, part, self._vector)
                 self._vector.assign(start, part)
             else:
                 current = torch.empty_like(part)
@@ -101,13 +114,34 @@ class TorchParameters:
                 self._pending[self._owners[index]].add(start, part - current)
         changed = [self._copied[index].entry for index, start, part in _parts(self._copied_bounds, offset, floats)
                    if self._copied[index].receive(start - self._copied_bounds[index], part, self._has_joined)]
-        self._replaced += [entry.name for entry in changed if entry.parameter is not None and not self._has_joined]
+        if self._has_joined:
+            self._report_buffers(changed)
+        else:
+            self._replaced += changed
 
     def complete_join(self) -> None:
         self._has_joined = True
-        if self._replaced:
-            LOG.info("starling: the frozen parameters %s differed from the group's, and were replaced",
-                     listed(list(dict.fromkeys(self._replaced))))
+        replaced = list(dict.fromkeys(self._replaced))
+        self._report_buffers(replaced)
+        if frozen := [entry.name for entry in replaced if entry.parameter is not None]:
+            LOG.info("starling: the frozen parameters %s differed from the group's, and were replaced", listed(frozen))
+
+    def sample(self) -> Sample:
+        tensors = [entry.memory for entry in self._selection.trained or self._mixed]
+        return sample_of([tensor for tensor in tensors if tensor.numel()] or tensors)
+
+    def _report_buffers(self, replaced: Sequence[Entry]) -> None:
+        """Warns once. BatchNorm's count of batches differs between all members, and belongs to its statistics."""
+        names = [entry.name for entry in replaced if entry.parameter is None and entry.key != "num_batches_tracked"]
+        if names and self._reports_buffers:
+            self._reports_buffers = False
+            LOG.warning("starling: the buffers %s differed from the group's, and were replaced. To keep this member's "
+                        'own, name them in exclude, or pass buffers="statistics" as in Starling 0.3; buffers="all" '
+                        "copies them without this warning", listed(names))
+
+    def _add(self, offset: int, floats: Tensor) -> None:
+        self._vector.add(offset, floats)
+        self.state_copies.add(offset, floats)
 
     def _read_mixed(self, offset: int, floats: Tensor) -> None:
         self._vector.read(offset, floats)

@@ -11,6 +11,7 @@ from torch import Tensor, nn
 
 from ._exclusion import Exclusion
 from ._log import LOG, listed
+from ._torch_wrappers import is_dtensor, plain, refuse_fsdp1, reshard
 
 RUNNING_STATISTICS = ("running_mean", "running_var")
 # Larger buffers are caches or quantized weights, which would slow down every join or exceed the limit of θ.
@@ -31,11 +32,21 @@ class Entry:
         """A buffer is looked up on each use, because `model.to(...)` replaces it."""
         return getattr(self.module, self.key) if self.parameter is None else self.parameter
 
+    @property
+    def memory(self) -> Tensor:
+        """The tensor that holds the values, which is another one for a wrapper such as a DTensor."""
+        return plain(self.tensor)
+
 
 class Selection:
     """The model's tensors by their role. A tied tensor appears once."""
 
-    def __init__(self, model: nn.Module, buffers: bool, exclusion: Exclusion) -> None:
+    def __init__(self, model: nn.Module, buffers: bool | str, exclusion: Exclusion) -> None:
+        if isinstance(buffers, str) and buffers not in ("all", "statistics"):
+            raise ValueError(f'buffers is "{buffers}", but must be True, False, "all" or "statistics"')
+        refuse_fsdp1(model)
+        reshard(model)
+        self.reports_buffers = buffers != "all"
         self.model = model
         self.exclusion = exclusion
         exclusion.require_matches([entry.name for entry in entries(model)])
@@ -50,13 +61,15 @@ class Selection:
         frozen = [entry for entry in parameters if not entry.tensor.requires_grad]
         followers = _follower_parameters(model)
         statistics = set(self.statistics)
-        others = [entry for entry in others if entry not in statistics and not entry.tensor.is_meta]
+        others = [entry for entry in others
+                  if entry not in statistics and not entry.tensor.is_meta and buffers != "statistics"]
         self.copied = _within_limit([*others, *(entry for entry in frozen if id(entry.tensor) in followers)])
         copied = set(self.copied)
         self.frozen = [entry for entry in frozen if entry not in copied]
         if local := [entry.name for entry in others if entry not in copied]:
             LOG.warning("starling: the buffers %s are sparse, quantized or too large to be copied from the group; make "
                         "sure that they are equal on all members, and name them in exclude", listed(local))
+        self.sharded = [entry for entry in parameters if is_dtensor(entry.tensor)]
 
 
 def unwrapped(module: nn.Module) -> nn.Module:
@@ -104,8 +117,11 @@ def without_aliases(parameters: Sequence[Entry]) -> list[Entry]:
     """Drops each parameter that lies in the memory of another one, because it would get each move twice."""
     aliases = set()
     dense: dict[torch.device, tuple[Entry, int]] = {}
-    for entry in sorted(parameters, key=lambda each: (each.tensor.data_ptr(), -each.tensor.numel())):
-        tensor = entry.tensor
+    for entry in sorted(parameters, key=lambda each: (each.memory.data_ptr(), -each.memory.numel())):
+        tensor = entry.memory
+        # A wrapper has the address 0, and all ranks must keep the same shards, also empty ones.
+        if not tensor.data_ptr() or is_dtensor(entry.tensor):
+            continue
         extent = 1 + sum((size - 1) * stride for size, stride in zip(tensor.shape, tensor.stride()))
         end = tensor.data_ptr() + extent * tensor.element_size()
         outer, outer_end = dense.get(tensor.device, (entry, 0))
@@ -135,7 +151,9 @@ def type_name(tensor: Tensor) -> str:
     return str(tensor.dtype).removeprefix("torch.")
 
 
-def digest(tensor: Tensor) -> str:
+def digest(tensor: Any) -> str:
+    """Returns a hash of the values. For a DTensor, all ranks must call it together."""
+    tensor = plain(tensor.full_tensor() if is_dtensor(tensor) else tensor)
     content = bytearray(tensor.numel() * tensor.element_size())
     torch.frombuffer(content, dtype=tensor.dtype).copy_(tensor.detach().reshape(-1))
     return hashlib.sha256(content).hexdigest()[:16]
@@ -147,8 +165,6 @@ def _require_supported(entry: Entry) -> None:
         raise TypeError(f"'{name}' belongs to a lazy module and has no shape yet: run one forward pass before join")
     if entry.parameter is None:
         return
-    if type(tensor).__name__ == "DTensor":
-        raise TypeError(f"parameter '{name}' is a sharded DTensor, but each member must hold the whole model")
     if tensor.is_meta or tensor.layout != torch.strided:
         raise TypeError(f"parameter '{name}' is sparse or on the meta device, but must be a dense tensor with data")
     if tensor.requires_grad and not tensor.is_floating_point():
@@ -179,7 +195,7 @@ def _follower_parameters(model: nn.Module) -> set[int]:
 def _within_limit(candidates: Sequence[Entry]) -> list[Entry]:
     """Returns the smallest dense tensors that together have at most MAX_COPIED_BYTES, in their given order."""
     sizes = {entry: entry.tensor.numel() * entry.tensor.element_size() for entry in candidates
-             if entry.tensor.layout == torch.strided and not entry.tensor.is_quantized}
+             if entry.tensor.layout == torch.strided and not entry.tensor.is_quantized and not is_dtensor(entry.tensor)}
     chosen, total_bytes = set(), 0
     for entry in sorted(sizes, key=sizes.__getitem__):
         total_bytes += sizes[entry]

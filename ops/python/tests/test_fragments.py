@@ -70,7 +70,46 @@ def test_a_move_is_rounded_to_bfloat16_once(fake, tensors):
     member, node = fake(model)
     # Rounded first, the move would be 2⁻⁸, and the sum a tie that rounds to 1.
     node.add(0, np.full(node.length, 2 ** -8 + 2 ** -18))
-    assert set(node.read(member)) == {1 + 2 ** -7}
+    node.read(member)
+    assert set(torch.cat(list(model)).tolist()) == {1 + 2 ** -7}
+
+
+@pytest.mark.parametrize("dtype", [torch.bfloat16, torch.half])
+def test_moves_below_the_resolution_of_a_weight_add_up_and_are_read_until_it_is_replaced(fake, dtype):
+    model = nn.ParameterList(torch.ones(shape, dtype=dtype)[index] for shape, index in
+                             [(16, ...), (16, ...), ((4, 8), np.s_[:, ::2])])
+    member, node = fake(model)
+    for moves in range(1, 65):
+        node.add(5, np.full(40, 2 ** -12))
+        assert node.read(member).tolist() == [1] * 5 + [1 + moves * 2 ** -12] * 40 + [1] * 3
+    assert torch.cat([each.flatten() for each in model]).tolist() == [1] * 5 + [1 + 2 ** -6] * 40 + [1] * 3
+    node.add(0, np.full(48, 2 ** -12))
+    node.assign(0, np.full(48, 2))
+    assert set(node.read(member)) == {2}
+
+
+class Wrapped(torch.Tensor):
+    """A tensor without memory of its own, like the weights that torchao trains."""
+
+    __torch_function__ = torch._C._disabled_torch_function_impl
+
+    def __new__(cls, inner):
+        tensor = torch.Tensor._make_wrapper_subclass(cls, inner.shape, dtype=inner.dtype)
+        tensor.inner = inner
+        return tensor
+
+    @classmethod
+    def __torch_dispatch__(cls, function, types, arguments, keywords=None):
+        result = function(*(getattr(each, "inner", each) for each in arguments), **keywords or {})
+        return cls(result) if function is torch.ops.aten.detach.default else result
+
+
+def test_all_weights_of_a_wrapper_subclass_are_mixed_also_after_their_memory_was_replaced(fake):
+    model = nn.ParameterList(nn.Parameter(Wrapped(torch.zeros(size))) for size in (4, 32, 4, 16))
+    member, node = fake(model)
+    expected = check_random_records(member, node, [4, 32, 4, 16],
+                                    lambda round_: setattr(model[round_ % 4], "inner", model[round_ % 4].inner.clone()))
+    assert [each.inner.tolist() for each in model] == expected
 
 
 def test_parameters_with_the_same_memory_get_a_move_once(fake):

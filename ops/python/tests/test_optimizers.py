@@ -39,6 +39,19 @@ def test_the_critics_step_does_not_disturb_the_generators_backward_pass(fake):
             sample.sum().backward()
 
 
+@pytest.mark.parametrize("given", [0, 1])
+def test_a_gan_runs_and_mixes_if_join_gets_only_one_of_its_optimizers(fake, caplog, given):
+    model, optimizers = gan()
+    _, node = fake(model, optimizers[given])
+    other = model[1 - given]
+    sample, before = other(torch.randn(4, 2)), other[2].weight.clone()
+    node.add(0, np.ones(node.mixed_length))
+    optimizers[given].step()
+    sample.sum().backward()
+    assert torch.equal(other[2].weight, before + 1)
+    assert "pass all optimizers" in warnings_in(caplog)
+
+
 def test_reads_include_the_moves_that_wait_for_another_optimizer(fake):
     model = nn.ParameterList(nn.Parameter(torch.zeros(32)) for _ in range(5))
     optimizers = [torch.optim.SGD([model[index] for index in owned], 0) for owned in ([0, 3], [1], [2, 4])]
@@ -122,6 +135,15 @@ def test_only_the_steps_of_the_innermost_optimizer_count_and_only_once(fake):
     assert node.words[header.STEPS] == 3
 
 
+def test_the_steps_that_a_sharpness_aware_optimizer_leaves_to_its_base_optimizer_count(fake):
+    model = nn.Linear(2, 2)
+    optimizer = torch.optim.Optimizer(model.parameters(), {})
+    optimizer.base_optimizer = torch.optim.SGD(optimizer.param_groups, lr=0.1)
+    _, node = fake(model, optimizer)
+    train(model, optimizer.base_optimizer, 3)
+    assert node.words[header.STEPS] == 3
+
+
 if hasattr(torch, "compile"):
     def test_a_compiled_step_mixes(fake):
         model = nn.Linear(2, 2)
@@ -187,6 +209,22 @@ def test_the_adam_correction_restores_a_tensor_learning_rate_after_an_exception(
     assert group["lr"] is rate and (rate.item(), group["weight_decay"]) == (0.25, 0.5)
 
 
+class Muon(torch.optim.SGD):
+    """Has the name and the keys of the Muon that PyTorch 1.13 lacks."""
+
+
+def test_the_adam_correction_scales_muon_beside_adamw_but_not_sgd(fake):
+    model = nn.ParameterList(torch.ones(2, 2) for _ in range(3))
+    kinds = getattr(torch.optim, "Muon", Muon), torch.optim.AdamW, torch.optim.SGD
+    optimizers = [kind([each], lr=0.01, weight_decay=0.5) for kind, each in zip(kinds, model)]
+    _, node = fake(model, optimizers, adam_correction=True)
+    node.words[header.RANK_SIZE], node.doubles[header.PROGRESS] = 4, 300
+    seen = []
+    for each in optimizers:
+        each.step(lambda: seen.append((each.param_groups[0]["lr"], each.param_groups[0]["weight_decay"])))
+    assert seen == [(0.02, 0.25), (0.02, 0.25), (0.01, 0.5)]
+
+
 def test_the_adam_correction_is_refused_without_adam(fake):
     model = nn.Linear(2, 2)
     for optimizer, given in ((None, "none"), (torch.optim.SGD(model.parameters(), 0.1), "SGD")):
@@ -232,6 +270,19 @@ def test_a_parameter_without_gradients_and_an_optimizer_that_join_did_not_get_ar
     with fake(model, optimizer)[0]:
         train(model, torch.optim.SGD(model.parameters(), 0.1))
     assert "'weight', 'bias' have gradients, but the member has seen no step" in warnings_in(caplog)
+
+
+def test_fsdp1_is_refused_by_name_also_for_the_module_inside_it(fake):
+    if torch.__version__ < "2":
+        pytest.skip("platform: the FSDP of PyTorch 1.13 cannot be imported in Python 3.11")
+    from torch.distributed.fsdp import FullyShardedDataParallel
+    wrapper = FullyShardedDataParallel.__new__(FullyShardedDataParallel)  # Its constructor demands an accelerator.
+    nn.Module.__init__(wrapper)
+    wrapper._fsdp_wrapped_module = inner = nn.Linear(2, 2)
+    inner.weight._fsdp_flattened = True
+    for model in (wrapper, nn.Sequential(wrapper), inner):
+        with pytest.raises(TypeError, match=r"FullyShardedDataParallel \(FSDP1\), which is not supported"):
+            fake(model)
 
 
 @pytest.mark.parametrize("wraps_before_join", [True, False])
