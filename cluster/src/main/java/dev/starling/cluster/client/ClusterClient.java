@@ -31,9 +31,12 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TableWorkers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -292,31 +295,51 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Fetches the model of every present learner after its run has ended.
+   * Fetches the model of every present learner after its run has ended. Skips the learners of a
+   * node that has gone since.
    *
    * @param models receives each learner's index and θ on the calling thread
+   * @throws NodeException if a node has gone, and no other one has a model
    */
   public void readModels(RunResult result, BiConsumer<Integer, float[]> models) {
+    Map<Integer, NodeException> silent = new TreeMap<>();
+    boolean hasModel = false;
     for (int learner = 0; learner < result.nodeByLearner().length; learner++) {
       int home = result.nodeByLearner()[learner];
-      if (home >= 0) {
-        float[] theta = readModel(result.runId(), learner, result.nodes().get(home));
-        if (theta.length > 0) {
-          models.accept(learner, theta);
-        }
+      if (home < 0 || silent.containsKey(home)) {
+        continue;
       }
+      float[] theta = {};
+      try {
+        theta = readModel(result.runId(), learner, result.nodes().get(home));
+      } catch (NodeException gone) {
+        silent.put(home, gone);
+      }
+      if (theta.length > 0) {
+        hasModel = true;
+        models.accept(learner, theta);
+      }
+    }
+    if (!hasModel && !silent.isEmpty()) {
+      throw silent.values().iterator().next();
     }
   }
 
-  /** Fetches the traffic on each link after {@code run} has ended. */
+  /** Fetches the traffic on each link after {@code run} has ended, from the nodes that respond. */
   public LinkTable readLinks(RunDescription run, RunResult result) {
     LinkGathering gathering = new LinkGathering(RunAssembly.originsOf(run));
+    List<ActorRef<ReporterMessage>> responding = new ArrayList<>(result.nodes());
     while (!gathering.isComplete()) {
+      List<LinkPart> parts = new ArrayList<>();
+      for (ActorRef<ReporterMessage> node : List.copyOf(responding)) {
+        try {
+          parts.add(readLinks(run.id(), gathering.next(), node));
+        } catch (NodeException gone) {
+          responding.remove(node);
+        }
+      }
       Optional<LinkPart> part =
-          result.nodes().stream()
-              .map(node -> readLinks(run.id(), gathering.next(), node))
-              .filter(each -> each.sent().length > 0)
-              .reduce(LinkPart::plus);
+          parts.stream().filter(each -> each.sent().length > 0).reduce(LinkPart::plus);
       if (part.isEmpty()) {
         // The nodes have begun another run and discarded this one's data.
         break;

@@ -130,6 +130,27 @@ class RunOverNodesTest {
 
   @Test
   @Tag("long")
+  void shouldBringBackTheOtherModelsIfANodeGoesAfterTheEnd() throws Exception {
+    try (ClusterNode first = TestRun.startStanding(cluster, "first");
+        ClusterNode second = TestRun.startStanding(cluster, "second", first);
+        ClusterClient client = clientOf(first)) {
+      TestRun.awaitNodes(client, 2);
+      RunDescription description = paced("goes-after-the-end", 20);
+      client.submit(description, run.events::add);
+      RunResult result = TestRun.resultOf(run.awaitEnd());
+      second.leave();
+      second.whenEnded().toCompletableFuture().get(60, TimeUnit.SECONDS);
+      Map<Integer, float[]> models = new TreeMap<>();
+
+      client.readModels(result, models::put);
+
+      assertThat(models).hasSizeBetween(1, LEARNERS - 1);
+      assertThat(client.readLinks(description, result).links()).isPositive();
+    }
+  }
+
+  @Test
+  @Tag("long")
   void shouldGiveLearnersToANodeThatJoins() {
     try (ClusterNode first = TestRun.startStanding(cluster, "first");
         ClusterClient client = clientOf(first)) {

@@ -75,11 +75,6 @@ public record TrainRequest(
     return begun != null;
   }
 
-  /** Returns whether the run was already submitted to a cluster, and must only be reattached to. */
-  public boolean isAbandoned() {
-    return begun != null && begun.isSubmitted();
-  }
-
   /** Returns how the run was restored from checkpoints; empty if it has never been resumed. */
   public Optional<ResumeSummary> resumed() {
     return begun == null ? Optional.empty() : begun.resumed();

@@ -51,8 +51,7 @@ public final class DetachedRun {
             rows.isEmpty()
                 ? List.of()
                 : List.of(
-                    String.format(Locale.ROOT, "local metrics cover the first %.1f s", seconds)),
-            true));
+                    String.format(Locale.ROOT, "local metrics cover the first %.1f s", seconds))));
   }
 
   /**

@@ -19,8 +19,6 @@ import java.util.Optional;
  * @param rows the metrics recorded so far
  * @param resumed how the run was restored; empty for its first part
  * @param lines messages for the user about what was found
- * @param isSubmitted whether the run is on a long-running cluster, where it may be running or
- *     finished
  */
 public record EarlierRun(
     RunDirectory directory,
@@ -28,8 +26,7 @@ public record EarlierRun(
     RunDescription run,
     List<MetricsRow> rows,
     Optional<ResumeSummary> resumed,
-    List<String> lines,
-    boolean isSubmitted) {
+    List<String> lines) {
   public EarlierRun {
     rows = List.copyOf(rows);
     lines = List.copyOf(lines);

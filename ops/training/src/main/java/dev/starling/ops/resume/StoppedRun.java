@@ -83,8 +83,7 @@ public final class StoppedRun {
         first.withCheckpoints(checkpoints.resumed(note.part() + 1, seconds).after(kept)),
         rows.stream().filter(row -> row.seconds() < seconds).toList(),
         Optional.of(resumed),
-        lines(first, resumed, damaged, config),
-        false);
+        lines(first, resumed, damaged, config));
   }
 
   /** Resolves the checkpoint directory against the run directory. */

@@ -141,8 +141,7 @@ final class FollowedRun implements AutoCloseable {
           .println(
               "starling: no model was collected from learners "
                   + missing
-                  + ": they were offline when training stopped"
-                  + (request.isAbandoned() ? ", or have left their nodes since" : ""));
+                  + ": they were offline when training stopped, or have left their nodes since");
     }
   }
 
