@@ -15,6 +15,8 @@ package dev.starling.gossiprate;
  *     ignores {@code choosesPace} and {@code isIid}
  * @param maxStaleness the mean staleness, in configured updates, above which that controller slows
  *     the learners down; infinite for no bound
+ * @param relievesLanes whether that controller also slows down learners that share a lane, to keep
+ *     their models fresh
  * @param hasFormerRules whether that controller acts as in behaviour version 5, for a stored run
  */
 public record ControlSettings(
@@ -26,6 +28,7 @@ public record ControlSettings(
     boolean isIid,
     boolean exchanges,
     double maxStaleness,
+    boolean relievesLanes,
     boolean hasFormerRules) {
 
   /** With non-IID data, longer updates let the machines drift apart, which costs accuracy. */
@@ -60,6 +63,7 @@ public record ControlSettings(
         isIid,
         false,
         Double.POSITIVE_INFINITY,
+        false,
         false);
   }
 
@@ -72,10 +76,18 @@ public record ControlSettings(
   public static ControlSettings ofExchange(
       boolean choosesBits, int maxUpdateLength, double maxStaleness) {
     return new ControlSettings(
-        true, choosesBits, maxUpdateLength, false, true, false, true, maxStaleness, false);
+        true, choosesBits, maxUpdateLength, false, true, false, true, maxStaleness, false, false);
+  }
+
+  public ControlSettings relievingLanes() {
+    return withRules(true, false);
   }
 
   public ControlSettings withFormerRules() {
+    return withRules(false, true);
+  }
+
+  private ControlSettings withRules(boolean relieves, boolean isFormer) {
     return new ControlSettings(
         isOn,
         choosesBits,
@@ -85,7 +97,8 @@ public record ControlSettings(
         isIid,
         exchanges,
         maxStaleness,
-        true);
+        relieves,
+        isFormer);
   }
 
   /**

@@ -16,7 +16,12 @@ import java.util.function.IntToDoubleFunction;
  * than asked for, and needs no estimate of its bandwidth. The learners go on, and the update length
  * only reports the staleness that results. Both rates are lowered if gossip takes more than twice
  * the CPU time of training. Learners are slowed down only for {@link
- * ControlSettings#maxStaleness()}.
+ * ControlSettings#maxStaleness()}, and to relieve their lane.
+ *
+ * <p><b>Shared lanes.</b> On a busy lane with several learners, pushes and moves queue behind the
+ * other learners' steps, which costs more accuracy than the same staleness from a slow link does.
+ * Where the run {@link ControlSettings#relievesLanes asks for it}, such learners therefore wait
+ * while the staleness exceeds twice its target, for at most half of the lane's time.
  *
  * <p><b>Cheap gossip.</b> IID data tolerate staleness. Where the run {@link
  * ControlSettings#savesCpu saves CPU time}, the limit is a twentieth of the time of training. That
@@ -78,6 +83,9 @@ public final class ExchangeController implements NodeController {
    */
   private static final int SECOND_MOMENT_STEPS = 32;
 
+  /** The share of a shared lane's time that waiting for fresher models must leave to work. */
+  private static final double MIN_BUSY_SHARE = 0.5;
+
   private static final int MIN_BITS = 8;
 
   /** Models up to this size are never quantized, which would save little. */
@@ -93,6 +101,7 @@ public final class ExchangeController implements NodeController {
   private int[] neighbours;
   private int machines;
   private int hosted;
+  private int threads;
 
   /** Share of a learner's peers that are on other machines. */
   private double remotePairs;
@@ -108,6 +117,7 @@ public final class ExchangeController implements NodeController {
 
   // Moving averages; rates are per second, and staleness is in configured updates.
   private double updateRate = Double.NaN;
+  private double updateSeconds = Double.NaN;
   private double gossipTimeRatio = Double.NaN;
   private double gossipSteps = Double.NaN;
   private double gossipedModels = Double.NaN;
@@ -141,6 +151,7 @@ public final class ExchangeController implements NodeController {
   @Override
   public NodeChoice place(Placement placement, int machine, int hosted, int threads) {
     this.hosted = hosted;
+    this.threads = threads;
     machines = placement.machines();
     boolean hasChoice = machines > 1 || (settings.savesCpu() && placement.placed() > 1);
     neighbours = hasChoice && hosted > 0 ? placement.learnersOn(machine) : null;
@@ -178,6 +189,8 @@ public final class ExchangeController implements NodeController {
     exchangeRate = smooth(exchangeRate, measured.exchanges() / seconds);
     quantization.onEncoded(measured.encodedValues(), measured.encodingNs());
     if (measured.stepNs() > 0) {
+      double busySeconds = (measured.stepNs() + measured.gossipNs()) / NS_PER_SECOND;
+      updateSeconds = smooth(updateSeconds, busySeconds / measured.updates());
       gossipTimeRatio =
           smooth(gossipTimeRatio, (double) cpuLength * measured.gossipNs() / measured.stepNs());
       gossipSteps =
@@ -279,7 +292,7 @@ public final class ExchangeController implements NodeController {
             ? unmeasuredSeconds
             : Math.min(MAX_UNMEASURED_SECONDS, unmeasuredSeconds);
     double seconds = Double.isNaN(stalenessSeconds) ? assumedSeconds : stalenessSeconds;
-    double maxRate = settings.maxStaleness() / Math.max(seconds, 1 / NS_PER_SECOND);
+    double maxRate = maxRate(Math.max(seconds, 1 / NS_PER_SECOND));
     double localPushes =
         neighbours.length < 2 ? 0 : StalenessLaw.harmonic(neighbours.length - 1) / localStaleness();
     int leadFactor = cpuLength * Math.max(MIN_LEAD_FACTOR, LEAD_FACTORS_OF_FEW / neighbours.length);
@@ -293,6 +306,17 @@ public final class ExchangeController implements NodeController {
         length > cpuLength ? linkBytesPerSecond : Double.POSITIVE_INFINITY,
         target,
         settings.hasFormerRules() ? Long.MAX_VALUE : SECOND_MOMENT_STEPS);
+  }
+
+  /** Returns the updates per second that a learner may make while models are this old. */
+  private double maxRate(double ageSeconds) {
+    double bounded = settings.maxStaleness() / ageSeconds;
+    if (!settings.relievesLanes() || hosted <= threads || Double.isNaN(updateSeconds)) {
+      return bounded;
+    }
+    double busyRate = threads / (hosted * updateSeconds);
+    // The mean lies up to a half below a bound, so twice the target does not undercut the target.
+    return Math.min(bounded, Math.max(2 * target / ageSeconds, MIN_BUSY_SHARE * busyRate));
   }
 
   /** Returns the update length at which the staleness that the link allows equals the target. */

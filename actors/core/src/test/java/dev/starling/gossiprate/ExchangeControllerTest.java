@@ -8,6 +8,7 @@ import dev.starling.random.RandomStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The contract of the controller, in an open loop with a staleness target of 1. */
@@ -99,6 +100,28 @@ class ExchangeControllerTest {
     assertThat(exceeded.plan().maxRate()).isCloseTo(UPDATES_PER_SECOND / 5.0, withinPercentage(25));
     assertThat(exceeded.isSlowed()).isTrue();
     assertThat(settle(placed(bounded), 1, 5).plan().maxRate()).isGreaterThan(UPDATES_PER_SECOND);
+  }
+
+  /** Two learners on one lane can make 500 updates per second each. */
+  @ParameterizedTest
+  @CsvSource({"2.5, 400", "6, 250", "40, 100"})
+  void shouldRelieveASharedLaneByAtMostHalfUnlessTheBoundAsksForMore(double staleness, int rate) {
+    ControlSettings relieving = ControlSettings.ofExchange(true, 8).relievingLanes();
+    // Six of seven peers are on other machines, and local pushes add one update.
+    double remote = (staleness - 1) * 7 / 6;
+
+    NodeChoice choice = settle(placed(relieving, PARAMETERS, 4, 2), 1, remote);
+
+    assertThat(choice.plan().maxRate()).isCloseTo(rate, withinPercentage(10));
+  }
+
+  @Test
+  void shouldNotRelieveALaneWithOneLearner() {
+    ControlSettings bounded = ControlSettings.ofExchange(true, 8);
+
+    assertThat(settle(placed(bounded.relievingLanes()), 1, 6).plan().maxRate())
+        .isEqualTo(settle(placed(bounded), 1, 6).plan().maxRate())
+        .isGreaterThan(UPDATES_PER_SECOND);
   }
 
   @Test

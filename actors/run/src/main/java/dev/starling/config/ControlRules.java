@@ -13,6 +13,7 @@ import static dev.starling.keys.Keys.FAULTS_EGRESS;
 import static dev.starling.keys.Keys.FEEDBACK;
 import static dev.starling.keys.Keys.LEAD;
 import static dev.starling.keys.Keys.LEARNERS;
+import static dev.starling.keys.Keys.MAX_STALENESS;
 import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.MIXING;
 import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
@@ -99,7 +100,6 @@ final class ControlRules {
   static ControlSettings read(
       Settings settings, String betweenMachines, double maxStalenessSteps, boolean isAtSites) {
     if (betweenMachines.equals(EXCHANGE)) {
-
       ControlSettings current =
           ControlSettings.ofExchange(
               settings.unlessAuto(COMPRESSION).isEmpty(),
@@ -109,7 +109,15 @@ final class ControlRules {
               maxStalenessSteps == 0
                   ? Double.POSITIVE_INFINITY
                   : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1));
-      return settings.get(BEHAVIOUR) > 5 ? current : current.withFormerRules();
+      if (settings.get(BEHAVIOUR) <= 5) {
+        return current.withFormerRules();
+      }
+      // Such a run is judged by its final model, and no further steps make up for staleness.
+      boolean isBoundedForLength =
+          maxStalenessSteps > 0
+              && settings.unlessAuto(MAX_STALENESS).isEmpty()
+              && settings.unlessAuto(UPDATES).isEmpty();
+      return isBoundedForLength ? current.relievingLanes() : current;
     }
     boolean isNatural = settings.get(CLOCK).equals("natural");
     boolean isIid = RunRules.isIid(settings.get(SPLIT), settings.get(PLACEMENT));

@@ -59,7 +59,7 @@ class ControlRulesTest {
     assertThat(stored)
         .contains("tau = auto", "lead = auto", "compression = \"auto\"", "control = \"auto\"");
     assertThat(reload(stored).describe().gossip().control())
-        .isEqualTo(ControlSettings.ofExchange(true, 8));
+        .isEqualTo(ControlSettings.ofExchange(true, 8).relievingLanes());
   }
 
   @Test
@@ -160,7 +160,7 @@ class ControlRulesTest {
   @Test
   void shouldExchangeWholeParametersWithoutCompression() {
     assertThat(control("algorithm.compression=none"))
-        .isEqualTo(ControlSettings.ofExchange(false, 8));
+        .isEqualTo(ControlSettings.ofExchange(false, 8).relievingLanes());
   }
 
   @Test
@@ -188,6 +188,20 @@ class ControlRulesTest {
   void shouldBoundTheStalenessOfNonIidDataByTheAutomaticLengthAndByAdamsRate(
       String overrides, double steps) {
     assertThat(control(overrides).maxStaleness()).isEqualTo(steps);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.mean-updates=5000, true",
+    "run.updates=2000, false",
+    "run.updates=0 run.seconds=5 steps.optimizer=adam, false",
+    "data.split=iid, false",
+    "gossip.max-staleness=8, false",
+    "run.behaviour=5, false"
+  })
+  void shouldRelieveLanesOnlyUnderTheDefaultBoundOfAnAutomaticLength(
+      String overrides, boolean relieves) {
+    assertThat(control(overrides).relievesLanes()).isEqualTo(relieves);
   }
 
   @Test

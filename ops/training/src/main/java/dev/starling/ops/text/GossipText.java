@@ -110,7 +110,7 @@ final class GossipText {
     if (control.madeLearnersWait()) {
       lines.add(
           "",
-          "learners waited for %s in %s %% of their steps, to hold --max-staleness %s",
+          "learners waited for %s in %s %% of their steps, for fresher models (--max-staleness %s)",
           control.lackedCores() ? "other machines" : "the link",
           NumberFormats.percent(control.slowedShare()),
           figure(control.maxStaleness()));
