@@ -20,12 +20,15 @@ import java.util.concurrent.TimeUnit;
  * leader may therefore die at any time: the others either get its mean from each other, or start
  * again, and none has returned with a model that the rest cannot get. The count k is per block, so
  * that a transfer that breaks off, or is repeated, leaves each block a mean with equal weights.
- * Used by one thread.
+ *
+ * <p>The senior holder of the mean is done first, and the others wait until they have seen that or
+ * the senior has gone. The first is the one that saves the mean. Used by one thread.
  */
 final class Consensus {
   /** How long a peer that has given up is still awaited, because its trainer may ask again. */
   private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
 
+  private final MemberIdentity self;
   private final ExternalLearner learner;
   private final ModelFetch fetch;
   private final RandomStream random;
@@ -55,7 +58,13 @@ final class Consensus {
   /**
    * @param meanTaken id of this member's previous consensus, which peers may still offer
    */
-  Consensus(ExternalLearner learner, ModelFetch fetch, RandomStream random, long meanTaken) {
+  Consensus(
+      MemberIdentity self,
+      ExternalLearner learner,
+      ModelFetch fetch,
+      RandomStream random,
+      long meanTaken) {
+    this.self = self;
     this.learner = learner;
     this.fetch = fetch;
     this.random = random;
@@ -93,6 +102,12 @@ final class Consensus {
     return offered;
   }
 
+  /** Whether no peer is known to be done with the mean that θ holds. */
+  boolean isFirst(GroupView view) {
+    return view.finalMean() != offered.id()
+        && view.members().stream().noneMatch(peer -> peer.state().meanTaken() == offered.id());
+  }
+
   /**
    * Returns the consensus once θ holds it and no peer needs this member any more.
    *
@@ -115,7 +130,10 @@ final class Consensus {
     } else if (mayPeerAskAgain(view, nowNs)) {
       return Optional.empty();
     } else if (!offered.equals(Mean.NONE)) {
-      return members.stream().anyMatch(this::lacksMean) ? Optional.empty() : Optional.of(offered);
+      boolean mustWait =
+          members.stream().anyMatch(this::lacksMean)
+              || (isFirst(view) && members.stream().anyMatch(this::isSeniorHolder));
+      return mustWait ? Optional.empty() : Optional.of(offered);
     } else if (isGathering
         || (members.stream().allMatch(this::isReady) && leads(members, isDiverged))) {
       gather(members, isDiverged, nowNs);
@@ -203,6 +221,10 @@ final class Consensus {
     return isFinishing(peer)
         && peer.state().mean().id() != offered.id()
         && peer.state().meanTaken() != offered.id();
+  }
+
+  private boolean isSeniorHolder(Peer peer) {
+    return peer.state().mean().id() == offered.id() && peer.identity().isSeniorTo(self);
   }
 
   /** A peer may still be in the previous consensus for a moment. */

@@ -11,9 +11,11 @@ import java.util.function.Predicate;
  *
  * @param peers the other live members
  * @param isSearchOver whether every node that was found at the start has answered or timed out
+ * @param finalMean the id of the consensus after which a peer has last gone without a further step;
+ *     0 if there is none
  */
-public record GroupView(List<Peer> peers, boolean isSearchOver) {
-  static final GroupView EMPTY = new GroupView(List.of(), false);
+public record GroupView(List<Peer> peers, boolean isSearchOver, long finalMean) {
+  static final GroupView EMPTY = new GroupView(List.of(), false, 0);
 
   public GroupView {
     peers = List.copyOf(peers);
@@ -31,7 +33,8 @@ public record GroupView(List<Peer> peers, boolean isSearchOver) {
   }
 
   GroupView without(Predicate<Peer> isLeftOut) {
-    return new GroupView(peers.stream().filter(isLeftOut.negate()).toList(), isSearchOver);
+    return new GroupView(
+        peers.stream().filter(isLeftOut.negate()).toList(), isSearchOver, finalMean);
   }
 
   /** Returns the peers that have joined. */

@@ -18,6 +18,9 @@ public final class Member implements AutoCloseable {
   private final SharedModel shared;
   private final ExternalLearner learner;
   private final MemberLifecycle lifecycle;
+  private final ModelHealth health;
+  private final GroupEnd end;
+  private final GroupProgress progress;
   private final MemberGauges gauges;
   private final ModelAge age;
   private final ModelAnswers answers;
@@ -45,8 +48,13 @@ public final class Member implements AutoCloseable {
     this.shared = shared;
     this.learner = learner;
     PeerSpeeds speeds = new PeerSpeeds();
-    lifecycle = new MemberLifecycle(self, shared, learner, speeds, random);
-    gauges = new MemberGauges(shared, learner, settings.maxLead());
+    health = new ModelHealth(self, shared, learner);
+    end = new GroupEnd(self, shared);
+    progress = new GroupProgress(self.id(), shared, learner);
+    ModelPrecedence precedence = new ModelPrecedence(self, shared, speeds, progress);
+    lifecycle =
+        new MemberLifecycle(self, shared, learner, precedence, health, end, progress, random);
+    gauges = new MemberGauges(shared, learner, progress, settings.maxLead());
     age = new ModelAge(shared, learner);
     answers = new ModelAnswers(self.id(), learner, port, lifecycle);
     RandomStream gaps = RandomStream.named(random.nextLong(), "exchanges", 0);
@@ -59,9 +67,14 @@ public final class Member implements AutoCloseable {
 
   /** Sets the peers, which must be done before their frames reach the learner. */
   public void onPeers(PeerTable next) {
+    if ((next.exchanging() & ~peers.exchanging()) != 0) {
+      learner.mirror().jumps().onNewPartner();
+    }
     peers = next;
     learner.onPeersChanged(peers.incarnations());
     gauges.sampleStaleness(peers, exchange);
+    gauges.writeReports(peers.view());
+    health.onPeers(peers.view());
     havePeersChanged = true;
   }
 
@@ -103,19 +116,22 @@ public final class Member implements AutoCloseable {
     if (steps > 0 || lifecycle.phase() == Phase.FINISHING) {
       age.update(peers);
     }
-    if (steps > 0 && budget.hasCredit()) {
-      lifecycle.recheckModel();
+    if (steps > 0 && budget.hasCredit() && lifecycle.phase() == Phase.TRAINING) {
+      health.recheck();
     }
     MemberState before = lifecycle.state();
     lifecycle.poll(peers.view(), nowNs);
     if (havePeersChanged || !before.equals(lifecycle.state())) {
       havePeersChanged = false;
       exchange.follow(peers, lifecycle.isExchanging(), nowNs);
+      end.write(lifecycle.state(), peers.view());
     }
     int frames = exchange.poll(steps, nowNs);
     if (lifecycle.phase().hasModel()) {
       frames += answers.poll(peers);
       gauges.writePosition(peers);
+      progress.update(peers, health.isDiverged());
+      shared.set(HeaderWord.STEP_LIMIT, lifecycle.holdsTrainer() ? 0 : gauges.stepLimit(peers));
       if (!hasJoined && mayStart()) {
         shared.set(HeaderWord.JOINED, 1);
         hasJoined = true;
@@ -145,6 +161,11 @@ public final class Member implements AutoCloseable {
   /** Whether the trainer may start. */
   public boolean hasJoined() {
     return hasJoined;
+  }
+
+  /** Whether the group has ended before this restarted member could join it. */
+  public boolean hasMissedEnd() {
+    return shared.get(HeaderWord.ENDED) != 0;
   }
 
   /** Returns the address of the peer whose model the member began from. */

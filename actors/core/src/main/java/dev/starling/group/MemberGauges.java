@@ -6,8 +6,8 @@ import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.message.LearnerCounter;
 
 /**
- * Writes what the trainer reads about its group into the shared header: rank, size, progress, the
- * step limit and the statistics. Used by one thread.
+ * Writes what the trainer reads about its group into the shared header: rank, size, the step limit,
+ * the peers' metrics and the statistics. Used by one thread.
  */
 final class MemberGauges {
   /** Weight of a new sample in the moving averages. */
@@ -15,6 +15,8 @@ final class MemberGauges {
 
   private final SharedModel shared;
   private final ExternalLearner learner;
+  private final GroupProgress progress;
+  private final MetricTables metrics;
   private final long maxLead;
 
   /** By slot: the heartbeat from which staleness was last sampled. */
@@ -25,7 +27,9 @@ final class MemberGauges {
   private double recentPushes;
   private double recentSteps;
 
-  MemberGauges(SharedModel shared, ExternalLearner learner, long maxLead) {
+  MemberGauges(SharedModel shared, ExternalLearner learner, GroupProgress progress, long maxLead) {
+    this.progress = progress;
+    metrics = new MetricTables(shared);
     this.shared = shared;
     this.learner = learner;
     this.maxLead = maxLead;
@@ -40,7 +44,7 @@ final class MemberGauges {
     double sum = 0;
     long others = others(peers);
     for (int slot = 0; slot < sampled.length; slot++) {
-      if ((others & 1L << slot) == 0) {
+      if ((others & 1L << slot) == 0 || peers.at(slot).state().isDiverged()) {
         staleness[slot] = 0;
       } else if (peers.at(slot).heartbeat() != sampled[slot]) {
         sampled[slot] = peers.at(slot).heartbeat();
@@ -53,34 +57,35 @@ final class MemberGauges {
     shared.setDouble(HeaderWord.STALENESS_STEPS, sum / Math.max(1, Long.bitCount(others)));
   }
 
-  /** Writes the rank, the size, the progress and the step limit. */
+  /** Writes the peers' metrics, and how many of them have this member's first gradient. */
+  void writeReports(GroupView view) {
+    metrics.writePeers(view);
+    long own = shared.get(HeaderWord.FINGERPRINT);
+    shared.set(
+        HeaderWord.TWINS,
+        view.peers().stream()
+            .filter(peer -> own != 0 && peer.heartbeat().trainer().fingerprint() == own)
+            .count());
+  }
+
+  /** Writes the rank and the size. */
   void writePosition(PeerTable peers) {
-    long before = shared.stepsBefore();
     long others = others(peers);
-    long sum = before + shared.get(HeaderWord.STEPS);
-    int counted = 1;
-    long limit = Long.MAX_VALUE;
-    for (long rest = others; rest != 0; rest &= rest - 1) {
-      int slot = Long.numberOfTrailingZeros(rest);
-      Peer peer = peers.at(slot);
-      if (peer.state().checkpointAge() != shared.get(HeaderWord.CHECKPOINT_AGE)) {
-        // One of the two is about to take the other's model and progress.
-        continue;
-      }
-      long progress = Math.max(peer.progress(), peer.state().stepsBefore() + learner.stepsOf(slot));
-      sum += progress;
-      counted++;
-      if (maxLead > 0 && holdsBack(peer)) {
-        limit = Math.min(limit, progress + maxLead - before);
-      }
-    }
     long size = Long.bitCount(others) + 1L;
     long rank = Long.bitCount(others & ((1L << learner.id()) - 1));
     shared.set(HeaderWord.RANK_SIZE, rank << Integer.SIZE | size);
-    // The peers may restore their progress a moment later than this member.
-    double resumed = (double) shared.get(HeaderWord.RESUMED_PROGRESS);
-    shared.setDouble(HeaderWord.PROGRESS, Math.max(resumed, (double) sum / counted));
-    shared.set(HeaderWord.STEP_LIMIT, limit);
+  }
+
+  /** Returns the trainer's steps at which it leads the slowest peer by the bound. */
+  long stepLimit(PeerTable peers) {
+    long limit = Long.MAX_VALUE;
+    for (long rest = maxLead > 0 ? others(peers) : 0; rest != 0; rest &= rest - 1) {
+      int slot = Long.numberOfTrailingZeros(rest);
+      if (holdsBack(peers.at(slot))) {
+        limit = Math.min(limit, progress.countOf(peers, slot) + maxLead - shared.stepsBefore());
+      }
+    }
+    return limit;
   }
 
   /** Adds the counts since the last call, so that the header's totals outlive a restart. */
@@ -102,9 +107,13 @@ final class MemberGauges {
     return peers.joined() & ~(1L << learner.id());
   }
 
-  /** A peer that has finished or died would never catch up. */
-  private static boolean holdsBack(Peer peer) {
-    return peer.state().phase().isTraining() && !peer.isOverdue();
+  /**
+   * A peer that has finished or died would never catch up, and one of another model counts anew.
+   */
+  private boolean holdsBack(Peer peer) {
+    return peer.state().phase().isTraining()
+        && !peer.isOverdue()
+        && peer.state().checkpointAge() == shared.get(HeaderWord.CHECKPOINT_AGE);
   }
 
   private long added(LearnerCounter counter) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * meet again, the junior moves. A new member copies the most advanced model, unless its own, from a
  * checkpoint, is more advanced; on a tie, the senior of those that start together keeps its own. A
  * member whose model has fallen behind by the {@link ModelPrecedence}, such as during an
- * evaluation, copies a model too. Used by one thread.
+ * evaluation, copies a model too, and so does one whose model has diverged. Used by one thread.
  */
 final class MemberLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
@@ -35,10 +35,12 @@ final class MemberLifecycle {
   private final RandomStream random;
   private final ModelFetch fetch;
   private final ModelPrecedence precedence;
+  private final ModelHealth health;
+  private final GroupEnd end;
+  private final GroupProgress progress;
   private Phase phase = Phase.SEARCHING;
   private int slot = NO_SLOT;
   private int incarnation;
-  private boolean isDiverged;
   private boolean isExchanging;
 
   /** The address of the peer whose model the member began from; null if it kept its own. */
@@ -49,9 +51,6 @@ final class MemberLifecycle {
 
   /** The ticket of the snapshot that precedes a consensus; 0 if there is none. */
   private long finishSnapshot;
-
-  /** The ticket of the snapshot that decides whether the model has diverged; 0 if there is none. */
-  private long checkSnapshot;
 
   /** Null unless finishing. */
   private Consensus consensus;
@@ -81,14 +80,20 @@ final class MemberLifecycle {
       MemberIdentity self,
       SharedModel shared,
       ExternalLearner learner,
-      PeerSpeeds speeds,
+      ModelPrecedence precedence,
+      ModelHealth health,
+      GroupEnd end,
+      GroupProgress progress,
       RandomStream random) {
     this.self = self;
     this.shared = shared;
     this.learner = learner;
     this.random = random;
+    this.precedence = precedence;
+    this.health = health;
+    this.end = end;
+    this.progress = progress;
     fetch = new ModelFetch(learner, random);
-    precedence = new ModelPrecedence(self, shared, speeds);
     finishSeen = shared.get(HeaderWord.FINISHED);
     finishAtStart = shared.get(HeaderWord.FINISH);
     if (shared.get(HeaderWord.JOINED) == 0) {
@@ -109,9 +114,11 @@ final class MemberLifecycle {
         phase,
         slot,
         incarnation,
-        isDiverged,
+        health.isDiverged(),
         isExchanging,
+        shared.isResting(),
         shared.stepsBefore(),
+        progress.offset(),
         shared.get(HeaderWord.CHECKPOINT_AGE),
         fetch.request(),
         consensus == null ? Mean.NONE : consensus.offered(),
@@ -132,27 +139,14 @@ final class MemberLifecycle {
     return isExchanging;
   }
 
-  /** Takes and checks a snapshot if the model may have diverged, or may have been repaired. */
-  void recheckModel() {
-    boolean isInDoubt = isDiverged || learner.mirror().isSuspect();
-    if (phase == Phase.TRAINING && isInDoubt && checkSnapshot == 0) {
-      checkSnapshot = learner.mirror().joinSnapshot();
-    }
+  /** Whether the trainer must not step, because a diverged model is being overwritten. */
+  boolean holdsTrainer() {
+    return hasCopyArrived && health.isDiverged();
   }
 
   /** Checks a whole θ before it is sent, and lets the peers know if it has diverged. */
-  boolean checkModel() {
-    boolean wasDiverged = isDiverged;
-    isDiverged = !learner.isSane();
-    if (isDiverged && !wasDiverged) {
-      LOG.warn(
-          "The model of member {} of group {} has diverged by step {}: it holds NaN, infinite or"
-              + " huge values. It is not sent, and the final consensus will replace it",
-          self.address(),
-          self.group(),
-          shared.get(HeaderWord.STEPS));
-    }
-    return !isDiverged;
+  boolean checkModel(GroupView view) {
+    return health.check(view);
   }
 
   /** Whether this member's model, or its mean, would set the peer back. */
@@ -172,6 +166,12 @@ final class MemberLifecycle {
    * @throws IllegalArgumentException if the group is full
    */
   void poll(GroupView view, long nowNs) {
+    if (shared.get(HeaderWord.ENDED) != 0 || end.hasEnded(view)) {
+      shared.set(HeaderWord.ENDED, 1);
+      phase = Phase.JOINING;
+      isExchanging = false;
+      return;
+    }
     if (phase != Phase.SEARCHING && mustYieldSlot(view)) {
       fetch.cancel();
       claimSlot(view);
@@ -186,7 +186,7 @@ final class MemberLifecycle {
       case CATCHING_UP -> catchUp(view, nowNs);
       case FINISHING -> finish(view, nowNs);
     }
-    isExchanging = !isDiverged && mayExchange(view) && !precedence.isSuperseded(view);
+    isExchanging = !health.isDiverged() && mayExchange(view) && !precedence.isSuperseded(view);
   }
 
   /** A member that waits for a consensus follows those that still train. */
@@ -194,7 +194,10 @@ final class MemberLifecycle {
     if (phase == Phase.FINISHING) {
       return !consensus.hasBegun() && isAnyPeerTraining(view);
     }
-    return phase == Phase.TRAINING && !isIdle() && !precedence.wasAbsent(view);
+    return phase == Phase.TRAINING
+        && !health.isInDoubt()
+        && !isIdle()
+        && !precedence.wasAbsent(view);
   }
 
   private static boolean isAnyPeerTraining(GroupView view) {
@@ -231,11 +234,19 @@ final class MemberLifecycle {
     if (status == ModelFetch.Status.APPLIED) {
       donorAddress = donor.identity().address();
       precedence.onCopied(donor, view, true);
+      health.onCopied();
       shared.set(HeaderWord.MEAN_TAKEN, donor.state().meanTaken());
-      beginTraining();
+      beginUnlessEnding(view);
     } else if (status == ModelFetch.Status.IDLE
+        && (donorAddress == null || !end.mustWait(view))
         && (view.isComplete(self.address()) || nowNs - joiningSinceNs >= INTRODUCTION_NS)) {
       chooseModel(view, nowNs);
+    }
+  }
+
+  private void beginUnlessEnding(GroupView view) {
+    if (!end.mustWait(view)) {
+      beginTraining();
     }
   }
 
@@ -243,6 +254,9 @@ final class MemberLifecycle {
     if (fetch.hasArrived() && !hasCopyArrived) {
       // The trainer may be absent again before it takes the copy.
       precedence.onArrived(view);
+      if (health.isDiverged()) {
+        health.onReplacementArrived();
+      }
     }
     hasCopyArrived = fetch.hasArrived();
     return fetch.poll(view, nowNs);
@@ -251,7 +265,7 @@ final class MemberLifecycle {
   private void chooseModel(GroupView view, long nowNs) {
     List<Peer> candidates = precedence.predecessors(view);
     if (candidates.isEmpty()) {
-      beginTraining();
+      beginUnlessEnding(view);
     } else {
       copyOneOf(candidates, nowNs);
     }
@@ -291,28 +305,35 @@ final class MemberLifecycle {
   }
 
   private void train(GroupView view) {
-    if (checkSnapshot != 0 && learner.mirror().hasSnapshot(checkSnapshot)) {
-      checkSnapshot = 0;
-      checkModel();
-    }
-    if (finishSnapshot == 0
-        && !isDiverged
-        && (precedence.isSuperseded(view) || precedence.wasAbsent(view))) {
+    health.poll(view);
+    if (finishSnapshot == 0 && needsCopy(view)) {
       idleAtSteps = shared.get(HeaderWord.STEPS);
       donors = new DonorChoice(random);
       phase = Phase.CATCHING_UP;
-    } else if (shared.get(HeaderWord.FINISH) != finishSeen) {
+    } else if (isAskedToFinish()) {
       finishSeen = shared.get(HeaderWord.FINISH);
       stepsAtFinish = shared.get(HeaderWord.STEPS);
       finishSnapshot = learner.mirror().beginSnapshot();
     } else if (finishSnapshot != 0 && learner.mirror().hasSnapshot(finishSnapshot)) {
       finishSnapshot = 0;
-      checkModel();
-      consensus = new Consensus(learner, fetch, random, shared.get(HeaderWord.MEAN_TAKEN));
+      health.check(view);
+      consensus = new Consensus(self, learner, fetch, random, shared.get(HeaderWord.MEAN_TAKEN));
       phase = Phase.FINISHING;
     } else if (hasStepped()) {
       phase = Phase.TRAINING;
     }
+  }
+
+  /** A consensus replaces a diverged model too, without counting the copy as a further model. */
+  private boolean needsCopy(GroupView view) {
+    if (health.isDiverged()) {
+      return phase == Phase.TRAINING && !isAskedToFinish() && health.isReplacementDue(view);
+    }
+    return precedence.isSuperseded(view) || precedence.wasAbsent(view);
+  }
+
+  private boolean isAskedToFinish() {
+    return shared.get(HeaderWord.FINISH) != finishSeen;
   }
 
   /** Copies a model once the trainer is back; before that, the copy would only grow old. */
@@ -321,8 +342,11 @@ final class MemberLifecycle {
     if (status == ModelFetch.Status.RUNNING) {
       return;
     }
-    List<Peer> ahead = precedence.ahead(view);
-    if (status == ModelFetch.Status.APPLIED) {
+    List<Peer> ahead = donorsToCatchUpWith(view);
+    if (status == ModelFetch.Status.APPLIED && health.isDiverged()) {
+      precedence.onReplaced(donor, view);
+      health.onCopied();
+    } else if (status == ModelFetch.Status.APPLIED) {
       if (precedence.isOfOtherCheckpoint(donor)) {
         LOG.warn(
             "Member {} of group {} has replaced its model, which {} steps had trained, with the"
@@ -340,9 +364,16 @@ final class MemberLifecycle {
     if (status == ModelFetch.Status.APPLIED || ahead.isEmpty()) {
       idleAtSteps = -1;
       beginTraining();
-    } else if (!isIdle() || shared.get(HeaderWord.FINISH) != finishSeen) {
+    } else if (!isIdle() || isAskedToFinish()) {
       copyOneOf(ahead, nowNs);
     }
+  }
+
+  private List<Peer> donorsToCatchUpWith(GroupView view) {
+    if (health.isDiverged()) {
+      return isAskedToFinish() ? List.of() : ModelHealth.donors(view);
+    }
+    return precedence.ahead(view);
   }
 
   private boolean hasStepped() {
@@ -359,7 +390,7 @@ final class MemberLifecycle {
       phase = hasStepped() ? Phase.TRAINING : Phase.WITHDRAWN;
       return;
     }
-    boolean isSuperseded = !isDiverged && precedence.isSuperseded(view);
+    boolean isSuperseded = !health.isDiverged() && precedence.isSuperseded(view);
     GroupView comparable = isSuperseded ? view.without(precedence::supersedes) : view;
     if ((isSuperseded && consensus.mayLeave(comparable))
         || (consensus.hasLostMean() && isAnyPeerTraining(view))) {
@@ -372,16 +403,17 @@ final class MemberLifecycle {
       LOG.warn("The others finished while the node of member {} restarted", self.address());
       beginTraining();
       phase = Phase.WITHDRAWN;
+      shared.set(HeaderWord.CONSENSUS_SAVER, 0);
       shared.set(HeaderWord.CONSENSUS_SIZE, 0);
       shared.set(HeaderWord.FINISHED, finishSeen);
       return;
     }
-    Optional<Mean> mean = consensus.poll(comparable, isDiverged, nowNs);
+    Optional<Mean> mean = consensus.poll(comparable, health.isDiverged(), nowNs);
     if (mean.isPresent()) {
-      shared.set(HeaderWord.MEAN_TAKEN, mean.get().id());
-      consensus.source().ifPresent(peer -> precedence.onCopied(peer, view, false));
-      // The mean may have replaced a diverged model.
-      isDiverged = isDiverged && !learner.isSane();
+      end.onConsensus(mean.get(), consensus.isFirst(view), stepsAtFinish, view);
+      if (mean.get().size() > 0) {
+        consensus.source().ifPresent(peer -> onMeanCopied(peer, view));
+      }
       // A trainer that timed out and asked again is served by the same consensus.
       finishSeen = shared.get(HeaderWord.FINISH);
       beginTraining();
@@ -389,6 +421,16 @@ final class MemberLifecycle {
       idleAtSteps = stepsAtFinish;
       shared.set(HeaderWord.CONSENSUS_SIZE, mean.get().size());
       shared.set(HeaderWord.FINISHED, finishSeen);
+    }
+  }
+
+  private void onMeanCopied(Peer source, GroupView view) {
+    if (health.isDiverged()) {
+      shared.add(HeaderWord.RESETS, 1);
+      precedence.onReplaced(source, view);
+      health.onCopied();
+    } else {
+      precedence.onCopied(source, view, false);
     }
   }
 
@@ -407,7 +449,7 @@ final class MemberLifecycle {
     hasCopyArrived = false;
     consensus = null;
     learner.mirror().forget();
-    checkSnapshot = 0;
+    health.forget();
     phase = Phase.TRAINING;
   }
 

@@ -19,6 +19,8 @@ public interface MemberReport {
 
   boolean isPaused();
 
+  TrainerReport trainer();
+
   /** Returns the addresses of the members that the sender hears. */
   List<String> peers();
 }

@@ -6,7 +6,8 @@ package dev.starling.group;
  * @param slot −1 while searching
  * @param incarnation the random tag of this claim of the slot
  * @param isExchanging whether the member answers requests for an exchange
- * @param stepsBefore the group's mean progress when the member joined
+ * @param isResting whether the member has made no step since its last consensus
+ * @param stepsBefore the members' mean step count when the member joined
  * @param checkpointAge the age of the checkpoint from which the model descends; 0 for none
  * @param mean the consensus that this member holds, and offers to the others
  * @param meanTaken the id of the last consensus that this member has taken
@@ -17,7 +18,9 @@ public record MemberState(
     int incarnation,
     boolean isDiverged,
     boolean isExchanging,
+    boolean isResting,
     long stepsBefore,
+    ProgressOffset progressOffset,
     long checkpointAge,
     ModelRequest request,
     Mean mean,

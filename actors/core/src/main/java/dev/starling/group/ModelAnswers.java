@@ -54,7 +54,7 @@ final class ModelAnswers {
     waiting &= peers.occupied();
     for (long rest = peers.occupied() & ~answering; rest != 0; rest &= rest - 1) {
       int slot = Long.numberOfTrailingZeros(rest);
-      answer(slot, peers.at(slot));
+      answer(slot, peers.at(slot), peers.view());
     }
     int frames = 0;
     for (long rest = answering; rest != 0; rest &= rest - 1) {
@@ -63,7 +63,7 @@ final class ModelAnswers {
     return frames;
   }
 
-  private void answer(int slot, Peer peer) {
+  private void answer(int slot, Peer peer, GroupView view) {
     ModelRequest request = peer.state().request();
     long bit = 1L << slot;
     if (request.donor() != self || !lifecycle.holds(request) || lifecycle.isSupersededBy(peer)) {
@@ -80,7 +80,7 @@ final class ModelAnswers {
         && learner.mirror().hasSnapshot(snapshots[slot])
         && port.maxPayloadBytes(slot) != ExchangeHost.NOT_CONNECTED) {
       waiting &= ~bit;
-      if (lifecycle.checkModel()) {
+      if (lifecycle.checkModel(view)) {
         learner.beginAnswer(request.number());
         port.begin(slot);
         answering |= bit;

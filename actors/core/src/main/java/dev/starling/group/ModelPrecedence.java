@@ -3,6 +3,7 @@ package dev.starling.group;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.collections.LongHashSet;
 
 /**
@@ -18,6 +19,7 @@ final class ModelPrecedence {
   private final MemberIdentity self;
   private final SharedModel shared;
   private final PeerSpeeds speeds;
+  private final GroupProgress progress;
 
   /**
    * The ids of the peers whose models were not far ahead when this member last caught up or met
@@ -25,7 +27,9 @@ final class ModelPrecedence {
    */
   private final LongHashSet met = new LongHashSet();
 
-  ModelPrecedence(MemberIdentity self, SharedModel shared, PeerSpeeds speeds) {
+  ModelPrecedence(
+      MemberIdentity self, SharedModel shared, PeerSpeeds speeds, GroupProgress progress) {
+    this.progress = progress;
     this.self = self;
     this.shared = shared;
     this.speeds = speeds;
@@ -103,17 +107,39 @@ final class ModelPrecedence {
   void onCopied(Peer donor, GroupView view, boolean isNew) {
     long checkpointAge = donor.state().checkpointAge();
     if (isNew || isOfOtherCheckpoint(donor)) {
-      double progress =
-          view.members().stream()
-              .filter(peer -> peer.state().checkpointAge() == checkpointAge)
-              .mapToLong(Peer::progress)
-              .average()
-              .orElse((double) donor.progress());
+      double mean = trainersOf(donor, view).mapToLong(Peer::progress).average().orElseThrow();
       long steps = shared.get(HeaderWord.STEPS);
-      shared.set(HeaderWord.STEPS_BEFORE, Math.max(0, Math.round(progress) - steps));
+      shared.set(HeaderWord.STEPS_BEFORE, Math.max(0, Math.round(mean) - steps));
+      takeProgress(donor, view);
+      shared.setDouble(HeaderWord.RECENT_CHANGE, donor.heartbeat().trainer().recentChange());
     }
     shared.add(HeaderWord.INHERITED_AGE, Math.max(0, leadOf(donor)));
     shared.set(HeaderWord.CHECKPOINT_AGE, checkpointAge);
+  }
+
+  /** Takes the age and the progress of the model that has replaced a diverged one. */
+  void onReplaced(Peer donor, GroupView view) {
+    onCopied(donor, view, false);
+    shared.add(HeaderWord.INHERITED_AGE, leadOf(donor));
+    takeProgress(donor, view);
+  }
+
+  private void takeProgress(Peer donor, GroupView view) {
+    progress.continueFrom(
+        trainersOf(donor, view)
+            .mapToDouble(peer -> peer.heartbeat().trainer().progress())
+            .max()
+            .orElseThrow());
+  }
+
+  /** Returns the healthy members of the donor's checkpoint, or the donor if all have gone. */
+  private static Stream<Peer> trainersOf(Peer donor, GroupView view) {
+    List<Peer> trainers =
+        view.members().stream()
+            .filter(peer -> peer.state().checkpointAge() == donor.state().checkpointAge())
+            .filter(peer -> !peer.state().isDiverged())
+            .toList();
+    return trainers.isEmpty() ? Stream.of(donor) : trainers.stream();
   }
 
   boolean isOfOtherCheckpoint(Peer peer) {

@@ -38,7 +38,7 @@ public record Peer(MemberReport heartbeat, int silentTicks) {
     return silentTicks >= OVERDUE_TICKS;
   }
 
-  /** Returns the peer's steps, counted from the group's progress when it joined. */
+  /** Returns the peer's steps, counted from the members' mean when it joined. */
   public long progress() {
     return state().stepsBefore() + heartbeat.steps();
   }

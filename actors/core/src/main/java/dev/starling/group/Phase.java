@@ -8,7 +8,7 @@ public enum Phase {
   JOINING,
   /** The member exchanges with its peers. */
   TRAINING,
-  /** The peers have trained far without this member, which copies a model when it steps again. */
+  /** The model is far behind or has diverged, and the member copies one when it steps again. */
   CATCHING_UP,
   /** The trainer waits for the final consensus. */
   FINISHING,

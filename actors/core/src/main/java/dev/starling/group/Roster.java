@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The membership list of one member: a heartbeat failure detector, and the addresses that may hold
@@ -38,6 +39,7 @@ public final class Roster {
   private Set<String> awaited;
 
   private int ticks;
+  private long finalMean;
 
   public Roster(MemberIdentity self, HeartbeatPort port) {
     this.self = self;
@@ -90,8 +92,7 @@ public final class Roster {
 
   /** Forgets whoever was at {@code address}. */
   public void onLeft(String address) {
-    peers.values().removeIf(peer -> peer.identity().address().equals(address));
-    heard = Set.copyOf(peerAddresses());
+    remove(peer -> peer.identity().address().equals(address));
     contacts.remove(address);
     if (awaited != null) {
       awaited.remove(address);
@@ -102,8 +103,7 @@ public final class Roster {
   public void onTick() {
     ticks = Math.min(SEARCH_TICKS, ticks + 1);
     peers.replaceAll((id, peer) -> new Peer(peer.heartbeat(), peer.silentTicks() + 1));
-    peers.values().removeIf(peer -> peer.silentTicks() >= LOST_TICKS);
-    heard = Set.copyOf(peerAddresses());
+    remove(peer -> peer.silentTicks() >= LOST_TICKS);
     contacts.replaceAll((address, left) -> left - 1);
     contacts.values().removeIf(left -> left <= 0);
     broadcast();
@@ -115,8 +115,9 @@ public final class Roster {
     port.sendHeartbeat(contacts.keySet(), false);
   }
 
-  /** Tells everyone who gets heartbeats that this member leaves. */
+  /** Tells everyone who gets heartbeats that this member leaves, and in which state. */
   public void leave() {
+    port.sendHeartbeat(peerAddresses(), true);
     peerAddresses().forEach(port::sendLeave);
     contacts.keySet().forEach(port::sendLeave);
   }
@@ -133,7 +134,17 @@ public final class Roster {
 
   public GroupView view() {
     boolean isSearchOver = awaited != null && (awaited.isEmpty() || ticks >= SEARCH_TICKS);
-    return new GroupView(List.copyOf(peers.values()), isSearchOver);
+    return new GroupView(List.copyOf(peers.values()), isSearchOver, finalMean);
+  }
+
+  private void remove(Predicate<Peer> isGone) {
+    for (Peer peer : peers.values()) {
+      if (isGone.test(peer) && peer.state().isResting()) {
+        finalMean = peer.state().meanTaken();
+      }
+    }
+    peers.values().removeIf(isGone);
+    heard = Set.copyOf(peerAddresses());
   }
 
   private void contact(Collection<String> addresses) {

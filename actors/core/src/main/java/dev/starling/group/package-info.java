@@ -14,6 +14,9 @@
  *     MemberExchange    the paired exchange, at the ExchangeRate and within the ProcessorBudget
  *     PeerSpeeds        who is how much faster, for equal weights and for catching up
  *     ModelPrecedence   whose model must be copied rather than averaged
+ *     ModelHealth       whether the own model has diverged, and when it is replaced
+ *     GroupProgress     the training that is in the model
+ *     GroupEnd          who saves, and whether a restarted member is too late
  *     ModelAge          how advanced the model is
  *     MemberGauges      what the trainer reads about its group
  * </pre>

@@ -126,6 +126,11 @@ public final class Kernels {
     }
   }
 
+  /** x·x. */
+  public static double squaredNorm(ParameterView x) {
+    return openblas.cblas_sdot(x.length(), x.cursor(), 1, x.cursor(), 1);
+  }
+
   /** Euclidean norm. */
   public static double norm(ParameterVector x) {
     return openblas.cblas_snrm2(x.length(), x.cursorAt(0, x.length()), 1);

@@ -83,16 +83,30 @@ class PeerSpeedsTest {
     for (int i = 0; i < count; i++) {
       ownSteps += own;
       peerSteps += other;
-      GroupView view = new GroupView(List.of(peer()), true);
+      GroupView view = new GroupView(List.of(peer()), true, 0);
       speeds.update(new PeerTable(view, peer -> false), BOTH, 0, ownSteps);
     }
   }
 
   private Peer peer() {
     MemberState state =
-        new MemberState(Phase.TRAINING, 1, 1, false, true, 0, 0, ModelRequest.NONE, Mean.NONE, 0);
+        new MemberState(
+            Phase.TRAINING,
+            1,
+            1,
+            false,
+            true,
+            false,
+            0,
+            ProgressOffset.NONE,
+            0,
+            ModelRequest.NONE,
+            Mean.NONE,
+            0);
     Identity identity = new Identity(7, 0, 1, "test", "peer");
-    return new Peer(new Report(identity, state, peerSteps, peerSteps, false, List.of()), 0);
+    TrainerReport trainer = new TrainerReport(0, 0, 0, List.of());
+    return new Peer(
+        new Report(identity, state, peerSteps, peerSteps, false, trainer, List.of()), 0);
   }
 
   private record Identity(long id, long startedMs, long nodeStarts, String group, String address)
@@ -104,6 +118,7 @@ class PeerSpeedsTest {
       long steps,
       long modelAge,
       boolean isPaused,
+      TrainerReport trainer,
       List<String> peers)
       implements MemberReport {}
 }

@@ -19,6 +19,7 @@ import dev.starling.group.HeartbeatPort;
 import dev.starling.group.Peer;
 import dev.starling.group.PeerTable;
 import dev.starling.group.Roster;
+import dev.starling.group.TrainerReport;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
@@ -266,6 +267,7 @@ final class GroupProtocol implements HeartbeatPort {
             shared.get(HeaderWord.STEPS),
             shared.modelAge(),
             shared.isPaused(),
+            TrainerReport.of(shared),
             (double) totals.get(LaneCounter.LEARNER_NS) / NS_PER_SECOND,
             shared.getDouble(HeaderWord.LOSS),
             shared.getDouble(HeaderWord.STALENESS_STEPS),

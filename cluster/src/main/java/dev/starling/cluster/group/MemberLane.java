@@ -1,5 +1,6 @@
 package dev.starling.cluster.group;
 
+import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.SendStream;
@@ -149,6 +150,9 @@ final class MemberLane implements Agent {
     }
     if (!joined.isDone() && member.hasJoined()) {
       joined.complete(member.donor());
+    } else if (!joined.isDone() && member.hasMissedEnd()) {
+      String problem = "group %s has finished while this member restarted".formatted(self.group());
+      joined.completeExceptionally(new NodeException(problem, null));
     }
     return frames;
   }

@@ -22,6 +22,8 @@ import dev.starling.gossiprate.ControlSettings;
 import dev.starling.group.Mean;
 import dev.starling.group.MemberState;
 import dev.starling.group.ModelRequest;
+import dev.starling.group.ProgressOffset;
+import dev.starling.group.TrainerReport;
 import dev.starling.kryo.KryoRegistrations;
 import dev.starling.kryo.Registry;
 import dev.starling.learning.settings.DivergenceSettings;
@@ -151,7 +153,10 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(606, GroupMessage.Secret.class)
         .record(607, GroupMessage.Leave.class)
         .record(608, GroupMessage.GetLayout.class)
-        .record(609, GroupMessage.Layout.class);
+        .record(609, GroupMessage.Layout.class)
+        .record(610, ProgressOffset.class)
+        .record(611, TrainerReport.class)
+        .record(612, TrainerReport.Metric.class);
   }
 
   private static void registerLearners(Registry registry) {

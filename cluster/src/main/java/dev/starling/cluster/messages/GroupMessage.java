@@ -7,6 +7,7 @@ import dev.starling.group.MemberIdentity;
 import dev.starling.group.MemberReport;
 import dev.starling.group.MemberState;
 import dev.starling.group.Peer;
+import dev.starling.group.TrainerReport;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.NodeLink;
 import java.util.List;
@@ -53,6 +54,11 @@ public interface GroupMessage extends ControlMessage {
     public boolean isPaused() {
       return statistics.isPaused();
     }
+
+    @Override
+    public TrainerReport trainer() {
+      return statistics.trainer();
+    }
   }
 
   /** Says that the node at {@code address} is not, or no longer, in the receiver's group. */
@@ -94,6 +100,7 @@ public interface GroupMessage extends ControlMessage {
       long steps,
       long modelAge,
       boolean isPaused,
+      TrainerReport trainer,
       double seconds,
       double loss,
       double staleness,

@@ -38,6 +38,9 @@ import org.slf4j.LoggerFactory;
  * evaluation may swap other weights in. If the member's threads fail, the error is logged and
  * training goes on alone. Not thread-safe.
  *
+ * <p>If the parameters diverge or jump, they are not sent, and {@link #beforeStep} soon replaces
+ * them with a healthy member's. The optimizer's state is then still that of the diverged model.
+ *
  * <p>A member holds one copy of the parameters and two queues, off the heap, and a buffer for each
  * request that it is answering. With one request, that is about 1.8 times the parameters' memory
  * from 34 million parameters on, and up to about 100 MB beside the copy for a smaller model. {@link
@@ -141,7 +144,8 @@ public final class GroupMember implements AutoCloseable {
 
   /**
    * Applies the moves that have arrived to the parameters. Call between the gradient and the
-   * update. Waits only under {@link GroupOptions#maxLead}.
+   * update. Waits only under {@link GroupOptions#maxLead}, and while diverged parameters are
+   * replaced.
    *
    * @throws StarlingException if the thread is interrupted while it waits
    */
@@ -162,6 +166,13 @@ public final class GroupMember implements AutoCloseable {
     shared.add(HeaderWord.STEPS, 1);
     trainer.serveOutbox();
     sample.take();
+  }
+
+  /**
+   * Declares that the parameters have just been loaded or edited on purpose, and have not jumped.
+   */
+  public void afterLoad() {
+    shared.add(HeaderWord.LOADS, 1);
   }
 
   /**
@@ -194,8 +205,8 @@ public final class GroupMember implements AutoCloseable {
     throw isAlone()
         ? StarlingException.of(node.failed().join())
         : new StarlingException(
-            "no consensus within %d ms: not all of the %d members have called finish"
-                .formatted(timeout.toMillis(), size()),
+            "no consensus within %d ms: not all of the %d members have called finish; waited for [%s]"
+                .formatted(timeout.toMillis(), size(), shared.awaited()),
             null);
   }
 
@@ -210,11 +221,19 @@ public final class GroupMember implements AutoCloseable {
   }
 
   /**
-   * Returns the mean number of steps of the live members, for learning-rate schedules. A late
-   * joiner counts from the mean at its arrival.
+   * Returns the training that is in the model, for learning-rate schedules: each step of one of n
+   * members adds 1/n. It does not jump when members come or go.
    */
   public double progress() {
     return shared.getDouble(HeaderWord.PROGRESS);
+  }
+
+  /**
+   * Whether this member is the one that should save the model: after {@link #finish}, one of those
+   * that hold the mean, and during training the oldest healthy member.
+   */
+  public boolean isSaver() {
+    return shared.isSaver();
   }
 
   public GroupStatistics statistics() {

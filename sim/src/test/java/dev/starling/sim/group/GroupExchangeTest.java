@@ -127,10 +127,11 @@ class GroupExchangeTest {
     VirtualMember diverged = members.get(1);
     diverged.parameters()[4_000] = Float.NaN;
     members.forEach(member -> fixture.train(member, STEP_NS, NO_CHANGE));
+    fixture.runUntil(() -> diverged.state().isDiverged());
     fixture.runFor(5);
 
-    assertThat(members.get(0).parameters()).isEqualTo(new float[LENGTH]);
-    assertThat(diverged.state().isDiverged()).isTrue();
+    assertThat(members)
+        .allSatisfy(member -> assertThat(member.parameters()).isEqualTo(new float[LENGTH]));
 
     Arrays.fill(diverged.parameters(), 2);
     fixture.runFor(10);

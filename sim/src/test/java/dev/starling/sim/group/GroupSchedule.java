@@ -44,7 +44,9 @@ record GroupSchedule(
     SPLIT,
     ONE_WAY_SPLIT,
     DELAY,
-    LOSS
+    LOSS,
+    /** One weight becomes huge, but stays below the bound of a diverged model. */
+    JUMP
   }
 
   /**
@@ -108,8 +110,22 @@ record GroupSchedule(
         faults);
   }
 
+  /** May add a jump, and a crash whose restart comes near the end, which other draws seldom hit. */
+  GroupSchedule withRareFaults() {
+    RandomStream random = RandomStream.named(seed, "rare faults", 0);
+    List<Fault> all = new ArrayList<>(faults);
+    if (random.nextInt(2) == 0) {
+      all.add(fault(Kind.JUMP, finishesNs, random));
+    }
+    if (random.nextInt(3) == 0) {
+      long crashNs = finishesNs.get(finishesNs.size() - 1) - between(0, 6, random);
+      all.add(new Fault(Kind.CRASH, crashNs, between(4, 7, random), random.nextInt(MACHINES), 0));
+    }
+    return new GroupSchedule(seed, founders, settings, link, finishesNs, all);
+  }
+
   private static Kind anyKind(RandomStream random) {
-    return Kind.values()[random.nextInt(Kind.values().length)];
+    return Kind.values()[random.nextInt(Kind.JUMP.ordinal())];
   }
 
   private static Fault during(Fault other, Kind kind, RandomStream random) {

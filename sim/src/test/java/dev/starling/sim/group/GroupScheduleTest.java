@@ -48,7 +48,7 @@ class GroupScheduleTest {
   /** In this schedule, a member once took the age of a checkpoint whose model it had not copied. */
   @Test
   void shouldKeepItsPromisesWhenTwoCheckpointsArriveDuringAConsensus() {
-    check(1_295);
+    check(GroupSchedule.of(1_295));
   }
 
   private static void checkSchedules(int schedules) {
@@ -59,11 +59,15 @@ class GroupScheduleTest {
     int pairs = 0;
     int newcomers = 0;
     int catchUps = 0;
+    int lateRestarts = 0;
+    int jumps = 0;
     for (long seed = 1; seed <= schedules; seed++) {
       ScheduleRun.Outcome outcome = check(seed);
       pairs += outcome.pairs();
       newcomers += outcome.newcomers();
       catchUps += outcome.catchUps();
+      lateRestarts += outcome.lateRestarts();
+      jumps += outcome.jumps();
       if (seed % REPEATED == 0) {
         assertThat(check(seed)).as("the repetition of schedule %d", seed).isEqualTo(outcome);
       }
@@ -72,10 +76,16 @@ class GroupScheduleTest {
     assertThat(pairs).isGreaterThan(schedules);
     assertThat(newcomers).isGreaterThan(schedules / 5);
     assertThat(catchUps).isGreaterThan(schedules / 5);
+    assertThat(lateRestarts).isGreaterThan(schedules / 50);
+    assertThat(jumps).isGreaterThan(schedules / 10);
   }
 
   private static ScheduleRun.Outcome check(long seed) {
-    GroupSchedule schedule = GroupSchedule.of(seed);
+    return check(GroupSchedule.of(seed).withRareFaults());
+  }
+
+  private static ScheduleRun.Outcome check(GroupSchedule schedule) {
+    long seed = schedule.seed();
     try {
       return ScheduleRun.check(schedule);
     } catch (RuntimeException | AssertionError fault) {

@@ -20,7 +20,7 @@ final class ScheduleRun {
   private static final long END_NS = 90 * SECOND;
 
   /** Time in which members that can reach each other do so: a search, and a failed fetch. */
-  private static final long SETTLE_NS = 8 * SECOND;
+  static final long SETTLE_NS = 8 * SECOND;
 
   /** How much older than the last step before its start a newcomer's model may be. */
   private static final long SETBACK_NS = 4 * SECOND;
@@ -42,15 +42,23 @@ final class ScheduleRun {
   private int pairs;
   private int newcomers;
 
+  private enum Start {
+    FOUNDER,
+    NEWCOMER,
+    RESTART
+  }
+
   /**
    * What a run has checked.
    *
    * @param pairs pairs of members that had to end with the same model
    * @param newcomers joins that had to bring an advanced model
    * @param catchUps evaluations after which a member had to copy a model
+   * @param lateRestarts restarted members that came after the end
+   * @param jumps jumps that had to stay with their member
    * @param hash of all results of finish, with their times
    */
-  record Outcome(int pairs, int newcomers, int catchUps, int hash) {}
+  record Outcome(int pairs, int newcomers, int catchUps, int lateRestarts, int jumps, int hash) {}
 
   private ScheduleRun(GroupSchedule schedule, VirtualGroup group) {
     this.schedule = schedule;
@@ -66,7 +74,7 @@ final class ScheduleRun {
 
   private Outcome run() {
     for (int i = 0; i < schedule.founders(); i++) {
-      startAfter(between(0, 1, random), false);
+      startAfter(between(0, 1, random), Start.FOUNDER);
     }
     schedule.faults().forEach(fault -> group.after(fault.startNs(), () -> inject(fault)));
     long lastNs = schedule.faults().stream().mapToLong(Fault::endNs).max().orElseThrow();
@@ -80,10 +88,14 @@ final class ScheduleRun {
       checkJoin(trainer);
       trainer.finishes.forEach(finish -> checkFinish(trainer, finish));
     }
+    RecoveryProperties recovery = new RecoveryProperties(schedule, trainers, contacts);
+    recovery.check();
     return new Outcome(
         pairs,
         newcomers,
         trainers.stream().mapToInt(each -> each.catchUps).sum(),
+        recovery.lateRestarts(),
+        recovery.guardedJumps(),
         trainers.stream().map(each -> each.finishes).toList().toString().hashCode());
   }
 
@@ -100,7 +112,7 @@ final class ScheduleRun {
     return trainers.stream().filter(trainer -> !trainer.member.isGone()).toList();
   }
 
-  private void startAfter(long delayNs, boolean isLate) {
+  private void startAfter(long delayNs, Start kind) {
     pendingStarts++;
     group.after(
         delayNs,
@@ -109,14 +121,14 @@ final class ScheduleRun {
           IntStream.range(0, GroupSchedule.MACHINES)
               .filter(machine -> live().stream().noneMatch(each -> each.machine == machine))
               .findFirst()
-              .ifPresent(machine -> start(machine, isLate));
+              .ifPresent(machine -> start(machine, kind));
         });
   }
 
-  private void start(int machine, boolean isLate) {
+  private void start(int machine, Start kind) {
     List<ScriptedTrainer> live = live();
     ScriptedTrainer contact =
-        isLate && !live.isEmpty() && random.nextInt(2) == 0
+        kind != Start.FOUNDER && !live.isEmpty() && random.nextInt(2) == 0
             ? live.get(random.nextInt(live.size()))
             : null;
     VirtualMember.Options options =
@@ -127,7 +139,8 @@ final class ScheduleRun {
             random.nextInt(4_000),
             random.nextInt(5) == 0 ? CHECKPOINTS[random.nextInt(CHECKPOINTS.length)] : 0);
     RandomStream own = RandomStream.named(schedule.seed(), "trainer", trainers.size());
-    ScriptedTrainer trainer = new ScriptedTrainer(group, schedule, options, own);
+    ScriptedTrainer trainer =
+        new ScriptedTrainer(group, schedule, options, kind == Start.RESTART, own);
     trainers.add(trainer);
     if (contact != null) {
       contacts.put(trainer, contact);
@@ -144,14 +157,15 @@ final class ScheduleRun {
       case CRASH -> {
         victim.crash();
         if (fault.degree() < 0.5) {
-          startAfter(fault.durationNs(), true);
+          startAfter(fault.durationNs(), Start.RESTART);
         }
       }
       case RESTART -> victim.restartNode(fault.durationNs());
-      case NEWCOMER -> startAfter(0, true);
+      case NEWCOMER -> startAfter(0, Start.NEWCOMER);
       case IDLE -> victim.idleUntil(fault.endNs(), false);
       case PAUSE -> victim.idleUntil(fault.endNs(), true);
       case DIVERGE -> victim.divergeSoon();
+      case JUMP -> victim.jumpSoon();
       case GIVE_UP -> victim.giveUpAfter((long) (fault.degree() * 2 * SECOND));
       case SPLIT, ONE_WAY_SPLIT, DELAY, LOSS -> {}
     }

@@ -5,6 +5,7 @@ import static dev.starling.sim.group.GroupSchedule.between;
 
 import dev.starling.group.Peer;
 import dev.starling.group.Phase;
+import dev.starling.learning.external.HeaderWord;
 import dev.starling.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,11 +34,16 @@ final class ScriptedTrainer {
    */
   private static final double MAX_SETBACK = 40 * MAX_STEP_SECONDS;
 
+  /** The index of the parameter that is 0 unless it has jumped. */
+  private static final int JUMPING = 2;
+
   private static final long JOIN_TIMEOUT_NS = 40 * SECOND;
 
   final VirtualMember member;
   final int machine;
   final long startedNs;
+  final boolean isRestarted;
+  final List<Position> positions = new ArrayList<>();
   final List<Finish> finishes = new ArrayList<>();
   final List<Level> levels = new ArrayList<>();
 
@@ -47,6 +53,14 @@ final class ScriptedTrainer {
   long joinedNs = Long.MAX_VALUE;
   long goneNs = Long.MAX_VALUE;
   long divergedNs = Long.MAX_VALUE;
+
+  long jumpedNs = Long.MAX_VALUE;
+
+  /** Whether a weight that has jumped was in a model that passed for healthy. */
+  boolean isHarmed;
+
+  /** Whether the jumped weight has outlasted the node, or the last healthy peer. */
+  boolean wasUnguarded;
 
   /** The evaluations from which the member came back in {@link Phase#CATCHING_UP}. */
   int catchUps;
@@ -68,6 +82,8 @@ final class ScriptedTrainer {
   private long timeoutNs = VirtualMember.NO_TIMEOUT;
   private boolean isDiverged;
   private boolean divergesNext;
+  private boolean jumpsSoon;
+  private long pushesAtLastStep;
 
   /**
    * One call of finish that has returned.
@@ -75,7 +91,21 @@ final class ScriptedTrainer {
    * @param mean the id of the consensus; 0 if there was none
    * @param model a hash of the parameters' bits
    */
-  record Finish(long startNs, long endNs, int size, long mean, int model, boolean isDiverged) {}
+  record Finish(
+      long startNs,
+      long endNs,
+      int size,
+      long mean,
+      int model,
+      boolean isDiverged,
+      boolean saves) {}
+
+  /**
+   * The progress that a healthy member saw after its join or a step.
+   *
+   * @param checkpointAge tells from which checkpoint the model descended
+   */
+  record Position(long timeNs, double progress, long checkpointAge, long resets) {}
 
   /** The level after the join, a step or a consensus. */
   record Level(long timeNs, float value, boolean isOfStep) {}
@@ -84,7 +114,9 @@ final class ScriptedTrainer {
       VirtualGroup group,
       GroupSchedule schedule,
       VirtualMember.Options options,
+      boolean isRestarted,
       RandomStream random) {
+    this.isRestarted = isRestarted;
     this.group = group;
     this.schedule = schedule;
     this.random = random;
@@ -95,6 +127,9 @@ final class ScriptedTrainer {
     highestLevel = parameters[0];
     parameters[LENGTH - 1] = (float) random.nextGaussian();
     member = group.start(options, parameters);
+    if (isRestarted) {
+      member.markRestarted();
+    }
     member.join(JOIN_TIMEOUT_NS, this::onJoined);
   }
 
@@ -121,6 +156,21 @@ final class ScriptedTrainer {
     parameters[0] += (float) stepNs / SECOND;
     parameters[LENGTH - 1] += (float) random.nextGaussian();
     observe(true);
+    long pushes = member.shared().get(HeaderWord.PUSHES_SENT);
+    // The node must know the weights from before the jump, and how they usually change.
+    if (jumpsSoon
+        && !isDiverged
+        && pushes > pushesAtLastStep
+        && member.shared().getDouble(HeaderWord.RECENT_CHANGE) > 0
+        && isUntroubled(group.nowNs() - 2 * SECOND, group.nowNs())) {
+      jumpsSoon = false;
+      isDiverged = true;
+      highestLevel = 0;
+      jumpedNs = group.nowNs();
+      divergedNs = Math.min(divergedNs, jumpedNs);
+      parameters[JUMPING] = -SWAPPED;
+    }
+    pushesAtLastStep = pushes;
   }
 
   private void next() {
@@ -176,7 +226,14 @@ final class ScriptedTrainer {
     observe(false);
     long mean = size > 0 ? member.state().meanTaken() : 0;
     finishes.add(
-        new Finish(startNs, group.nowNs(), size, mean, Arrays.hashCode(parameters), isDiverged));
+        new Finish(
+            startNs,
+            group.nowNs(),
+            size,
+            mean,
+            Arrays.hashCode(parameters),
+            isDiverged,
+            size > 0 && member.isSaver()));
     long delayNs = random.nextInt(2) == 0 ? 0 : between(0, 3, random);
     if (size == VirtualMember.TIMED_OUT) {
       troubles.add(new long[] {startNs, group.nowNs() + delayNs + stepNs});
@@ -202,11 +259,15 @@ final class ScriptedTrainer {
   /** Records the level, and checks that nothing unsound has come from a peer. */
   private void observe(boolean isOfStep) {
     boolean isSound = true;
-    for (float value : parameters) {
-      isSound &= Math.abs(value) < -SWAPPED / 64;
+    for (int i = 0; i < LENGTH; i++) {
+      isSound &= Math.abs(parameters[i]) < (i == JUMPING ? Float.MAX_VALUE : -SWAPPED / 64);
     }
+    boolean hasJumped = parameters[JUMPING] != 0;
+    // A node that keeps jumped weights begins to learn their usual change anew.
+    wasUnguarded |= hasJumped && member.shared().getDouble(HeaderWord.RECENT_CHANGE) == 0;
     // A peer's model may have replaced the diverged one.
-    isDiverged &= !isSound;
+    isDiverged &= !isSound || hasJumped;
+    isHarmed |= hasJumped && !isDiverged;
     if (isDiverged) {
       highestLevel = 0;
       return;
@@ -221,6 +282,12 @@ final class ScriptedTrainer {
     }
     highestLevel = Math.max(highestLevel, parameters[0]);
     levels.add(new Level(group.nowNs(), parameters[0], isOfStep));
+    positions.add(
+        new Position(
+            group.nowNs(),
+            member.progress(),
+            member.shared().get(HeaderWord.CHECKPOINT_AGE),
+            member.shared().get(HeaderWord.RESETS)));
   }
 
   private void leave() {
@@ -236,6 +303,7 @@ final class ScriptedTrainer {
 
   void restartNode(long downNs) {
     if (member.hasNode()) {
+      wasUnguarded |= parameters[JUMPING] != 0;
       member.killNode();
       troubles.add(new long[] {group.nowNs(), group.nowNs() + downNs});
       member.compute(downNs, member::startNode);
@@ -251,6 +319,10 @@ final class ScriptedTrainer {
     divergesNext = true;
   }
 
+  void jumpSoon() {
+    jumpsSoon = true;
+  }
+
   void giveUpAfter(long nextTimeoutNs) {
     timeoutNs = nextTimeoutNs;
   }
@@ -259,8 +331,15 @@ final class ScriptedTrainer {
    * Whether the member had joined by the first time, and did not fail or give up until the second.
    */
   boolean isUntroubled(long fromNs, long toNs) {
-    return joinedNs <= fromNs
-        && troubles.stream().noneMatch(time -> time[0] <= toNs && time[1] >= fromNs);
+    return joinedNs <= fromNs && isSpared(fromNs, toNs);
+  }
+
+  boolean isSpared(long fromNs, long toNs) {
+    return troubles.stream().noneMatch(time -> time[0] <= toNs && time[1] >= fromNs);
+  }
+
+  boolean hasEndedWith(long mean) {
+    return hasTaken(mean) && member.shared().isResting() && member.state().meanTaken() == mean;
   }
 
   boolean hasTaken(long mean) {

@@ -16,7 +16,7 @@ public enum HeaderWord {
   MEMBER_ID(3),
   /** Epoch time at which the member's first node started. */
   STARTED_MS(4),
-  /** The group's mean progress when the member joined, in steps. */
+  /** The members' mean step count when the member joined. */
   STEPS_BEFORE(5),
   /** The {@link #RESUMED_AGE} of the member, this or another, from whose start θ descends. */
   CHECKPOINT_AGE(6),
@@ -46,6 +46,8 @@ public enum HeaderWord {
   RESUMED_PROGRESS(21),
   /** Trainer: the steps that had trained θ before this member started; set before it is loaded. */
   RESUMED_AGE(22),
+  /** Trainer: incremented when it has changed θ on purpose; negative if no change is a jump. */
+  LOADS(23),
 
   /** Rises while the node runs. */
   HEARTBEAT(24),
@@ -55,7 +57,7 @@ public enum HeaderWord {
   FINISHED(26),
   /** The rank in the upper 32 bits, and the number of live members in the lower 32. */
   RANK_SIZE(27),
-  /** Mean progress of the live members in steps, a float64. */
+  /** The training that is in the model, in steps per member, a float64. */
   PROGRESS(28),
   /** Number of models that the last consensus averaged. */
   CONSENSUS_SIZE(29),
@@ -86,7 +88,29 @@ public enum HeaderWord {
   /** The id of the last consensus that θ has taken. */
   MEAN_TAKEN(44),
   /** 1 while the node needs the whole model, even from a trainer that makes no steps. */
-  SNAPSHOT_WANTED(45);
+  SNAPSHOT_WANTED(45),
+
+  /** Trainer: 1 if its job has restarted it; set before it is loaded. */
+  RESTARTED(46),
+  /** Trainer: a hash of its first gradient; 0 if unknown. */
+  FINGERPRINT(47),
+
+  /** 1 if the group has ended before this restarted member could join. */
+  ENDED(48),
+  /** 1 while this member is the one that should save checkpoints. */
+  SAVER(49),
+  /** 1 if this member is the one that should save the last consensus. */
+  CONSENSUS_SAVER(50),
+  /** Incremented when a healthy model replaces a diverged θ. */
+  RESETS(51),
+  /** The number of peers with the same {@link #FINGERPRINT}. */
+  TWINS(52),
+  /** {@link #PROGRESS} minus this member's own count of steps, a float64. */
+  PROGRESS_LEAD(53),
+  /** The recent change per step that the {@link JumpDetector} expects, a float64; 0 if unknown. */
+  RECENT_CHANGE(54),
+  /** One more than {@link #STEPS} at the last consensus; 0 before the first. */
+  RESTING_UNTIL(55);
 
   private final int index;
 

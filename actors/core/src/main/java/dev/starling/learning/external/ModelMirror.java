@@ -22,9 +22,17 @@ public final class ModelMirror implements AutoCloseable {
 
   private static final int BLOCK = SharedModel.BLOCK_LENGTH;
 
+  /** The values that are taken at a time, so that their comparison stays in the cache. */
+  private static final int CHUNK = 16 * BLOCK;
+
   private final SharedModel shared;
   private final DivergenceGuard guard;
   private final ParameterVector theta;
+  private final JumpDetector jumps;
+
+  /** A chunk of the copy as it was before a read, and then its change. */
+  private final ParameterVector earlier;
+
   private final int length;
   private final QueueWriter inbox;
   private final QueueWriter outbox;
@@ -54,6 +62,9 @@ public final class ModelMirror implements AutoCloseable {
 
   private int storeOffset;
 
+  /** The trainer's steps when the store in progress began; {@link #UNREAD} if there is none. */
+  private long storeSteps;
+
   ModelMirror(SharedModel shared, DivergenceGuard guard) {
     this.shared = shared;
     this.guard = guard;
@@ -61,6 +72,8 @@ public final class ModelMirror implements AutoCloseable {
     readSteps = new long[shared.shape().blocks()];
     readEnd = new long[readSteps.length];
     theta = ParameterVector.allocate(readSteps.length * BLOCK);
+    jumps = new JumpDetector(shared);
+    earlier = ParameterVector.allocate(Math.min(CHUNK, length));
     inbox = writerOf(shared.inbox(), HeaderWord.INBOX_POSTED, HeaderWord.INBOX_DONE);
     outbox = writerOf(shared.outbox(), HeaderWord.OUTBOX_POSTED, HeaderWord.OUTBOX_DONE);
     cancelReads();
@@ -74,6 +87,11 @@ public final class ModelMirror implements AutoCloseable {
   /** Returns the copy, padded with zeros to whole blocks. */
   public ParameterVector parameters() {
     return theta;
+  }
+
+  /** Returns the detector that examines every read. */
+  public JumpDetector jumps() {
+    return jumps;
   }
 
   /** Takes the fragments that the trainer has read. */
@@ -140,6 +158,7 @@ public final class ModelMirror implements AutoCloseable {
     }
     enqueue(offset, move, FragmentQueue.ADD);
     Kernels.axpy(1, move, theta, offset);
+    jumps.onMove(move);
     return true;
   }
 
@@ -189,6 +208,7 @@ public final class ModelMirror implements AutoCloseable {
       int count = Math.min(BLOCK, shared.shape().mixedLength() - block * BLOCK);
       Kernels.mix(theta, block * BLOCK, part.wrap(values, 0, count), weight);
     }
+    jumps.onOverwritten(block);
     isDirty = true;
     storeOffset = length;
   }
@@ -198,8 +218,14 @@ public final class ModelMirror implements AutoCloseable {
     if (isDirty) {
       isDirty = false;
       storeOffset = 0;
+      storeSteps = shared.get(HeaderWord.STEPS);
     }
-    return storeOffset == length && hasApplied(mark());
+    boolean isStored = storeOffset == length && hasApplied(mark());
+    if (isStored && storeSteps != UNREAD) {
+      jumps.onStored(storeSteps);
+      storeSteps = UNREAD;
+    }
+    return isStored;
   }
 
   /** Drops the reads and the snapshot in progress, which would overwrite the copy. */
@@ -216,11 +242,13 @@ public final class ModelMirror implements AutoCloseable {
     Arrays.fill(readSteps, UNREAD);
     isDirty = false;
     storeOffset = length;
+    storeSteps = UNREAD;
   }
 
   @Override
   public void close() {
     theta.close();
+    earlier.close();
   }
 
   private void endSnapshot() {
@@ -247,20 +275,39 @@ public final class ModelMirror implements AutoCloseable {
     FragmentQueue queue = shared.outbox();
     int from = queue.offset(record);
     int to = from + queue.count(record);
-    view.wrap(queue.values(), queue.position(record), to - from);
-    isSuspect |= !guard.isSane(view);
-    theta.copyFrom(from, view);
     long applied = Math.max(inbox.released(), queue.get(record, Field.APPLIED));
-    for (long later = applied; later < inbox.written(); later++) {
-      replay(later, from, to);
-    }
     long steps = queue.get(record, Field.STEPS);
+    for (int start = from; start < to; ) {
+      int end = Math.min(to, start - start % BLOCK + CHUNK);
+      earlier.copyFrom(0, view.wrap(theta, start, end - start));
+      view.wrap(queue.values(), queue.position(record) + start - from, end - start);
+      isSuspect |= !guard.isSane(view);
+      theta.copyFrom(start, view);
+      for (long later = applied; later < inbox.written(); later++) {
+        replay(later, start, end);
+      }
+      compare(start, end, steps);
+      start = end;
+    }
     boolean isSplit = to % BLOCK != 0 && to != length && to != shared.shape().mixedLength();
     int endBlock = isSplit ? to / BLOCK : (to + BLOCK - 1) / BLOCK;
     for (int block = from / BLOCK; block < endBlock; block++) {
       readSteps[block] = block * BLOCK < from ? splitSteps : steps;
     }
     splitSteps = steps;
+  }
+
+  /** Shows the {@link JumpDetector} how the trainer has changed the mixed values of a chunk. */
+  private void compare(int from, int to, long steps) {
+    int mixed = shared.shape().mixedLength();
+    for (int start = from; start < Math.min(to, mixed); ) {
+      int blockEnd = Math.min(mixed, start - start % BLOCK + BLOCK);
+      int count = Math.min(to, blockEnd) - start;
+      double squaredSize = Kernels.squaredNorm(part.wrap(earlier, start - from, count));
+      Kernels.axpy(-1, view.wrap(theta, start, count), earlier, start - from);
+      jumps.onRead(start / BLOCK, steps, squaredSize, Kernels.squaredNorm(part), blockEnd <= to);
+      start += count;
+    }
   }
 
   /** Applies to θ[from…to) an inbox record that the trainer had not yet applied. */

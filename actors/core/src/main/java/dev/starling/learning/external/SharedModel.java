@@ -1,5 +1,7 @@
 package dev.starling.learning.external;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -19,6 +21,9 @@ public record SharedModel(
 
   /** The unit in which the node reads θ, in values. */
   public static final int BLOCK_LENGTH = 4096;
+
+  private static final int AWAITED_OFFSET = 2048;
+  private static final int AWAITED_BYTES = 1024;
 
   /** Allocates the memory for a trainer in this JVM. */
   public static SharedModel allocate(TensorLayout layout) {
@@ -69,12 +74,35 @@ public record SharedModel(
     set(word, Double.doubleToRawLongBits(value));
   }
 
+  /** Writes the text that names the members for which a consensus waits; cuts a long one off. */
+  public void setAwaited(String members) {
+    byte[] text = Arrays.copyOf(members.getBytes(StandardCharsets.US_ASCII), AWAITED_BYTES);
+    header.putBytes(AWAITED_OFFSET, text);
+  }
+
+  /** Returns the text of {@link #setAwaited}, which a concurrent write may garble. */
+  public String awaited() {
+    return header.getStringWithoutLengthAscii(AWAITED_OFFSET, AWAITED_BYTES).trim();
+  }
+
   /** Whether the trainer may have swapped other weights into θ, which must not be sent. */
   public boolean isPaused() {
     return (get(HeaderWord.PAUSES) & 1) != 0;
   }
 
-  /** Returns the group's progress at this member's step 0, as found at the join or as resumed. */
+  /** Whether this member should save the last consensus, or after further steps a checkpoint. */
+  public boolean isSaver() {
+    return get(isResting() ? HeaderWord.CONSENSUS_SAVER : HeaderWord.SAVER) != 0;
+  }
+
+  /** Whether the trainer has made no step since its last consensus. */
+  public boolean isResting() {
+    return get(HeaderWord.RESTING_UNTIL) > get(HeaderWord.STEPS);
+  }
+
+  /**
+   * Returns the members' mean count at this member's step 0, as found at the join or as resumed.
+   */
   public long stepsBefore() {
     return Math.max(get(HeaderWord.STEPS_BEFORE), get(HeaderWord.RESUMED_PROGRESS));
   }

@@ -48,7 +48,7 @@
  * <ul>
  *   <li>0, 1, {@code MAGIC}, {@code LAYOUT} (written by the node): the bytes {@code STRGRP}, 0 and
  *       the version; the hash of the layout
- *   <li>2 to 6, 43, 44 (written by the node): the state that a restarted node needs
+ *   <li>2 to 6, 43, 44, 53 to 55 (written by the node): the state that a restarted node needs
  *   <li>8, {@code LOADED} (written by the client): 1 once the client serves the queues
  *   <li>9, {@code STEPS} (written by the client): incremented after each optimizer step, before the
  *       outbox is served
@@ -69,6 +69,8 @@
  *       a job that resumes from a checkpoint; may be set after joining
  *   <li>22, {@code RESUMED_AGE} (written by the client): set before {@code LOADED}: the steps that
  *       have trained the client's model so far, or 0 for a fresh model
+ *   <li>23, {@code LOADS} (written by the client): incremented after the weights were changed on
+ *       purpose, before the outbox is served; −1 if no change is to count as a jump
  *   <li>24, {@code HEARTBEAT} (written by the node): rises at least every 100 ms once the node has
  *       joined
  *   <li>25, {@code STEP_LIMIT} (written by the node): the client may begin a step while {@code
@@ -77,7 +79,8 @@
  *       consensus; the client serves both queues until then
  *   <li>27, {@code RANK_SIZE} (written by the node): the rank in the upper 32 bits, the number of
  *       live members in the lower
- *   <li>28, {@code PROGRESS} (written by the node): float64: mean steps of the live members
+ *   <li>28, {@code PROGRESS} (written by the node): float64: the training that is in the model, to
+ *       which each step of one of n members adds 1/n
  *   <li>29, {@code CONSENSUS_SIZE} (written by the node): models in the last consensus
  *   <li>30, 31, {@code INBOX_POSTED}, {@code OUTBOX_POSTED} (written by the node): records posted
  *       so far
@@ -87,6 +90,24 @@
  *       per step (float64); slot; starts of a node
  *   <li>45, {@code SNAPSHOT_WANTED} (written by the node): 1 while the node needs the whole model,
  *       such as for a newcomer
+ *   <li>46, {@code RESTARTED} (written by the client): set to 1 before {@code LOADED} if the
+ *       client's job has restarted it
+ *   <li>47, {@code FINGERPRINT} (written by the client): a hash of the first gradient, or 0
+ *   <li>48, {@code ENDED} (written by the node): 1 before the event {@code error} if the group has
+ *       finished without the restarted client, which must neither train nor save
+ *   <li>49, 50, {@code SAVER}, {@code CONSENSUS_SAVER} (written by the node): 1 if this member
+ *       should save checkpoints; 1 if it should save the last consensus
+ *   <li>51, {@code RESETS} (written by the node): incremented when a healthy model replaces a
+ *       diverged one, for which {@code STEP_LIMIT} holds the client. The client should discard the
+ *       gradient at hand and the optimizer's moments.
+ *   <li>52, {@code TWINS} (written by the node): the number of peers with the same {@code
+ *       FINGERPRINT}
+ *   <li>64 to 127 (written by the client): 32 rows of a metric's key, which is not 0, and its value
+ *       (float64). Rows are filled in order, the value first.
+ *   <li>128 to 223 (written by the node): 32 rows of a key, the mean of the peers' values
+ *       (float64), and the number of those peers
+ *   <li>256 to 383 (written by the node): ASCII text, padded with zeros, that names the members for
+ *       which the consensus waits
  * </ul>
  *
  * <p>A client must load and store the integer words in program order with its accesses to the
