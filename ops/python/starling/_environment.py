@@ -7,11 +7,13 @@ import socket
 from dataclasses import dataclass
 from typing import Mapping, Sequence
 
-from ._errors import StarlingError
+from ._addresses import own_address
 
 MAX_MEMBERS = 64
 # A member of any of these machines is enough, and each one costs a probe of all its ports.
 MAX_NODES = 4
+# What a group's name of 64 characters has left for the master's.
+MAX_HOST_LENGTH = 48
 
 
 @dataclass(frozen=True)
@@ -28,12 +30,19 @@ class Job:
 
 def find_job(variables: Mapping[str, str]) -> Job | None:
     """Prefers torchrun, because one task of Slurm may run torchrun with many processes."""
-    slurm_name = f"slurm-{variables['SLURM_JOB_ID']}" if "SLURM_JOB_ID" in variables else None
+    slurm_name = None
+    if "SLURM_JOB_ID" in variables:
+        # The steps of one allocation, such as the runs of a sweep, are separate trainings.
+        slurm_name = "-".join(filter(None, ["slurm", variables["SLURM_JOB_ID"], variables.get("SLURM_STEP_ID")]))
     if "RANK" in variables and (processes := _count(variables, "WORLD_SIZE")):
-        run = variables.get("TORCHELASTIC_RUN_ID", "none")
-        run = variables.get("MASTER_PORT", "") if run == "none" else run
-        name = re.sub(r"[^A-Za-z0-9-]", "-", f"torchrun-{run}") if run else slurm_name
         hosts = [variables["MASTER_ADDR"]] if variables.get("MASTER_ADDR") else []
+        run = variables.get("TORCHELASTIC_RUN_ID", "none")
+        if run == "none":
+            # A port is unique only on the master's machine, and jobs with other masters may share this one.
+            spans_machines = processes > (_count(variables, "LOCAL_WORLD_SIZE") or processes)
+            run = variables.get("MASTER_PORT", "")
+            run += f"-{hosts[0][:MAX_HOST_LENGTH]}" if run and hosts and spans_machines else ""
+        name = re.sub(r"[^A-Za-z0-9-]", "-", f"torchrun-{run}") if run else slurm_name
         return Job("torchrun", name, processes, _count(variables, "LOCAL_WORLD_SIZE"), hosts)
     if "SLURM_PROCID" not in variables:
         return None
@@ -55,18 +64,9 @@ def expand_hosts(text: str) -> list[str]:
     return hosts
 
 
-def own_address(nodes: Sequence[str]) -> str:
-    """Returns the address by which this machine reaches the others, or else that of its host name."""
-    for host in [*(re.sub(r":\d+$", "", node) for node in nodes), socket.gethostname()]:
-        try:
-            with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
-                probe.connect((host, 9))  # This only looks up the route, and sends nothing.
-                address: str = probe.getsockname()[0]
-        except OSError:
-            continue
-        if not address.startswith("127."):
-            return address
-    raise StarlingError('bind="auto" found no address beyond loopback: set bind to an address of this machine')
+def searches_other_machines(nodes: Sequence[str] | None) -> bool:
+    own = ("localhost", socket.gethostname().partition(".")[0])
+    return any(not node.startswith("127.") and node.partition(".")[0] not in own for node in nodes or [])
 
 
 def _expand_numbers(text: str) -> list[str]:
@@ -87,6 +87,15 @@ def local_rank(variables: Mapping[str, str]) -> int:
     return _count(variables, "STARLING_LOCAL_RANK") or 0
 
 
+def local_size(variables: Mapping[str, str]) -> int:
+    """Returns the number of members that `starling-run` has started on this machine, or 1."""
+    return _count(variables, "STARLING_LOCAL_SIZE") or 1
+
+
+def restarts(variables: Mapping[str, str]) -> int:
+    return _count(variables, "STARLING_RESTARTS") or 0
+
+
 def with_run_defaults(variables: Mapping[str, str], nodes: Sequence[str] | None, bind: str | None,
                       min_members: int | None) -> tuple[Sequence[str] | None, str | None, int | None]:
     """Fills in what `starling-run` has set. After a restart its count also caps the script's: peers may have ended."""
@@ -95,7 +104,7 @@ def with_run_defaults(variables: Mapping[str, str], nodes: Sequence[str] | None,
     if bind is None:
         bind = variables.get("STARLING_BIND") or None
     expected = _count(variables, "STARLING_MIN_MEMBERS")
-    if expected and (min_members is None or (_count(variables, "STARLING_RESTARTS") and expected < min_members)):
+    if expected and (min_members is None or (restarts(variables) and expected < min_members)):
         min_members = expected
     return nodes, bind, min_members
 

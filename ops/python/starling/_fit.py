@@ -6,10 +6,11 @@ import errno
 import fcntl
 import itertools
 import os
-from typing import Any, Mapping
+import warnings
+from typing import Any, Iterator, Mapping
 
 from . import _join
-from ._environment import local_rank
+from ._environment import local_rank, local_size
 from ._errors import StarlingError
 from ._loaders import Sharding
 from ._log import LOG
@@ -33,6 +34,28 @@ def require_single_process(world_size: int, remedy: str) -> None:
                             f"trainer of one process: {remedy}")
 
 
+def warn_of_shared_gpu(index: int | None, gpus: int) -> None:
+    """Warns if this member has taken the first of several GPUs, as the frameworks do for every member."""
+    rank = local_rank(os.environ)
+    if gpus > 1 and not index and rank % gpus:
+        indices = ",".join(map(str, range(min(gpus, local_size(os.environ)))))
+        LOG.warning("starling: member %d trains on GPU 0 of %d, as member 0 does. Give each member its own GPU with "
+                    "starling-run --gpus %s", rank, gpus, indices)
+
+
+def warn_of_schedule(what: str) -> None:
+    LOG.warning("starling: this member cannot advance %s to the group's step, so it may train at another learning "
+                "rate, or for longer, than its peers. Let it resume from a checkpoint", what)
+
+
+@contextlib.contextmanager
+def quiet_schedulers() -> Iterator[None]:
+    """Hides PyTorch's warning about a scheduler that steps before its optimizer."""
+    with warnings.catch_warnings():
+        warnings.filterwarnings("ignore", r".*lr_scheduler\.step\(\)", UserWarning)
+        yield
+
+
 class Fit:
     """A membership that lasts for one call of `fit` or `train`. Closing `cleanup` leaves the group."""
 
@@ -46,6 +69,14 @@ class Fit:
         self._finish_timeout = finish_timeout
         self._finished_step: int | None = None
         self._claims: dict[str, int] = {}
+
+    def step_to_skip_to(self, own_step: int, total_steps: float) -> int | None:
+        """Returns the group's step, if the trainer must skip to it. One step is left, so that it ends as usual."""
+        step = int(min(self.member.progress(), total_steps - 1)) if self.member._has_overtaken_state() else 0
+        if step <= own_step:
+            return None
+        LOG.info("starling: the trainer skips from step %d to the group's step %d", own_step, step)
+        return step
 
     def metrics(self) -> dict[str, float]:
         stats = self.member.stats()

@@ -3,13 +3,15 @@ from __future__ import annotations
 
 import os
 import sys
-from typing import Any, Iterable, Literal, Mapping, Sequence
+from typing import Any, Iterable, Literal, Mapping, NoReturn, Sequence
 
 from ._adam_correction import require_adam
-from ._environment import find_job, with_job_defaults, with_run_defaults
+from ._environment import find_job, searches_other_machines, with_job_defaults, with_run_defaults
+from ._errors import StarlingError
 from ._exclusion import Exclusion
+from ._job_record import MemberRecord
 from ._log import LOG
-from ._member import Member, members_of_this_thread, saved_progress
+from ._member import Member, TooLate, members_of_this_thread, saved_progress
 from ._optimizers import steps_in_state, unwrapped_optimizers
 from ._parameters import Parameters
 from ._steps import Observer
@@ -24,7 +26,8 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
          tls: str | os.PathLike[str] | None = None, tls_key: str | os.PathLike[str] | None = None,
          tls_certificate: str | os.PathLike[str] | None = None, tls_authority: str | os.PathLike[str] | None = None,
          web: int | str | None = None, directory: str | os.PathLike[str] | None = None,
-         aeron_directory: str | os.PathLike[str] | None = None, replace: bool = True, **options: Any) -> Member:
+         aeron_directory: str | os.PathLike[str] | None = None, replace: bool = True, check_jumps: bool = True,
+         **options: Any) -> Member:
     """Starts a node, joins a group, and mixes the peers' models into `model` before each optimizer step.
 
     If the group already has members, `model` holds their parameters and buffers on return. Members that start
@@ -78,6 +81,7 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
         aeron_directory: where Aeron keeps its buffers, which need at least 52 MiB; by default /dev/shm.
         replace: whether a member of the same group that this thread has joined earlier leaves first, as when a
             notebook cell runs again. With False, one thread can hold several members.
+        check_jumps: whether weights that change far more than in recent steps count as diverged, and are replaced.
         **options: further options of `starling member`.
 
     Raises:
@@ -85,14 +89,18 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
             differ from the group's, the message names the first such tensor.
         TypeError: if the model or the optimizer is of an unsupported kind, or `group` is missing.
         ValueError: if `state`, `exclude` or `adam_correction` does not fit the model or the optimizer.
+        SystemExit: if `starling-run` has restarted this process and the group has finished meanwhile, so that the
+            script neither trains again nor overwrites the result.
 
     Defaults from a launcher:
         `starling-run` provides `nodes`, `bind` and `min_members`. Keywords of the script take precedence.
-        Under torchrun, `group` is `TORCHELASTIC_RUN_ID`, or else `MASTER_PORT`. With `bind`, `nodes` is `MASTER_ADDR`.
-            Without `group`, `min_members` is `WORLD_SIZE` with `bind`, and `LOCAL_WORLD_SIZE` without.
-        Under Slurm, `group` is `SLURM_JOB_ID`. With `bind`, `nodes` is the first four machines of the step. Without
-            `group`, `min_members` is the number of the step's tasks, but 1 for a step on several machines without
-            `bind`. If both launchers are in use, torchrun's variables count.
+        Under torchrun, `group` is `TORCHELASTIC_RUN_ID`, or else `MASTER_PORT`, on several machines with `MASTER_ADDR`.
+            With `bind`, `nodes` is `MASTER_ADDR`. Without `group`, `min_members` is `WORLD_SIZE` with `bind`, and
+            `LOCAL_WORLD_SIZE` without.
+        Under Slurm, `group` is `SLURM_JOB_ID` with `SLURM_STEP_ID`. With `bind`, `nodes` is the first four machines of
+            the step. Without `group`, `min_members` is the number of the step's tasks, but 1 for a step on several
+            machines without `bind`. If both launchers are in use, torchrun's variables count.
+        `nodes=[]` keeps the search on this machine under any launcher.
         A script that names its `group` waits only if it passes `min_members`, because the processes of a sweep belong
             to different groups.
 
@@ -127,9 +135,19 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
         If a step changes a tensor between a forward pass and its backward pass, autograd raises its error about an
             in-place operation. Pass all optimizers to prevent that.
 
+    Divergence:
+        A model has diverged if it holds NaN or infinity, or if its own steps have made it jump. A jump is a change of
+            over ten times the recent ones that also exceeds twice the size of the weights, or a quarter of it per step
+            twice in a row. Jumps are noticed after the group's first 32 steps.
+        A diverged model is not sent. The member takes a healthy member's model, and zeroes its gradients and the
+            moments of PyTorch's optimizers. If it diverges again at once, it waits twice as many steps each time.
+        Weights are never taken for a jump if `load_state_dict` has loaded them, or if they change inside `paused`.
+            A member keeps weights that have jumped if no other member is healthy.
+
     Logging:
         The logger `starling` writes to standard error unless logging is configured. Its level WARNING hides the
             lines about the join and about members that come and go.
+        A warning tells of members whose first gradients are equal, and of a staleness above four times the target.
         A warning names parameters that are trained but not shared, such as a layer that is unfrozen after `join`.
         A warning names parameters that are shared but never trained: frozen after `join`, in no optimizer, or without
             a gradient after 256 steps. With several optimizers, a parameter may be frozen during the others' steps.
@@ -144,20 +162,49 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
     age = progress or max(map(steps_in_state, optimizers), default=0)
     group, nodes, bind, min_members = _with_defaults(group, nodes, bind, min_members)
     for earlier in members_of_this_thread(group) if replace else []:
-        LOG.warning("starling: this process is already a member of the group '%s'; that earlier member leaves", group)
+        LOG.warning("starling: this process is already a member of the group '%s'; that earlier member leaves. Pass "
+                    "replace=False to keep both", group)
         earlier.leave()
-    member = Member(parameters, observer, directory, progress, age, {
+        earlier._leave_reason = "after a later join has replaced this member: pass replace=False to that join"
+    member = _start(parameters, observer, directory, progress, age, {
         "group": group, "nodes": nodes, "bind": bind, "min_members": min_members, "join_timeout": join_timeout,
         "staleness_target": staleness_target, "equal_weight": bool(equal_weight) or None,
         "pushes_per_step": pushes_per_step, "bits": bits, "max_lead": max_lead, "transport": transport, "mtu": mtu,
         "tls": tls, "tls_key": tls_key, "tls_certificate": tls_certificate, "tls_authority": tls_authority,
         "web": web, "aeron_directory": aeron_directory, **options})
     try:
-        member._hook(optimizers, adam_correction)
+        member._hook(model, optimizers, adam_correction, check_jumps)
     except BaseException:
         member.leave()
         raise
     return member
+
+
+def _start(parameters: Parameters, observer: Observer, directory: str | os.PathLike[str] | None, progress: int,
+           age: int, options: dict[str, Any]) -> Member:
+    """Starts the member, unless this process has been restarted after the end of training."""
+    record = MemberRecord(os.environ, options["group"])
+    if record.is_too_late():
+        _exit_late(record)
+    if record.had_remote_peers:
+        # Other machines leave no note when they finish, so only a member of theirs shows that training goes on.
+        LOG.info("starling: this member had peers on other machines, and after its restart does not train alone")
+        options["min_members"] = (options["min_members"] or 1) + 1
+    try:
+        return Member(parameters, observer, directory, progress, age, options, record)
+    except TooLate:
+        _exit_late(record)
+    except StarlingError:
+        if record.had_remote_peers:
+            record.update(is_late=True)
+        raise
+
+
+def _exit_late(record: MemberRecord) -> NoReturn:
+    LOG.warning("starling: the group '%s' has finished while this member restarted, so the script ends here",
+                record.status.group)
+    record.update(is_late=True)
+    raise SystemExit(0) from None
 
 
 def _with_defaults(group: str | None, nodes: Sequence[str] | None, bind: str | None,
@@ -168,6 +215,10 @@ def _with_defaults(group: str | None, nodes: Sequence[str] | None, bind: str | N
     if job and bind is None and job.processes != (job.local_processes or 1):
         LOG.warning('starling: %s has started %d processes, but without bind this member meets only those on its own '
                     'machine: pass bind="auto" to listen on the network', job.launcher, job.processes)
+    if group is not None and nodes is None and bind != "auto" and searches_other_machines(filled[1]):
+        LOG.warning("starling: under %s, this member joins those of the group '%s' on %s too. Pass nodes=[] for a "
+                    'group of this machine alone, or nodes or bind="auto" to confirm the search',
+                    job and job.launcher, group, ", ".join(filled[1] or []))
     if job and min_members is None and filled[3] not in (None, 1):
         LOG.info("starling: waiting for %d processes of %s; min_members sets another number", filled[3], job.launcher)
     return filled

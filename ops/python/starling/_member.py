@@ -5,15 +5,22 @@ import atexit
 import contextlib
 import math
 import os
+import sys
 import threading
 import time
 from typing import IO, Any, Iterator, Mapping, Sequence
 
+from . import _fingerprint
 from . import _shared_file as header
 from ._adam_correction import gain
+from ._divergence import forget_gradients, watch_loads
 from ._errors import StarlingError
+from ._intervals import Intervals
+from ._job_record import MemberRecord
 from ._log import LOG
+from ._metrics import Metrics, key_of
 from ._node import HUNG_SECONDS, NodeProcess, Supervisor, command_line
+from ._notices import FinishWait, Notices
 from ._parameters import Parameters
 from ._queues import Queues
 from ._shared_file import Header, SharedFile, create_file
@@ -23,6 +30,11 @@ from ._steps import Observer, OptimizerSteps
 SILENT_SECONDS = 1.0
 SLEEP_SECONDS = 0.002
 STATE_VERSION = 1
+FINGERPRINT_VALUES = 4096
+
+
+class TooLate(Exception):
+    """The group has finished before a restarted process could join it."""
 
 
 class Member:
@@ -36,7 +48,7 @@ class Member:
     """
 
     def __init__(self, parameters: Parameters, observer: Observer, directory: str | os.PathLike[str] | None,
-                 progress: int, age: int, options: Mapping[str, Any]) -> None:
+                 progress: int, age: int, options: Mapping[str, Any], record: MemberRecord) -> None:
         layout = {"version": header.VERSION, **parameters.layout()}
         if not layout["tensors"]:
             raise StarlingError("the model has no trainable parameters to share")
@@ -47,7 +59,13 @@ class Member:
         self._queues: Queues | None = None
         self._set_header(Header(memoryview(bytearray(header.HEADER_BYTES))))
         self._reports_learning_rate = bool(options.get("equal_weight"))
-        self._steps = self._pause_depth = self._logged_size = 0
+        self._steps = self._pause_depth = self._resets = 0
+        self._record, self._metrics = record, Metrics()
+        self._optimizers: Sequence[Any] = []
+        self._notices: Notices | None = None
+        # The steps at the last call of `finish`, and whether this member should save its result.
+        self._last_finish = (-1, False)
+        self._leave_reason = "after leave()"
         self._hook_seconds = self._wait_seconds = 0.0
         self._beat = (0, time.monotonic(), 0)
         with contextlib.ExitStack() as cleanup:
@@ -58,7 +76,13 @@ class Member:
             cleanup.callback(self._supervisor.stop)
             if progress:
                 self._await_heartbeats()
+            if record.is_too_late():
+                raise TooLate
+            record.note_join(self.size)
+            self._first_progress = self.progress()
+            self._intervals = Intervals(self._first_progress)
             self._log_join(age)
+            self._notices = Notices(self._group, self.size, options.get("staleness_target"))
             self._cleanup = cleanup.pop_all()
 
     def _start(self, file: IO[bytes], layout: Mapping[str, Any], command: list[str], progress: int,
@@ -70,24 +94,42 @@ class Member:
             shared = SharedFile(file, mapped)
             self._set_header(shared.header)
             self._parameters.place(mapped["offsets"], mapped["length"])
+            self._mixed_length: int = [*mapped["offsets"], mapped["length"]][len(layout["tensors"])]
             self._queues = Queues(shared, self._parameters)
             self._words[header.RESUMED_PROGRESS] = progress
             self._words[header.RESUMED_AGE] = age
+            self._words[header.RESTARTED] = self._record.is_rejoining
             self._words[header.LOADED] = 1
             joined = node.await_event("joined", self._serve)
             self._serve()
             self._was_replaced = self._queues.complete_join()
         except BaseException:
             node.stop()
+            if self._words[header.ENDED]:
+                raise TooLate from None
             raise
         return Supervisor(node, joined, lambda: NodeProcess(command, file, layout),
                           lambda: self._words[header.HEARTBEAT], self._work_in_background)
 
-    def _hook(self, optimizers: Sequence[Any], adam_correction: bool) -> None:
+    def _hook(self, model: Any, optimizers: Sequence[Any], adam_correction: bool, check_jumps: bool) -> None:
         self._observer.review()
+        self._optimizers = optimizers
+        if check_jumps:
+            watch_loads(model, self._note_load, self._cleanup)
+        else:
+            self._words[header.LOADS] = -1
         steps = OptimizerSteps(optimizers, self._before_step, self._after_step,
                                (lambda: gain(self.size, self.progress())) if adam_correction else None)
         steps.install(self._cleanup)
+
+    def _note_load(self) -> None:
+        """Tells the node that the weights may have been changed on purpose."""
+        if (loads := self._words[header.LOADS]) >= 0:
+            self._words[header.LOADS] = loads + 1
+
+    def _has_overtaken_state(self) -> bool:
+        """Whether the group was ahead of this member's own state at `join`, as after a restart."""
+        return self._words[header.STEPS_BEFORE] > self._words[header.RESUMED_PROGRESS]
 
     def _log_join(self, age: int) -> None:
         joined, size = self._supervisor.joined, self.size
@@ -98,17 +140,17 @@ class Member:
             LOG.warning("starling: the loaded weights, trained for %d steps, were replaced by the group's model from "
                         "%s, which has been trained at least as long. This is expected when a job restarts. If these "
                         "weights belong to another job, give that job its own group name", age, donor)
-        self._logged_size = max(size, 1)
 
     def _work_in_background(self) -> bool:
         """Runs on the supervisor's thread. Returns whether to call it again at once."""
-        size = self.size
-        if self._logged_size and size and size != self._logged_size:
-            change = abs(size - self._logged_size)
-            LOG.info("starling: %s %s the group '%s'; this member is now rank %d of %d",
-                     "a member" if change == 1 else f"{change} members",
-                     "joined" if size > self._logged_size else "left", self._group, self.rank, size)
-            self._logged_size = size
+        if self._notices:
+            self._notices.on_position(self.rank, self.size)
+            self._notices.on_twins(self._words[header.TWINS])
+            self._notices.on_staleness(self._doubles[header.STALENESS_STEPS], self._steps, time.monotonic())
+            if self.size != self._record.status.size:
+                self._record.update(size=self.size)
+            if self._record.status.has_finished and self._last_finish[0] != self._steps:
+                self._record.update(has_finished=False, saves=False)
         queues = self._queues
         try:
             return queues is not None and queues.serve_snapshot()
@@ -124,6 +166,7 @@ class Member:
         """Drops all references to the file and the model, but keeps a copy of the header for `stats`."""
         _MEMBERS.discard(self)
         self._queues, self._parameters, self._observer = None, None, Observer()
+        self._optimizers = []
         self._set_header(self._header.copy())
 
     @property
@@ -146,10 +189,51 @@ class Member:
         """The URL of the live page, if `join` was given `web`."""
         return self._supervisor.joined.get("web")
 
-    def progress(self) -> float:
-        """Returns the mean step count of the live members, for learning-rate schedules and for stopping.
+    @property
+    def is_saver(self) -> bool:
+        """Whether this member is the one that should save the model, in the place of DDP's rank 0.
 
-        It continues from a loaded state. While the node is down, this member's steps are added to the last mean.
+        After `finish`, it is one of the members that hold the mean, and stays so after `leave`. A member whose `finish`
+        has timed out is a saver too. During training, it is the oldest healthy member, and another takes over within a
+        second of its death. Each part of a split group has a saver, so replace files atomically.
+        """
+        steps, saves = self._last_finish
+        if steps != self._steps:
+            return bool(self._words[header.SAVER])
+        self._record.update(saves=saves)
+        return saves
+
+    def every(self, steps: float) -> bool:
+        """Returns whether `progress` has passed a further multiple of `steps`, in the place of `step % steps == 0`.
+
+        All calls with the same interval give the same answer until this member's next step. Multiples that pass
+        between two calls count as one.
+        """
+        return self._intervals.has_passed(steps, self.progress(), self._steps)
+
+    def mean(self, name: str, value: Any) -> float:
+        """Returns the mean of a metric over the members without waiting, in the place of `all_reduce`.
+
+        `value` is a number or a scalar tensor. The peers contribute their latest values of this name, which take about
+        a quarter of a second to arrive. A peer that has diverged or has no value yet is left out. There can be 32
+        names.
+        """
+        return self._metrics.mean(self._header, name, value)
+
+    def seed(self, base: int = 0) -> int:
+        """Returns a seed below 2³² for this member's batches and dropout, in the place of `base + rank`.
+
+        It differs between the members of all machines, and after a restart or a resume at another step.
+        """
+        return key_of(f"{base} {self._supervisor.joined.get('slot')} {int(self._first_progress)}") >> 24
+
+    def progress(self) -> float:
+        """Returns the training that is in the model, in steps per member, for learning-rate schedules and stopping.
+
+        A step of one of n live members adds 1/n, so this is the mean step count until a member comes or goes. It does
+        not jump then, and the steps of a diverged member do not count. It skips and repeats whole numbers: see `every`.
+
+        It continues from a loaded state. While the node is down, this member's steps are added to the last value.
         """
         unreported = self._steps - self._beat[2] if self._silent_seconds() > SILENT_SECONDS else 0
         return float(self._doubles[header.PROGRESS] + unreported)
@@ -165,9 +249,12 @@ class Member:
         """
         progress = saved_progress(state)
         if not self._queues:
-            raise StarlingError("load_state_dict() cannot be called after leave()")
+            raise StarlingError(f"load_state_dict() cannot be called {self._leave_reason}")
+        self._note_load()
         self._words[header.RESUMED_PROGRESS] = max(0, progress - self._steps)
         self._await_heartbeats()
+        self._first_progress = self.progress()
+        self._intervals = Intervals(self._first_progress)
 
     def _await_heartbeats(self) -> None:
         """Waits until the node has seen the header as it is now: the first beat may have been under way."""
@@ -189,6 +276,7 @@ class Member:
             bytes_sent, bytes_received: the traffic.
             bits, pushes_per_step: the current precision and gossip rate.
             hook_seconds, wait_seconds: time that steps spent in the hook, and waiting at `max_lead`.
+            resets: how often a healthy member's model has replaced this member's diverged one.
             node_pid, node_starts: the node's process, and how often a node has started.
         """
         return {
@@ -205,16 +293,48 @@ class Member:
     @contextlib.contextmanager
     def step(self) -> Iterator[None]:
         """Wraps one in-place update of a model that joined without an optimizer. Compute the gradient before."""
+        resets = self._resets
         self._before_step(None)
+        was_reset = resets != self._resets
+        before = None
+        if was_reset or not self._steps:
+            before = self._read(self._mixed_length if was_reset else FINGERPRINT_VALUES)
         yield
+        if before and was_reset:
+            self._restore(before)  # The update came from a gradient of the diverged weights.
+        elif before:
+            self._words[header.FINGERPRINT] = _fingerprint.of_update(before, self._read(FINGERPRINT_VALUES))
         self._after_step(True, None, self._steps + 1)
+
+    def _read(self, count: int) -> bytearray:
+        """Returns up to `count` of the first mixed values."""
+        values = bytearray(4 * min(count, self._mixed_length))
+        if self._queues and self._parameters:
+            with self._queues._lock:
+                self._parameters.read(0, memoryview(values))
+        return values
+
+    def _restore(self, values: bytearray) -> None:
+        if self._queues and self._parameters:
+            with self._queues._lock:
+                self._parameters.assign(0, memoryview(values))
 
     @contextlib.contextmanager
     def paused(self) -> Iterator[None]:
         """Neither sends nor mixes inside the block, so that it may swap other weights in for evaluation.
 
+        Weights that the block leaves changed count as loaded on purpose, and never as a jump.
         Without a pause, a member that makes no steps still gives its model to a newcomer, from a background thread.
         """
+        with self._paused():
+            try:
+                yield
+            finally:
+                self._note_load()
+
+    @contextlib.contextmanager
+    def _paused(self) -> Iterator[None]:
+        """Pauses for a block that leaves the weights as they were."""
         if self._queues:
             self._queues.refuse_reentry("paused()")
         self._pause_depth += 1
@@ -233,7 +353,7 @@ class Member:
         Returns the number of models averaged. After `timeout` seconds, or if the node stays down, it logs a warning
         and returns 0 instead of raising, so that the script still saves its model. The member then has its own
         model, or a mixture with its peers' models. The others finish without it, unless it steps or calls `finish`
-        again within 2 s. Training may continue afterwards.
+        again within 2 s. Training may continue afterwards. A wait of over 10 s is logged with the awaited members.
 
         If a member dies meanwhile, the others still end with equal models. If this member's node dies and the others
         finish before it is back, the result is 0, or 1 if they have left too. Compare the result with the number of
@@ -243,7 +363,7 @@ class Member:
         Tensors that are only copied, such as most buffers, are taken from one member.
         """
         if self._pause_depth or not self._queues:
-            raise StarlingError("finish() cannot be called inside paused() or after leave()")
+            raise StarlingError(f"finish() cannot be called inside paused() or {self._leave_reason}")
         self._queues.refuse_reentry("finish()")
         self._observer.conclude(self._steps)
         self._words[header.FINISH] += 1
@@ -254,16 +374,21 @@ class Member:
 
     def _await_consensus(self, timeout: float | None) -> int:
         deadline = time.monotonic() + (math.inf if timeout is None else timeout)
+        wait = FinishWait(time.monotonic())
         while self._words[header.FINISHED] != self._words[header.FINISH]:
             is_late = time.monotonic() > deadline
             if is_late or self._silent_seconds() > 2 * HUNG_SECONDS:
                 LOG.warning("starling: no final consensus, because %s; this member is left out of it",
                             f"not all members finished within {timeout} s" if is_late else "the node is down")
+                self._last_finish = (self._steps, True)
                 return 0
+            wait.on_poll(self._header.awaited(), time.monotonic())
             self._serve()
             time.sleep(SLEEP_SECONDS)
         self._serve()
         models = int(self._words[header.CONSENSUS_SIZE])
+        self._last_finish = (self._steps, bool(self._words[header.CONSENSUS_SAVER]))
+        self._record.update(has_finished=models > 0)
         if models > 1:
             LOG.info("starling: the model is now the mean of %d members' models", models)
         return models
@@ -272,8 +397,13 @@ class Member:
         """Stops the node, removes the hooks and frees the shared memory. The model and the optimizer remain usable."""
         with self._cleanup:
             if self._queues:
+                self._note_leave()
                 self._queues.apply_waiting_moves()
             self._observer.conclude(self._steps)
+
+    def _note_leave(self) -> None:
+        """Must precede the node's end, so that a restarted sibling finds either the node or this note."""
+        self._record.note_leave(self._record.status.has_finished and self._last_finish[0] == self._steps)
 
     def __enter__(self) -> Member:
         return self
@@ -291,11 +421,20 @@ class Member:
         self._queues.serve_inbox(optimizer)
         mixed = time.perf_counter()
         self._hook_seconds += mixed - start
-        if self._must_wait():
+        if self._must_wait() or self._header.unordered[header.RESETS] != self._resets:
             while self._must_wait():
                 time.sleep(SLEEP_SECONDS)
                 self._serve(optimizer)
             self._wait_seconds += time.perf_counter() - mixed
+            self._recover_from_reset()
+
+    def _recover_from_reset(self) -> None:
+        if (resets := self._words[header.RESETS]) != self._resets:
+            self._resets = resets
+            forget_gradients(self._optimizers)
+            LOG.warning("starling: the model of this member, %s, had diverged, and was replaced by a healthy member's "
+                        "at its step %d. The optimizer's moments begin anew. If the weights were changed on purpose, "
+                        "change them inside gossip.paused()", self.address, self._steps)
 
     def _after_step(self, counts: bool, optimizer: Any, optimizer_steps: int) -> None:
         start = time.perf_counter()
@@ -303,6 +442,8 @@ class Member:
             self._silent_seconds()
             if self._reports_learning_rate and optimizer is not None:
                 self._doubles[header.LEARNING_RATE] = max(float(each.get("lr") or 0) for each in optimizer.param_groups)
+            if not self._steps and optimizer is not None:
+                self._words[header.FINGERPRINT] = _fingerprint.of_gradients(optimizer)
             self._words[header.STEPS] = self._steps = self._steps + 1
         if self._queues:
             self._queues.serve_outbox()
@@ -314,7 +455,7 @@ class Member:
 
     def _silent_seconds(self) -> float:
         """Returns the time since the heartbeat was last seen to change, and notes the step count at that time."""
-        beat, now = self._words[header.HEARTBEAT], time.monotonic()
+        beat, now = self._header.unordered[header.HEARTBEAT], time.monotonic()
         if beat != self._beat[0]:
             self._beat = (beat, now, self._steps)
         return now - self._beat[1]
@@ -345,6 +486,7 @@ def _disown_members() -> None:
     for member in list(_MEMBERS):
         member._disconnect()
         member._cleanup = contextlib.ExitStack()
+        member._record = MemberRecord({}, member._group)
 
 
 def _pause_members() -> None:
@@ -352,6 +494,8 @@ def _pause_members() -> None:
     for member in list(_MEMBERS):
         if queues := member._queues:
             queues.set_paused(True)
+            if not hasattr(sys, "last_value"):  # An uncaught exception sets it.
+                member._note_leave()
 
 
 _MEMBERS: set[Member] = set()

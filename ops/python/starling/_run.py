@@ -3,9 +3,11 @@
 The script's `starling.join` takes its defaults from the options. The exit code is 0 if every member has ended with 0,
 else that of the first member that failed for good, or 128 plus the number of the signal that stopped the job.
 
-A member is restarted after 1, 2, 4 and at most 30 s, and takes the model of the running members. It does not wait for
-them, because they may have finished; in that case it trains alone, from its checkpoint or from the start. Once a
-member has ended with 0 and none is running, training is over, and a failed member is not restarted.
+A member is restarted after 1, 2, 4 and at most 30 s, and takes the model and the progress of the running members. If
+all have died, it trains from its checkpoint or from the start, but not without a member of another machine if it had
+one. Training is over once a member has left after `finish`, or has ended with 0 while none is running. A failed member
+then neither trains nor saves again. If it died before the end, and a member on this machine for which `is_saver` was
+true ends with 0, it does not count as failed.
 
 SIGINT, SIGTERM, SIGHUP and SIGQUIT go to all members and end the restarts. A second Ctrl-C kills the members. SIGUSR1
 and SIGUSR2 are only passed on. Members have no standard input.
@@ -15,9 +17,11 @@ from __future__ import annotations
 import argparse
 import os
 import sys
+import tempfile
 from typing import Mapping, Sequence
 
 from ._job import Job
+from ._job_record import FOLDER_VARIABLE
 
 MAX_MEMBERS = 64
 EPILOG = """\
@@ -27,7 +31,9 @@ Variables in the script:
   STARLING_RESTARTS     how often this member has been restarted
   STARLING_NODES, STARLING_BIND, STARLING_MIN_MEMBERS
                         the options of these names, which starling.join reads
-RANK, LOCAL_RANK and WORLD_SIZE are not set, because Lightning and Transformers would start DDP.
+  STARLING_JOB_FOLDER   where starling.join notes the end of training
+LOCAL_RANK and WORLD_SIZE are not set, because Lightning and Transformers would start DDP. RANK is set only by
+--first-rank, and CUDA_VISIBLE_DEVICES only by --gpus.
 
 Example: starling-run --nproc 2 -m starling.examples.char_gpt"""
 
@@ -36,7 +42,11 @@ def main(arguments: Sequence[str] | None = None) -> None:
     options = parse(arguments)
     command = [sys.executable, "-u", *(["-m"] if options.module else []), *options.script]
     environment = member_environment(options, os.environ, len(os.sched_getaffinity(0)))
-    sys.exit(Job(command, environment, options.nproc, options.max_restarts, options.stop_timeout).run())
+    own = [own_variables(options, os.environ, rank) for rank in range(options.nproc)]
+    with tempfile.TemporaryDirectory(prefix="starling-run-") as folder:
+        environment[FOLDER_VARIABLE] = folder
+        code = Job(command, environment, own, options.max_restarts, options.stop_timeout).run()
+    sys.exit(code)
 
 
 def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
@@ -53,6 +63,10 @@ def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
                         help="members of all machines to wait for before the first step (default: --nproc)")
     parser.add_argument("--threads", type=int, metavar="N",
                         help="OMP_NUM_THREADS of each member (default: as set, or an equal share of the cores)")
+    parser.add_argument("--gpus", type=_indices, metavar="I,...",
+                        help="GPUs that the members take in turn; each member sees only its own, as cuda:0")
+    parser.add_argument("--first-rank", type=int, metavar="N",
+                        help="sets RANK to N plus the local rank, for a script that seeds or shards by it")
     parser.add_argument("--max-restarts", type=int, default=3, metavar="N", help="restarts per member (default: 3)")
     parser.add_argument("--stop-timeout", type=int, default=30, metavar="SECONDS",
                         help="time that members get to end after a signal, before they are killed (default: 30)")
@@ -69,16 +83,41 @@ def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
         hint = "; separate the machines of --nodes by commas" if options.nodes else ""
         parser.error(f"the script {options.script[0]} does not exist{hint}")
     for name, least, most in [("nproc", 1, MAX_MEMBERS), ("min_members", 1, MAX_MEMBERS), ("threads", 1, None),
-                              ("max_restarts", 0, None), ("stop_timeout", 0, None)]:
+                              ("max_restarts", 0, None), ("stop_timeout", 0, None), ("first_rank", 0, None)]:
         value = getattr(options, name)
         if value is not None and not least <= value <= (most or value):
             bounds = f"from {least} to {most}" if most else f"at least {least}"
             parser.error(f"--{name.replace('_', '-')} must be {bounds}, was {value}")
     if options.nodes and not all(options.nodes):
         parser.error(f"--nodes has an empty entry in '{','.join(options.nodes)}'")
+    if options.gpus and (visible := _visible_gpus(os.environ)) is not None and max(options.gpus) >= len(visible):
+        parser.error(f"--gpus has the index {max(options.gpus)}, but CUDA_VISIBLE_DEVICES lists {len(visible)} GPU(s), "
+                     "which count from 0")
     if not options.bind and not all(node.startswith(("127.", "localhost")) for node in options.nodes or []):
         options.bind = "auto"
     return options
+
+
+def _indices(text: str) -> list[int]:
+    if not all(part.strip().isdecimal() for part in text.split(",")):
+        raise argparse.ArgumentTypeError(f"must be indices from 0 that are separated by commas, was '{text}'")
+    return [int(part) for part in text.split(",")]
+
+
+def _visible_gpus(inherited: Mapping[str, str]) -> list[str] | None:
+    text = inherited.get("CUDA_VISIBLE_DEVICES")
+    return None if text is None else [name.strip() for name in text.split(",") if name.strip()]
+
+
+def own_variables(options: argparse.Namespace, inherited: Mapping[str, str], local_rank: int) -> dict[str, str]:
+    """Returns the variables in which the members differ. GPUs count among those that the job may use."""
+    own = {"STARLING_LOCAL_RANK": str(local_rank)}
+    if options.first_rank is not None:
+        own["RANK"] = str(options.first_rank + local_rank)
+    if options.gpus:
+        index, visible = options.gpus[local_rank % len(options.gpus)], _visible_gpus(inherited)
+        own["CUDA_VISIBLE_DEVICES"] = visible[index] if visible else str(index)
+    return own
 
 
 def member_environment(options: argparse.Namespace, inherited: Mapping[str, str], cores: int) -> dict[str, str]:

@@ -18,6 +18,7 @@ RECORD_BYTES = 64
 MOVE = 0
 
 # Indices of the header's 64-bit words.
+STEPS_BEFORE = 5
 LOADED = 8
 STEPS = 9
 LOSS = 10
@@ -30,6 +31,7 @@ OUTBOX_DONE = 19
 SERVING_NS = 20
 RESUMED_PROGRESS = 21
 RESUMED_AGE = 22
+LOADS = 23
 HEARTBEAT = 24
 STEP_LIMIT = 25
 FINISHED = 26
@@ -38,11 +40,23 @@ PROGRESS = 28
 CONSENSUS_SIZE = 29
 INBOX_POSTED = 30
 OUTBOX_POSTED = 31
+STALENESS_STEPS = 39
 SNAPSHOT_WANTED = 45
+RESTARTED = 46
+FINGERPRINT = 47
+ENDED = 48
+SAVER = 49
+CONSENSUS_SAVER = 50
+RESETS = 51
+TWINS = 52
+OWN_METRICS = 64
+PEER_METRICS = 128
+METRIC_ROWS = 32
+AWAITED_BYTES = slice(2048, 3072)
 INTEGER_STATS = {
     "pushes_sent": 32, "pushes_received": 33, "pushes_applied": 34, "pushes_rejected": 35,
-    "bytes_sent": 36, "bytes_received": 37, "bits": 38, "node_starts": 42}
-FLOAT_STATS = {"staleness_steps": 39, "pushes_per_step": 40}
+    "bytes_sent": 36, "bytes_received": 37, "bits": 38, "node_starts": 42, "resets": RESETS}
+FLOAT_STATS = {"staleness_steps": STALENESS_STEPS, "pushes_per_step": 40}
 
 
 def create_file(directory: str | os.PathLike[str] | None) -> IO[bytes]:
@@ -136,8 +150,13 @@ class Header:
 
     def __init__(self, memory: memoryview) -> None:
         self._memory = memory[:HEADER_BYTES]
-        self.words = OrderedWords(self._memory.cast("q"))
+        self.unordered: Any = self._memory.cast("q")
+        self.words = OrderedWords(self.unordered)
         self.doubles: Any = self._memory.cast("d")
+
+    def awaited(self) -> str:
+        """Returns the text that names the members for which a consensus waits."""
+        return bytes(self._memory[AWAITED_BYTES]).partition(b"\0")[0].decode("ascii", "replace")
 
     def copy(self) -> Header:
         """Returns a header in private memory, which the node does not see."""

@@ -6,9 +6,15 @@ from __future__ import annotations
 
 import contextlib
 import importlib
+import os
+import signal
 from typing import Any, Mapping
 
-from ._fit import Fit, check_options, require_single_process
+import torch
+
+from ._fit import Fit, check_options, require_single_process, warn_of_shared_gpu
+from ._job_record import FOLDER_VARIABLE
+from ._lightning_skip import skip_to_group
 from ._member import Member
 
 __all__ = ["GossipCallback"]
@@ -47,6 +53,7 @@ class GossipCallback(_Callback):
     Gradient accumulation and autocast need no setting. Sharding follows the members as they come and go, and with equal
     seeds the members together see each example once per pass. Members that share an output folder lock the file
     `.starling.lock` in it, and each sets its `dirpath` to the folder that it has taken.
+    A member that joins a running group, as after a restart, skips to the group's step, epoch and learning rate.
     The callback works with the packages `lightning` and `pytorch_lightning`.
 
     Args:
@@ -76,6 +83,7 @@ class GossipCallback(_Callback):
         self._fit: Fit | None = None
         self._state: dict[str, Any] = {}
         self._pause = contextlib.ExitStack()
+        self._is_first_batch = False
         self._requested_folders: dict[str, str] = {}
 
     def state_dict(self) -> dict[str, Any]:
@@ -87,7 +95,10 @@ class GossipCallback(_Callback):
     def setup(self, trainer: Any, pl_module: Any, stage: str) -> None:
         if stage != "fit":
             return
-        require_single_process(trainer.world_size, "pass devices=1 and num_nodes=1, and start the script once for each")
+        require_single_process(trainer.world_size, "pass devices=1 and num_nodes=1, under Slurm also "
+                               "plugins=LightningEnvironment(), and start the script once for each")
+        if trainer.strategy.root_device.type == "cuda":
+            warn_of_shared_gpu(trainer.strategy.root_device.index, torch.cuda.device_count())
         # The consensus must follow other callbacks' changes to the weights, and precede the checkpoints.
         checkpoint = _callback_classes("Checkpoint")
         trainer.callbacks = sorted(trainer.callbacks, key=lambda each: (isinstance(each, checkpoint), each is self))
@@ -96,7 +107,7 @@ class GossipCallback(_Callback):
         """Joins. This is the first hook after Lightning has restored the optimizers."""
         state = self._state if trainer.global_step else None
         fit = self._fit = Fit(pl_module, list(trainer.optimizers), state or None, self._finish_timeout, self._options)
-        self.member = fit.member
+        self.member, self._is_first_batch = fit.member, True
         for checkpoint in _model_checkpoints(trainer):
             self._claim_folder(fit, checkpoint)
         # Lightning does not call on_train_epoch_start for an epoch that it resumes.
@@ -119,6 +130,12 @@ class GossipCallback(_Callback):
             with _PACKAGES[0].utilities.seed.isolate_rng():
                 iter(loop._data_fetcher)
 
+    def on_train_batch_start(self, trainer: Any, pl_module: Any, batch: Any, batch_idx: int) -> None:
+        """Skips ahead. Before the first batch, Lightning would still reset or restore its counters."""
+        if self._fit and self._is_first_batch:
+            self._is_first_batch = False
+            skip_to_group(trainer, pl_module, self._fit)
+
     def on_train_batch_end(self, trainer: Any, pl_module: Any, outputs: Any, batch: Any, batch_idx: int) -> None:
         if not self._fit:
             return
@@ -137,7 +154,7 @@ class GossipCallback(_Callback):
     def on_validation_start(self, trainer: Any, pl_module: Any) -> None:
         """Pauses, because callbacks swap averaged weights in for validation."""
         if self._fit:
-            self._pause.enter_context(self._fit.member.paused())
+            self._pause.enter_context(self._fit.member._paused())
 
     def on_validation_end(self, trainer: Any, pl_module: Any) -> None:
         self._pause.close()
@@ -156,6 +173,9 @@ class GossipCallback(_Callback):
         self._leave()
 
     def on_exception(self, trainer: Any, pl_module: Any, exception: BaseException) -> None:
+        # Lightning answers SIGTERM with the exit code 0, which starling-run would take for the end of training.
+        if isinstance(exception, SystemExit) and trainer.received_sigterm and FOLDER_VARIABLE in os.environ:
+            exception.code = exception.code or 128 + signal.SIGTERM
         self._leave()
 
     def teardown(self, trainer: Any, pl_module: Any, stage: str) -> None:

@@ -6,16 +6,18 @@ from __future__ import annotations
 
 import functools
 import inspect
+import math
 import os
 from typing import Any, Callable
 
 try:
     from transformers import Trainer, TrainerCallback
+    from transformers.trainer_utils import has_length
 except ImportError as error:
     raise ImportError("starling.transformers needs Transformers: pip install 'transformers[torch]'") from error
 
 from ._errors import StarlingError
-from ._fit import Fit, check_options, require_single_process
+from ._fit import Fit, check_options, quiet_schedulers, require_single_process, warn_of_schedule, warn_of_shared_gpu
 from ._loaders import replaced
 from ._member import Member
 
@@ -37,6 +39,7 @@ class GossipCallback(TrainerCallback):
     Gradient accumulation and autocast need no setting. Sharding follows the members as they come and go, and with equal
     seeds the members together see each example once per pass. Members that share an output folder lock the file
     `.starling.lock` in it, and each sets its `output_dir` to the folder that it has taken.
+    A member that joins a running group, as after a restart, skips to the group's step, epoch and learning rate.
 
     Args:
         group: the group's name. It is required unless the launcher provides one, as for `starling.join`.
@@ -61,6 +64,7 @@ class GossipCallback(TrainerCallback):
         self.member: Member | None = None
         self._shard, self._finish_timeout, self._options = shard, finish_timeout, {"group": group, **options}
         self._fit: Fit | None = None
+        self._skipped_epochs = 0.0
         self._requested_folders: dict[str, str] = {}
 
     def on_init_end(self, args: Any, state: Any, control: Any, **kwargs: Any) -> None:
@@ -77,11 +81,13 @@ class GossipCallback(TrainerCallback):
     def on_train_begin(self, args: Any, state: Any, control: Any, **kwargs: Any) -> None:
         """Joins. The Trainer has restored the model and the optimizer by now."""
         require_single_process(args.world_size, "start the script with python or starling-run instead of torchrun")
+        warn_of_shared_gpu(args.device.index, args.n_gpu)
         self._leave()  # auto_find_batch_size begins again after running out of memory.
         trainer = _calling_trainer()
         fit = self._fit = Fit(kwargs["model"], kwargs["optimizer"], state.stateful_callbacks.get(STATE_KEY),
                               self._finish_timeout, self._options)
         self.member = fit.member
+        self._skip_to_group(fit, trainer, args, state, kwargs["train_dataloader"])
         if self._shard:
             loader = kwargs["train_dataloader"]
             fit.sharding.apply([getattr(loader, "base_dataloader", loader)])
@@ -91,6 +97,22 @@ class GossipCallback(TrainerCallback):
         # As the last callback, this one sees whether another has stopped the training.
         handler = trainer.callback_handler
         handler.callbacks = sorted(handler.callbacks, key=lambda each: each is self)
+
+    def _skip_to_group(self, fit: Fit, trainer: Any, args: Any, state: Any, loader: Any) -> None:
+        """The Trainer stops at `max_steps`, which it also derives from a number of epochs."""
+        self._skipped_epochs = 0.0
+        if (step := fit.step_to_skip_to(state.global_step, state.max_steps)) is None:
+            return
+        skipped = step - state.global_step
+        state.global_step = trainer._globalstep_last_logged = step
+        if has_length(loader):
+            self._skipped_epochs = skipped / math.ceil(len(loader) / args.gradient_accumulation_steps)
+        if "metrics" in inspect.signature(trainer.lr_scheduler.step).parameters:
+            warn_of_schedule("a scheduler that follows a metric")
+            return
+        with quiet_schedulers():
+            for _ in range(skipped):
+                trainer.lr_scheduler.step()
 
     def _claim_folder(self, fit: Fit, args: Any, state: Any) -> None:
         requested = self._requested_folders.get(args.output_dir, args.output_dir)
@@ -104,6 +126,7 @@ class GossipCallback(TrainerCallback):
                 state.best_metric = state.best_global_step = state.best_model_checkpoint = None
 
     def on_step_end(self, args: Any, state: Any, control: Any, **kwargs: Any) -> None:
+        state.epoch += self._skipped_epochs
         self._before_save(args, state, control)
 
     def on_evaluate(self, args: Any, state: Any, control: Any, **kwargs: Any) -> None:

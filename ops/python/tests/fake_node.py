@@ -47,6 +47,7 @@ class FakeNode:
                     "inbox": queue(INBOX, VALUES), "outbox": queue(OUTBOX, VALUES + 4 * self._capacity)}
         assert self.words[header.LOADED] == 1
         if self._refusal:
+            self.words[header.ENDED] = "has finished" in self._refusal
             raise StarlingError(self._refusal)
         self.doubles[header.PROGRESS] = self.words[header.RESUMED_PROGRESS]
         if self._donor is not None:

@@ -200,10 +200,12 @@ def test_a_second_join_a_failed_join_and_leave_leave_no_node_and_no_hook(fake, c
     with pytest.raises(starling.StarlingError, match="another model"):
         fake(model, first, group="cell", refusal="another model")
     assert not has_hooks(first)
-    fake(model, first, group="cell", adam_correction=True)
+    replaced, _ = fake(model, first, group="cell", adam_correction=True)
     assert has_hooks(first) and warnings_in(caplog) == ""
     member, _ = fake(model, second, group="cell")
-    assert "already a member of the group 'cell'" in warnings_in(caplog)
+    assert "already a member of the group 'cell'" in warnings_in(caplog) and "replace=False" in warnings_in(caplog)
+    with pytest.raises(starling.StarlingError, match="a later join has replaced this member: pass replace=False"):
+        replaced.finish()
     fake(np.ones(1), group="cell", replace=False)
     assert [node.is_stopped for node in fake.nodes] == [True, True, False, False]
     member.leave()

@@ -90,9 +90,15 @@ def test_a_step_mixes_even_after_a_parameter_was_given_other_memory(pair):
     kept, moved = pair.first.model.lora_up.weight, pair.second.model.lora_up.weight
     moved.data = moved.data.clone()
     pair.first.model.share_memory()
+
+    def load(weight, value, member):
+        with member.paused():
+            weight.data.fill_(value)
+
     # The source is refilled before each step, so that it does not matter how many pushes dilute it.
-    until(lambda: kept.mean() > 10, lambda: moved.data.fill_(100), pair.second.step, pair.first.step)
-    until(lambda: moved.mean() < -10, lambda: kept.data.fill_(-100), pair.first.step, pair.second.step)
+    first, second = pair.members
+    until(lambda: kept.mean() > 10, lambda: load(moved, 100, second), pair.second.step, pair.first.step)
+    until(lambda: moved.mean() < -10, lambda: load(kept, -100, first), pair.first.step, pair.second.step)
 
 
 def test_weights_swapped_in_during_a_pause_are_neither_mixed_nor_sent(pair):
@@ -109,22 +115,28 @@ def test_weights_swapped_in_during_a_pause_are_neither_mixed_nor_sent(pair):
     assert pair.first.model.lora_down.weight.abs().max() < 1e3
 
 
-def test_nans_do_not_reach_the_other_member(pair):
-    weight = pair.second.model.lora_down.weight.data
-    original = weight.clone()
-    weight.fill_(math.nan)
-    _, given = pair.reads()
-
-    def step_without_gradients():
-        pair.second.optimizer.zero_grad(set_to_none=True)
-        pair.second.optimizer.step()
-
-    # An exchange hands the NaNs to the second member's node.
-    until(lambda: pair.reads()[1] > given, pair.first.step, step_without_gradients)
-    pair.step_until_seen(pair.first.step, step_without_gradients)
-    assert all(parameter.isfinite().all() for parameter in pair.first.model.parameters())
-    weight.copy_(original)
+@pytest.mark.parametrize("value", [math.nan, 1e6])
+def test_a_bad_weight_does_not_reach_the_other_member_and_its_member_trains_on(pair, caplog, value):
+    pair.step_until_seen(pair.first.step, pair.second.step)
     pair.exchange()
+    resets = [member.stats()["resets"] for member in pair.members]
+    pair.second.model.matrix.data[0, 0] = value
+
+    def step_healthy():
+        pair.first.step()
+        assert all(parameter.abs().lt(1e3).all() for parameter in pair.first.model.parameters())
+
+    until(lambda: "was replaced by a healthy member's" in caplog.text, step_healthy, pair.second.step)
+    pair.exchange()
+    assert [member.stats()["resets"] for member in pair.members] == [resets[0], resets[1] + 1]
+    assert pair.second.model.matrix.abs().max() < 1e3
+
+
+def test_a_metric_is_averaged_and_one_member_saves(pair):
+    first, second = pair.members
+    until(lambda: (first.mean("loss", 1), second.mean("loss", torch.tensor(2.0))) == (1.5, 1.5))
+    assert (first.is_saver, second.is_saver) == (True, False)
+    assert first.seed() != second.seed()
 
 
 def test_finish_replaces_a_model_with_nans(pair):

@@ -13,7 +13,8 @@ from support import TIMEOUT_SECONDS, has_ended, until
 from starling._environment import with_run_defaults
 from starling._fit import Fit
 from starling._job import Job
-from starling._run import member_environment, parse
+from starling._job_record import JobFolder, Status
+from starling._run import member_environment, own_variables, parse
 
 PRELUDE = """
 import json, os, pathlib, signal, sys, time
@@ -74,15 +75,48 @@ def test_a_member_that_keeps_failing_gives_the_exit_code_after_longer_and_longer
 
 @pytest.mark.parametrize("exits, code", [([(0, 0), (1, 7)], 7), ([(1, -9), (0, 0)], 137)])
 def test_a_member_is_not_restarted_once_its_sibling_has_finished(capsys, exits, code):
-    job = Job([], {}, size=2, max_restarts=3, stop_seconds=1)
+    job = Job([], {}, [{}, {}], max_restarts=3, stop_seconds=1)
     for worker in job._workers:
         worker.process, worker.start_at = object(), None
 
     for rank, exit_code in exits:
         job._on_exit(job._workers[rank], exit_code, now=0)
+        job._cancel_restarts()
 
-    assert ([worker.start_at for worker in job._workers], job._failure) == ([None, None], code)
+    assert ([worker.start_at for worker in job._workers], job._exit_code()) == ([None, None], code)
     assert "is not restarted, because another member has finished" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("dead, survivor, is_restarted, code", [
+    ({}, {"has_ended": True, "saves": True}, False, 0),
+    ({}, {"has_ended": True}, False, 137),
+    ({"has_finished": True}, {"has_ended": True, "saves": True}, False, 137),
+    ({}, {"has_finished": True}, True, None),
+    ({"group": "other"}, {"has_ended": True, "saves": True}, True, None)])
+def test_after_the_end_nobody_is_restarted_and_an_earlier_death_is_no_failure_if_a_survivor_saves(
+        tmp_path, dead, survivor, is_restarted, code):
+    job = Job([], {"STARLING_JOB_FOLDER": str(tmp_path)}, [{}, {}], max_restarts=3, stop_seconds=1)
+    for worker, status in zip(job._workers, (dead, survivor)):
+        worker.process, worker.start_at = object(), None
+        JobFolder(str(tmp_path)).write(worker.local_rank, Status(**{"group": "g", **status}))
+
+    job._on_exit(job._workers[0], -9, now=0)
+
+    assert (job._workers[0].start_at is not None) == is_restarted
+    if not is_restarted:
+        job._on_exit(job._workers[1], 0, now=0)
+        assert job._exit_code() == code
+
+
+@pytest.mark.parametrize("options, inherited, expected", [
+    ("", {}, [{}, {}, {}]),
+    ("--first-rank 4", {}, [{"RANK": "4"}, {"RANK": "5"}, {"RANK": "6"}]),
+    ("--gpus 2,3", {}, [{"CUDA_VISIBLE_DEVICES": index} for index in "232"]),
+    ("--gpus 0,1", {"CUDA_VISIBLE_DEVICES": "5,7"}, [{"CUDA_VISIBLE_DEVICES": index} for index in "575"])])
+def test_a_member_gets_a_rank_or_a_gpu_of_its_own_only_on_request(options, inherited, expected):
+    parsed = parse(["--nproc", "3", *options.split(), __file__])
+    assert [own_variables(parsed, inherited, rank) for rank in range(3)] == [
+        {"STARLING_LOCAL_RANK": str(rank), **own} for rank, own in enumerate(expected)]
 
 
 def test_a_restarted_member_leaves_the_folder_of_a_finished_sibling_alone(fake, monkeypatch, tmp_path):
@@ -156,10 +190,13 @@ def test_the_script_overrides_the_options_except_that_a_restarted_member_waits_f
     (["--nproc", "0", __file__], "--nproc must be from 1 to 64, was 0"),
     (["--nproc", "65", __file__], "--nproc must be from 1 to 64, was 65"),
     (["--max-restarts", "-1", __file__], "--max-restarts must be at least 0, was -1"),
+    (["--gpus", "0,a", __file__], "--gpus: must be indices from 0"),
+    (["--gpus", "0,2", __file__], "--gpus has the index 2, but CUDA_VISIBLE_DEVICES lists 2 GPU(s)"),
     (["--nodes", "a,", __file__], "empty entry"),
     (["--nodes", "a", "b", __file__], "the script b does not exist; separate the machines of --nodes by commas"),
 ])
-def test_a_wrong_command_line_is_explained(arguments, message, capsys):
+def test_a_wrong_command_line_is_explained(arguments, message, capsys, monkeypatch):
+    monkeypatch.setenv("CUDA_VISIBLE_DEVICES", "5,7")
     with pytest.raises(SystemExit, match="2"):
         parse(arguments)
     assert message in capsys.readouterr().err

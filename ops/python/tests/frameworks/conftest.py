@@ -27,16 +27,22 @@ def pytest_pycollect_makemodule(module_path, parent):
 class FakeMember:
     """A member whose consensus has the value CONSENSUS everywhere."""
 
-    def __init__(self, model, optimizer, rank, size, state=None, **options):
+    def __init__(self, model, optimizer, rank, size, state=None, group_step=0, **options):
         self.model, self.rank, self.size, self.state, self.options = model, rank, size, state, options
         optimizer = optimizer[0] if isinstance(optimizer, list) else optimizer.optimizer
         self.had_optimizer_state = bool(optimizer.state)
-        self.steps = state["progress"] if state else 0
+        self.steps, self.group_step = group_step or (state["progress"] if state else 0), group_step
         self.finishes, self.losses, self.is_paused, self.has_left = [], [], False, False
         optimizer.register_step_post_hook(self._count)
 
     def _count(self, *_):
         self.steps += 1
+
+    def _has_overtaken_state(self):
+        return self.group_step > 0
+
+    def progress(self):
+        return self.steps
 
     def state_dict(self):
         return {"progress": self.steps}
@@ -49,7 +55,7 @@ class FakeMember:
         self.losses.append(float(loss))
 
     @contextlib.contextmanager
-    def paused(self):
+    def _paused(self):
         self.is_paused = True
         yield
         self.is_paused = False
@@ -73,7 +79,7 @@ def is_consensus(tensors):
 
 @pytest.fixture
 def place(monkeypatch):
-    """Replaces `join`. The result holds the rank and the size that the next member gets."""
+    """Replaces `join`. The result holds the next member's rank and size, and may get its `group_step`."""
     place = {"rank": 0, "size": 2}
     monkeypatch.setattr(starling._join, "join", lambda *args, **options: FakeMember(*args, **place, **options))
     return place

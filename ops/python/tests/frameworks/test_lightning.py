@@ -1,5 +1,7 @@
 """The callback for Lightning, with a fake member."""
 import csv
+import os
+import signal
 
 import lightning.pytorch as pl
 import pytest
@@ -7,6 +9,7 @@ import pytorch_lightning
 import torch
 from lightning.pytorch.callbacks import EarlyStopping, ModelCheckpoint, StochasticWeightAveraging, WeightAveraging
 from lightning.pytorch.loggers import CSVLogger
+from lightning.pytorch.plugins.environments import LightningEnvironment
 from torch.utils.data import DataLoader
 
 import starling
@@ -143,6 +146,71 @@ def test_a_resumed_member_joins_with_its_state_and_is_sharded(tmp_path, place):
     module, member = fit(module=Module(shuffle=False), resume=tmp_path / "step=10.ckpt", max_steps=14)
     assert member.state == {"progress": 10} and member.had_optimizer_state and member.finishes == [14]
     assert module.batches[:2] == [[2, 3], [6, 7]]
+
+
+class Scheduled(Module):
+    """Records the position and the learning rate of each batch."""
+
+    def __init__(self, interval="step", frequency=1):
+        super().__init__()
+        self.schedule, self.positions = {"interval": interval, "frequency": frequency}, []
+
+    def training_step(self, batch, index):
+        self.positions.append((self.global_step, self.current_epoch, self.optimizers().param_groups[0]["lr"]))
+        return super().training_step(batch, index)
+
+    def configure_optimizers(self):
+        optimizer = super().configure_optimizers()
+        return [optimizer], [{"scheduler": torch.optim.lr_scheduler.ExponentialLR(optimizer, 0.9), **self.schedule}]
+
+
+@pytest.mark.parametrize("schedule, options, group_step", [
+    ({}, {"max_steps": 21}, 13), ({"interval": "epoch"}, {"max_epochs": 3}, 15),
+    ({"frequency": 3}, {"max_epochs": 3}, 16), ({}, {"max_epochs": 4, "accumulate_grad_batches": 3}, 7)])
+@pytest.mark.parametrize("saved_epochs", [0, 1])
+def test_a_restarted_member_continues_at_the_groups_step_epoch_and_rate(
+        tmp_path, place, schedule, options, group_step, saved_epochs):
+    checkpoint = ModelCheckpoint(tmp_path, "{epoch}", save_top_k=-1)
+    peer, peers_member = fit(checkpoint, module=Scheduled(**schedule), **options)
+    place["group_step"] = group_step
+    restarted, member = fit(module=Scheduled(**schedule), resume=tmp_path / "epoch=0.ckpt" if saved_epochs else None,
+                            **options)
+    assert restarted.positions == [position for position in peer.positions if position[0] >= group_step]
+    assert member.finishes == peers_member.finishes
+    assert restarted.validated_consensus[-1] == peer.validated_consensus[-1]
+
+
+def test_a_member_that_joins_after_the_last_step_makes_one_and_finishes(place):
+    place["group_step"] = 30
+    module, member = fit(module=Scheduled(), max_epochs=2)
+    assert [position[:2] for position in module.positions] == [(15, 1)] and len(member.finishes) == 1
+
+
+def test_a_restarted_member_says_that_it_cannot_advance_a_scheduler_that_follows_a_metric(place, caplog):
+    class Plateau(Module):
+        def configure_optimizers(self):
+            optimizer = super().configure_optimizers()
+            return [optimizer], [{"scheduler": torch.optim.lr_scheduler.ReduceLROnPlateau(optimizer),
+                                  "monitor": "score"}]
+    place["group_step"] = 12
+    assert len(fit(module=Plateau(), max_epochs=2)[0].batches) == 4
+    assert "cannot advance a scheduler that follows a metric" in caplog.text
+
+
+@pytest.mark.parametrize("variables, code", [({"STARLING_JOB_FOLDER": "job"}, 143), ({}, None)])
+def test_sigterm_is_a_failure_under_starling_run(monkeypatch, variables, code):
+    for name, value in variables.items():
+        monkeypatch.setenv(name, value)
+    terminate = pl.callbacks.LambdaCallback(on_train_batch_end=lambda *_: os.kill(os.getpid(), signal.SIGTERM))
+    with pytest.raises(SystemExit) as exit:
+        fit(terminate, max_epochs=2)
+    assert exit.value.code == code
+
+
+def test_each_task_of_slurm_is_a_member_with_the_plugin_that_the_manual_names(monkeypatch):
+    for name, value in {"NTASKS": "2", "PROCID": "1", "LOCALID": "1", "JOB_NAME": "train"}.items():
+        monkeypatch.setenv(f"SLURM_{name}", value)
+    assert fit(plugins=LightningEnvironment(), devices=1, max_steps=2)[1].finishes == [2]
 
 
 def test_a_second_fit_continues_the_state_only_if_the_trainer_continues():

@@ -159,3 +159,31 @@ def test_the_callback_can_be_added_later_and_evaluation_alone_does_not_join(tmp_
     assert gossip.member is None
     trainer.train()
     assert gossip.member.has_left and holds_consensus(tmp_path, 16)
+
+
+@pytest.mark.parametrize("options", [{"max_steps": 21}, {"num_train_epochs": 4, "gradient_accumulation_steps": 2}])
+@pytest.mark.parametrize("is_resumed", [False, True])
+def test_a_restarted_member_continues_at_the_groups_step_epoch_and_rate(tmp_path, place, options, is_resumed):
+    def positions(trainer):
+        return [(row["step"], round(row["epoch"], 6), row["learning_rate"])
+                for row in trainer.state.log_history if "loss" in row and row["step"] > 13]
+
+    options = {"logging_steps": 1, "warmup_steps": 4, "save_steps": 5, **options}
+    peer, peers_member = train(tmp_path / "peer", **options)
+    place["group_step"] = 13
+    restarted, member = train(tmp_path, resume=str(tmp_path / "peer/checkpoint-5") if is_resumed else None, **options)
+    assert positions(restarted) == positions(peer)
+    assert len(restarted.model.batches) == len(positions(peer)) * restarted.args.gradient_accumulation_steps
+    assert member.finishes == peers_member.finishes and holds_consensus(tmp_path, peer.state.global_step)
+
+
+@pytest.mark.parametrize("rank, gpus, warns", [("1", 4, True), ("0", 4, False), ("1", 1, False)])
+def test_members_that_would_all_take_the_first_gpu_are_told(tmp_path, monkeypatch, caplog, rank, gpus, warns):
+    monkeypatch.setenv("STARLING_LOCAL_RANK", rank)
+    monkeypatch.setenv("STARLING_LOCAL_SIZE", "2")
+    pretend = type("Pretend", (TrainerCallback,), {"on_train_begin": lambda _, args, *__, **___: setattr(
+        args, "_n_gpu", gpus)})()
+    trainer, _ = make(tmp_path, max_steps=1)
+    trainer.callback_handler.callbacks.insert(0, pretend)
+    trainer.train()
+    assert ("starling-run --gpus 0,1" in caplog.text) == warns

@@ -1,0 +1,169 @@
+"""The trainer's part when its model is replaced, and when its job restarts it."""
+import copy
+import io
+import json
+import math
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import numpy as np
+import pytest
+import torch
+from support import TIMEOUT_SECONDS, until, warnings_in
+from torch import nn
+
+from starling import StarlingError
+from starling import _shared_file as header
+from starling._job_record import JobFolder, MemberRecord, Status
+
+
+def replace_with_ones(node):
+    node.assign(0, np.ones(node.length))
+    node.words[header.RESETS] += 1
+
+
+@pytest.mark.parametrize("create", [
+    torch.optim.Adam, torch.optim.RMSprop, torch.optim.Adagrad,
+    lambda parameters: torch.optim.SGD(parameters, 0.1, momentum=0.9)])
+def test_after_a_reset_no_gradient_of_the_diverged_weights_reaches_the_model(fake, caplog, create):
+    model = nn.Linear(2, 1, bias=False)
+    optimizer = create(model.parameters())
+    member, node = fake(model, optimizer)
+
+    def backward():
+        optimizer.zero_grad()
+        model(torch.ones(2)).square().backward()
+
+    model.weight.data[0, 0] = math.nan
+    backward()
+    optimizer.step()
+    backward()
+    replace_with_ones(node)
+    optimizer.step()
+    assert model.weight.tolist() == [[1, 1]] and member.stats()["resets"] == 1
+    assert "127.0.0.1:1, had diverged, and was replaced" in warnings_in(caplog)
+    backward()
+    optimizer.step()
+    assert 0 < model.weight.min() and model.weight.max() < 1
+
+
+def test_after_a_reset_the_update_of_an_array_is_dropped_once(fake):
+    weights = np.full(3, math.nan)
+    member, node = fake(weights)
+    replace_with_ones(node)
+    for expected in (1, 0.5):
+        gradient = weights.copy()
+        with member.step():
+            weights -= gradient / 2
+        assert weights.tolist() == [expected] * 3
+
+
+def test_loads_and_pauses_are_declared_to_the_node_but_not_those_of_a_copy(fake):
+    model = nn.Sequential(nn.Linear(2, 2), nn.Linear(2, 1).requires_grad_(False))
+    member, node = fake(model)
+
+    def is_declared(action):
+        before = node.words[header.LOADS]
+        action()
+        return node.words[header.LOADS] > before
+
+    def pause():
+        with member.paused():
+            pass
+
+    file = io.BytesIO()
+    torch.save(model, file, _use_new_zipfile_serialization=False)
+    assert b"starling._" not in file.getvalue()
+    for module, expected in ((model, True), (model[0], True), (model[1], False), (copy.deepcopy(model), False)):
+        assert is_declared(lambda: module.load_state_dict(module.state_dict())) == expected
+    assert is_declared(pause)
+    member.leave()
+    assert not model[0]._load_state_dict_post_hooks
+
+    member, node = fake(model, check_jumps=False)
+    pause()
+    assert node.words[header.LOADS] == -1
+
+
+@pytest.fixture
+def job(monkeypatch, tmp_path):
+    """Makes this process the restarted member 0 of two."""
+    for name, value in {"JOB_FOLDER": tmp_path, "LOCAL_RANK": 0, "LOCAL_SIZE": 2, "RESTARTS": 1}.items():
+        monkeypatch.setenv(f"STARLING_{name}", str(value))
+    monkeypatch.setattr(MemberRecord, "has_joined_before", False)
+    return JobFolder(str(tmp_path))
+
+
+@pytest.mark.parametrize("sibling, refusal", [(Status("g", has_ended=True), None), (Status(), "group g has finished")])
+def test_a_restart_after_the_end_exits_whether_its_job_or_its_node_knows(fake, job, sibling, refusal):
+    job.write(1, sibling)
+    with pytest.raises(SystemExit) as exit:
+        fake(np.ones(1), group="g", refusal=refusal)
+    assert exit.value.code == 0 and job.read(0).is_late
+
+
+def test_a_restart_joins_another_group_and_may_then_begin_a_further_phase(fake, job):
+    job.write(1, Status("g", has_ended=True))
+    assert fake(np.ones(1), group="other")[1].words[header.RESTARTED] == 1
+    assert fake(np.ones(1), group="g")[1].words[header.RESTARTED] == 0
+
+
+def test_a_restart_that_had_peers_on_other_machines_does_not_train_alone(fake, job):
+    job.write(0, Status("g", size=3))
+    with pytest.raises(StarlingError):
+        fake(np.ones(1), group="g", refusal="could not join")
+    assert "--min-members=2" in fake.nodes[0].command and job.read(0).is_late
+
+
+@pytest.mark.parametrize("steps, error, has_ended", [
+    (0, None, True), (0, SystemExit(0), True), (1, None, False), (0, MemoryError(), False)])
+def test_training_ends_when_a_member_leaves_after_finish_without_a_step_or_an_error(
+        fake, job, steps, error, has_ended):
+    member, node = fake(np.ones(1), group="g")
+    node.words[header.FINISHED] = node.words[header.CONSENSUS_SIZE] = 1
+    with pytest.raises(type(error) if error else StopIteration):
+        with member:
+            member.finish()
+            for _ in range(steps):
+                node.read(member)
+                until(lambda: not job.read(0).has_finished)
+            if error:
+                raise error
+        raise StopIteration
+    assert job.has_ended("g", ranks=2) == has_ended
+
+
+SCRIPT = """
+import json, os, pathlib, time, numpy, starling
+def await_file(name):
+    while not os.path.exists(name):
+        time.sleep(0.01)
+weights, rank = numpy.zeros(4, "float32"), os.environ["STARLING_LOCAL_RANK"]
+if os.environ["STARLING_RESTARTS"] == "1":
+    await_file("finished")
+    pathlib.Path("restarted").touch()
+with starling.join(weights, group=os.environ["GROUP"]) as gossip:
+    if rank == "0" and os.environ["STARLING_RESTARTS"] == "0":
+        await_file("joined")
+        os.kill(os.getpid(), 9)
+    pathlib.Path("joined").touch()
+    with gossip.step():
+        weights += 1
+    gossip.finish()
+    pathlib.Path("finished").touch()
+    await_file("restarted")
+if gossip.is_saver:
+    print(json.dumps([rank, bool(weights[0])]))
+"""
+
+
+def test_a_survivor_saves_and_the_member_that_is_restarted_after_the_end_does_not(tmp_path, group):
+    (tmp_path / "train.py").write_text(SCRIPT)
+    job = subprocess.run(
+        [sys.executable, "-m", "starling._run", "--nproc", "2", "--bind", group["bind"], "train.py"], cwd=tmp_path,
+        env={**os.environ, "PYTHONPATH": str(Path(__file__).parents[1]), "GROUP": group["group"]},
+        capture_output=True, text=True, timeout=TIMEOUT_SECONDS)
+    assert (job.returncode, list(map(json.loads, job.stdout.splitlines()))) == (0, [["1", True]]), job.stderr
+    assert "has finished while this member restarted" in job.stderr
