@@ -16,6 +16,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.sites.KnownSites;
+import dev.starling.policy.SitePolicy;
 import dev.starling.random.RandomStream;
 import dev.starling.site.Answer;
 import dev.starling.site.Answer.KnownSite;
@@ -283,18 +284,28 @@ final class Federation implements AutoCloseable {
         .sum();
   }
 
-  /** Waits until every site in this process is connected to every other. */
+  /** Waits until every two sites in this process are connected, if their policies allow it. */
   void awaitSites() {
-    for (SiteNode node : nodes.values()) {
-      await(
-          "all sites",
-          () ->
-              node.status().nodes().stream()
-                  .filter(ClusterStatus.NodeStatus::isReachable)
-                  .map(ClusterStatus.NodeStatus::address)
-                  .toList()
-                  .containsAll(nodes.values().stream().map(SiteNode::address).toList()));
-    }
+    nodes.forEach(
+        (name, node) -> {
+          List<String> peers =
+              nodes.keySet().stream()
+                  .filter(other -> allows(name, other) && allows(other, name))
+                  .map(this::address)
+                  .toList();
+          await(
+              "all sites",
+              () ->
+                  node.status().nodes().stream()
+                      .filter(ClusterStatus.NodeStatus::isReachable)
+                      .map(ClusterStatus.NodeStatus::address)
+                      .toList()
+                      .containsAll(peers));
+        });
+  }
+
+  private boolean allows(String site, String peer) {
+    return SitePolicy.read(of(site)).allowsPeer(peer);
   }
 
   static void await(String what, BooleanSupplier isSo) {

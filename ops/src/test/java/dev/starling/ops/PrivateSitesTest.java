@@ -113,7 +113,7 @@ class PrivateSitesTest {
     assertThat(sites.audit("a"))
         .filteredOn(entry -> entry.get("run").asText().equals(id) && entry.has("what"))
         .map(entry -> entry.get("what").asText())
-        .isSubsetOf("rows", "request", "updates", "site-model", "mean", "model");
+        .isSubsetOf("rows", "request", "updates", "site-model", "vote", "mean", "model");
   }
 
   @Test

@@ -3,10 +3,15 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.federation.SiteRequest;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.saved.NpyFile;
+import dev.starling.site.Answer;
+import dev.starling.site.Question;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -71,8 +76,97 @@ class SiteOperationTest {
 
     assertThat(later.resolve("model.npy")).hasSameBinaryContentAs(out.resolve("model.npy"));
     assertThat(fetched.at("/sites/0/fault/kind").asText()).isEqualTo("unreachable");
+    assertThat(fetched.get("warnings").toString()).contains("unconfirmed: only site b");
+    assertThat(fetched.get("unverified").toString())
+        .contains("with two sites")
+        .doesNotContain("certificates");
+    assertThat(fetched.at("/sites/0/trainRows").asInt()).isEqualTo(Federation.TRAIN_ROWS);
+    assertThat(fetched.at("/sites/0/dataChanged").isBoolean()).isTrue();
     assertThat(fetched.at("/sites/0/steps").asInt()).isEqualTo(50);
     assertThat(fetched.at("/sites/1/together/rows").asInt()).isEqualTo(Federation.TEST_ROWS);
+  }
+
+  @Test
+  void shouldFetchTheModelThatTheSitesScoredWhateverOneSiteHolds() throws IOException {
+    sites.add("c", PAIRS);
+    sites.awaitSites();
+    JsonNode trained =
+        Federation.json(sites.train(out, "--target", "ill", "--updates", "50", "--format", "json"));
+    String id = trained.get("run").asText();
+    float[] theta = NpyFile.read(out.resolve("model.npy"));
+    assertThat(trained.findValuesAsText("modelSha256"))
+        .hasSize(4)
+        .containsOnly(SiteRequest.digest(theta));
+    Path run = sites.of("a").resolve("runs").resolve(id);
+    ObjectNode state = (ObjectNode) Federation.json(run.resolve("state.json"));
+    ((ObjectNode) state.get("result")).put("theta", new byte[theta.length * Float.BYTES]);
+    Files.writeString(run.resolve("state.json"), state.toString());
+
+    assertThat(fetch(id, "damaged").err())
+        .contains("site a sent no results (damaged)", "state.json is damaged");
+
+    // Without its hashes, and with both copies changed, the site cannot notice.
+    state.remove("modelsSha256");
+    ((ObjectNode) state.get("report")).remove("modelSha256");
+    Files.writeString(run.resolve("state.json"), state.toString());
+    NpyFile.write(run.resolve("model.npy"), new float[theta.length]);
+    sites.create("d", PAIRS);
+    Path copy = Files.createDirectories(sites.of("d").resolve("runs").resolve(id));
+    for (String file : List.of("request.json", "state.json")) {
+      Files.copy(run.resolve(file), copy.resolve(file));
+    }
+    Files.copy(sites.of("a").resolve("audit.jsonl"), sites.of("d").resolve("audit.jsonl"));
+    sites.start("d");
+    sites.awaitSites();
+
+    assertThat(fetch(id, "differs").err())
+        .contains("site a: its model or schema differs from that of b, c", "site d took no part");
+    for (String name : List.of("damaged", "differs")) {
+      assertThat(folder.resolve(name).resolve("model.npy"))
+          .hasSameBinaryContentAs(out.resolve("model.npy"));
+      JsonNode table = Federation.json(folder.resolve(name).resolve("sites.json"));
+      assertThat(table.get("heldBy")).map(JsonNode::asText).containsExactly("b", "c");
+      assertThat(table.at("/all/together/rows").asInt()).isEqualTo(2 * Federation.TEST_ROWS);
+    }
+
+    sites.leave("c");
+    sites.awaitStatus("c to leave", status -> status.nodes().size() == 3);
+    Capture contradicted = fetch(id, "contradicted");
+
+    assertThat(contradicted.exit()).isEqualTo(ExitCode.FAILED);
+    assertThat(contradicted.err()).contains("sites a, b hold different models");
+    assertThat(folder.resolve("contradicted/model.npy")).doesNotExist();
+  }
+
+  private Capture fetch(String id, String directory) {
+    return sites.runAs("alice", "fetch", id, "--out", folder.resolve(directory).toString());
+  }
+
+  @Test
+  void shouldTrainWithoutAndNameASiteThatTheOthersHaveExpelled() throws IOException {
+    sites.leave("a");
+    sites.leave("b");
+    for (String site : List.of("a", "b")) {
+      Files.writeString(sites.of(site).resolve("site.conf"), PAIRS + "peers = [a, b]");
+      sites.start(site);
+    }
+    sites.add("c", PAIRS);
+    sites.awaitSites();
+    Federation.await(
+        "a refusal",
+        () ->
+            sites.ask("alice", "a", new Question.GetStatus()) instanceof Answer.Status status
+                && !status.excluded().isEmpty());
+
+    Capture run = sites.train(out, "--target", "ill", "--updates", "50");
+
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    assertThat(run.err())
+        .contains("site c does not take part: rule peers: it is excluded by site a");
+    assertThat(sites.audit("c")).isEmpty();
+    assertThat(
+            sites.train(folder.resolve("named"), "--target", "ill", "--only-sites", "a,b,c").err())
+        .contains("the run cannot start: site c: rule peers");
   }
 
   @Test
@@ -247,17 +341,22 @@ class SiteOperationTest {
       assertThat(line.find()).isTrue();
       URI page = URI.create(line.group(1));
       CompletableFuture<Capture> training =
-          Federation.inBackground(() -> sites.train(out, LONG_RUN));
+          Federation.inBackground(
+              () ->
+                  sites.train(out, "--target", "ill", "--seconds", "600", "--patience", "100000"));
       List.of("a", "b", "c").forEach(site -> sites.awaitSteps(site, 50, training));
 
       Federation.await(
-          "metrics of the run", () -> get(page.resolve("/metrics")).contains("starling_updates"));
+          "metrics of the run",
+          () -> get(page.resolve("/metrics")).contains("starling_staleness_steps"));
 
       assertThat(get(page)).contains("watch.js");
       assertThat(get(page.resolve("/metrics")))
           .contains("starling_node_up", "starling_certificate_expiry_timestamp_seconds")
-          .doesNotContain("NaN")
-          .doesNotContainPattern("(?m)^starling_(loss|accuracy)");
+          .contains("starling_updates_total", "starling_learners_diverged 0")
+          .contains("starling_staleness_updates", "starling_staleness_law_updates")
+          .contains("starling_loss{of=\"median\"}", "starling_accuracy_ratio{of=\"median\"}")
+          .doesNotContain("NaN");
       sites.runAs("alice", "stop");
       assertThat(Federation.await(training).exit()).isEqualTo(ExitCode.OK);
       assertThat(sites.runAs("c", "stop", "--node", "c").out()).contains("site c shuts down");

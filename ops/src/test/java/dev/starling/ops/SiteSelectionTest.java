@@ -57,6 +57,7 @@ class SiteSelectionTest {
     JsonNode table = Federation.json(folder.resolve("out/sites.json"));
     assertThat(table.get("mixed")).map(JsonNode::asText).containsExactly(names);
     assertThat(table.get("sites")).map(site -> site.get("site").asText()).containsExactly(names);
+    assertThat(run.out()).contains("unverified  without certificates");
     return table.get("run").asText();
   }
 

@@ -19,6 +19,12 @@ public record SiteFault(String kind, String text) {
   /** The site cannot read or write its own files. */
   public static final String DISK = "disk";
 
+  /** The site's results are corrupt, or contradict themselves. */
+  public static final String DAMAGED = "damaged";
+
+  /** A file of the site has a format version that its build does not know. */
+  public static final String UNKNOWN_FORMAT = "unknown-format";
+
   public static final String MEMORY = "memory";
 
   /** Any other exception. */

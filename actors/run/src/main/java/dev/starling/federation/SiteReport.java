@@ -9,6 +9,9 @@ package dev.starling.federation;
  * @param alone the local-only baseline on the same rows
  * @param isDataChanged whether the site's tables changed during the run
  * @param note why scores are missing; empty if none is
+ * @param modelSha256 the {@link SiteRequest#digest} of the final model; empty if it is withheld, or
+ *     the report is of Starling 0.4. A small model can be found from its hash by search, so {@link
+ *     #released} and {@link #underPrivacy} remove the hash
  */
 public record SiteReport(
     String site,
@@ -18,7 +21,8 @@ public record SiteReport(
     TestScore alone,
     boolean isDataChanged,
     String note,
-    PrivacySpent privacy) {
+    PrivacySpent privacy,
+    @AddedKey String modelSha256) {
 
   /** Creates the report of a run without differential privacy. */
   public SiteReport(
@@ -29,11 +33,17 @@ public record SiteReport(
       TestScore alone,
       boolean isDataChanged,
       String note) {
-    this(site, trainRows, steps, together, alone, isDataChanged, note, PrivacySpent.NONE);
+    this(site, trainRows, steps, together, alone, isDataChanged, note, PrivacySpent.NONE, "");
   }
 
   public SiteReport withPrivacy(PrivacySpent spent) {
-    return new SiteReport(site, trainRows, steps, together, alone, isDataChanged, note, spent);
+    return new SiteReport(
+        site, trainRows, steps, together, alone, isDataChanged, note, spent, modelSha256);
+  }
+
+  public SiteReport withModelSha256(String sha256) {
+    return new SiteReport(
+        site, trainRows, steps, together, alone, isDataChanged, note, privacy, sha256);
   }
 
   /**
@@ -51,7 +61,8 @@ public record SiteReport(
         TestScore.NONE,
         isDataChanged && releasesWarnings,
         note,
-        privacy);
+        privacy,
+        "");
   }
 
   /**
@@ -70,7 +81,8 @@ public record SiteReport(
           TestScore.NONE,
           isDataChanged,
           "scores withheld",
-          privacy);
+          privacy,
+          "");
     }
     TestScore shown = together.ofAtLeast(minCount);
     String reason = note;
@@ -80,6 +92,14 @@ public record SiteReport(
       reason = "AUC withheld: a class has fewer than " + minCount + " test rows";
     }
     return new SiteReport(
-        site, statedRows, steps, shown, alone.ofAtLeast(minCount), isDataChanged, reason, privacy);
+        site,
+        statedRows,
+        steps,
+        shown,
+        alone.ofAtLeast(minCount),
+        isDataChanged,
+        reason,
+        privacy,
+        "");
   }
 }

@@ -45,9 +45,31 @@ public final class SiteReportJson {
    *
    * @param report empty if the site has sent none
    * @param part empty if the site has not trained
+   * @param statedRows the training rows in the run's request, which stand in for a missing report;
+   *     0 if unknown
    */
   public record Entry(
-      String site, Optional<SiteReport> report, Optional<Participation> part, SiteFault fault) {}
+      String site,
+      Optional<SiteReport> report,
+      Optional<Participation> part,
+      SiteFault fault,
+      int statedRows) {
+    /** Creates the entry of a site that was only asked for scores. */
+    public Entry(String site, Optional<SiteReport> report, SiteFault fault) {
+      this(site, report, Optional.empty(), fault, 0);
+    }
+  }
+
+  /**
+   * The evidence for the submitter's model.
+   *
+   * @param modelSha256 empty without a model
+   * @param heldBy the participants that have sent that model
+   * @param unverified one line for each check that the run did not allow
+   */
+  public record Provenance(String modelSha256, List<String> heldBy, List<String> unverified) {
+    public static final Provenance NONE = new Provenance("", List.of(), List.of());
+  }
 
   /**
    * Returns {@code sites.json}.
@@ -58,15 +80,27 @@ public final class SiteReportJson {
   public static String ofRun(
       String runId,
       List<String> mixed,
+      Provenance provenance,
       List<Entry> entries,
       String observer,
       List<String> warnings) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("run", runId);
     mixed.forEach(json.putArray("mixed")::add);
+    if (!provenance.modelSha256().isEmpty()) {
+      json.put("modelSha256", provenance.modelSha256());
+      provenance.heldBy().forEach(json.putArray("heldBy")::add);
+      provenance.unverified().forEach(json.putArray("unverified")::add);
+    }
     ArrayNode sites = json.putArray("sites");
     for (Entry entry : entries) {
       ObjectNode site = sites.addObject().put("site", entry.site());
       entry.report().ifPresent(report -> put(site, report));
+      if (entry.report().isEmpty() && entry.part().isPresent()) {
+        if (entry.statedRows() > 0) {
+          site.put("trainRows", entry.statedRows());
+        }
+        site.put("dataChanged", false);
+      }
       entry.part().ifPresent(part -> put(site, part));
       if (!entry.fault().isNone()) {
         site.putObject("fault").put("kind", entry.fault().kind()).put("text", entry.fault().text());
@@ -114,6 +148,9 @@ public final class SiteReportJson {
       json.put("trainRows", report.trainRows());
     }
     json.put("steps", report.steps()).put("dataChanged", report.isDataChanged());
+    if (!report.modelSha256().isEmpty()) {
+      json.put("modelSha256", report.modelSha256());
+    }
     put(json, "together", report.together());
     put(json, "alone", report.alone());
     PrivacySpent spent = report.privacy();

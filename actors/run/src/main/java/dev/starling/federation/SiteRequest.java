@@ -180,6 +180,13 @@ public record SiteRequest(
     return sites.stream().map(Participant::name).toList();
   }
 
+  /** Returns the stated training rows of the sites that start the run, by name. */
+  public Map<String, Integer> rowsBySite() {
+    Map<String, Integer> rows = new TreeMap<>();
+    sites.forEach(site -> rows.put(site.name, site.rows));
+    return rows;
+  }
+
   /** Returns the user's values, and the submitter's defaults for keys that are unset or auto. */
   public Map<String, String> keys() {
     Map<String, String> keys = new TreeMap<>(settings);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.platform.Platform;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +18,10 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -42,11 +46,16 @@ public final class AuditLog {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String EVENT = "event";
   private static final String RUN = "run";
+  private static final String TIME = "time";
+  private static final String ACCEPTED = "accepted";
   private static final String ENDED = "ended";
 
   private final Consumer<String> appender;
   private final EpochClock clock;
   private final Set<String> endedRuns = new HashSet<>();
+
+  /** By run, the {@code time} of the latest acceptance, until the run has ended. */
+  private final Map<String, String> acceptedTimes = new HashMap<>();
 
   /** Opens the log in a site's directory, and reads what it holds already. */
   public AuditLog(Path siteDirectory, EpochClock clock) {
@@ -91,12 +100,15 @@ public final class AuditLog {
   private void remember(JsonNode entry) {
     if (entry.path(EVENT).asText().equals(ENDED)) {
       endedRuns.add(entry.path(RUN).asText());
+      acceptedTimes.remove(entry.path(RUN).asText());
+    } else if (entry.path(EVENT).asText().equals(ACCEPTED)) {
+      acceptedTimes.put(entry.path(RUN).asText(), entry.path(TIME).asText());
     }
   }
 
   /** Records that the site takes part in a run; the details say what is trained on which data. */
   public void accepted(String runId, String submitter, Map<String, ?> details) {
-    record("accepted", runId, with(details, "submitter", submitter));
+    record(ACCEPTED, runId, with(details, "submitter", submitter));
   }
 
   /**
@@ -119,6 +131,17 @@ public final class AuditLog {
   /** Records the end of a run, after which {@link #requireNotEnded} refuses its id. */
   public void ended(String runId, String outcome) {
     record(ENDED, runId, Map.of("outcome", outcome));
+  }
+
+  /** Returns whether the site has accepted a run within that time, and has not ended it. */
+  public synchronized boolean hasAcceptedWithin(String runId, Duration time) {
+    String accepted = acceptedTimes.get(runId);
+    try {
+      return accepted != null
+          && Instant.parse(accepted).isAfter(Instant.ofEpochMilli(clock.time()).minus(time));
+    } catch (DateTimeParseException damaged) {
+      return false;
+    }
   }
 
   public synchronized boolean hasEnded(String runId) {
@@ -150,7 +173,7 @@ public final class AuditLog {
    */
   public synchronized void record(String event, String runId, Map<String, ?> details) {
     ObjectNode entry = JSON.createObjectNode();
-    entry.put("time", Instant.ofEpochMilli(clock.time()).toString());
+    entry.put(TIME, Instant.ofEpochMilli(clock.time()).toString());
     entry.put(EVENT, event).put(RUN, runId);
     details.keySet().stream()
         .sorted()
@@ -163,7 +186,10 @@ public final class AuditLog {
     // Unlike a channel, a RandomAccessFile completes its write if the thread is interrupted.
     try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
       boolean isAtLineStart = out.length() == 0;
-      if (!isAtLineStart) {
+      if (isAtLineStart) {
+        // Before the first line, so that a failure leaves the file empty and the sync is repeated.
+        Platform.current().forceDirectory(file.toAbsolutePath().getParent());
+      } else {
         out.seek(out.length() - 1);
         isAtLineStart = out.read() == '\n';
       }

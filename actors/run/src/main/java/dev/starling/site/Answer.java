@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.federation.AddedKey;
 import dev.starling.federation.Participation;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteReport;
@@ -20,9 +21,14 @@ public sealed interface Answer extends SiteMessage {
    * @param runId empty if the site is in no run
    * @param states by name, of the site and of the peers that it hears; empty outside a run
    * @param others the sites that this one knows; filled in by the transport
+   * @param excluded the sites with which this one has lately refused a link; filled in likewise
    */
   record Status(
-      String runId, double stalenessTarget, Map<String, SiteState> states, List<KnownSite> others)
+      String runId,
+      double stalenessTarget,
+      Map<String, SiteState> states,
+      List<KnownSite> others,
+      @AddedKey List<String> excluded)
       implements Answer {}
 
   /** Another site, as one site knows it. */
@@ -35,6 +41,8 @@ public sealed interface Answer extends SiteMessage {
    *     budget
    * @param peers the names that the site's policy accepts as peers
    * @param minSites the least number of sites that its policy accepts
+   * @param verifies whether the site checks its peers' claims and its own files, which Starling 0.4
+   *     does not
    */
   record Holdings(
       int rows,
@@ -42,7 +50,8 @@ public sealed interface Answer extends SiteMessage {
       double epsilonLeft,
       double delta,
       List<String> peers,
-      int minSites)
+      int minSites,
+      @AddedKey boolean verifies)
       implements Answer {}
 
   /**
@@ -71,6 +80,8 @@ public sealed interface Answer extends SiteMessage {
    * @param endCause as in {@link SiteState}
    * @param warnings as in {@link Consent}, which a site that joined later never sent
    * @param sites the site's view of all who took part
+   * @param statedRows {@link dev.starling.federation.SiteRequest#rowsBySite} of the run's request
+   * @param verifies as in {@link Holdings}
    */
   record Outcome(
       SiteReport report,
@@ -79,6 +90,8 @@ public sealed interface Answer extends SiteMessage {
       FinalMix mean,
       String endCause,
       List<String> warnings,
-      List<Participation> sites)
+      List<Participation> sites,
+      @AddedKey Map<String, Integer> statedRows,
+      @AddedKey boolean verifies)
       implements Answer {}
 }

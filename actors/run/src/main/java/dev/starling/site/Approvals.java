@@ -91,7 +91,7 @@ public final class Approvals {
     if (decision.isEmpty()) {
       boolean isNew = disk.read(requestFile(runId)).isEmpty();
       if (isNew) {
-        disk.write(requestFile(runId), SiteCodec.write(terms));
+        RecordFiles.write(disk, requestFile(runId), terms);
       }
       throw new PendingException(isNew);
     }
@@ -110,9 +110,8 @@ public final class Approvals {
   /** Returns a request on which the owner has not decided; empty if there is none with that id. */
   public Optional<Terms> pending(String runId) {
     RunCheck.requireRunId(runId);
-    return disk.read(requestFile(runId))
-        .filter(any -> decision(runId).isEmpty())
-        .map(json -> SiteCodec.read(json, Terms.class));
+    return RecordFiles.read(disk, requestFile(runId), Terms.class)
+        .filter(any -> decision(runId).isEmpty());
   }
 
   /** Records the owner's decision on terms from {@link #pending}. */
@@ -122,11 +121,11 @@ public final class Approvals {
             isApproved ? "approved" : "denied",
             runId,
             Map.of("submitter", terms.submitter(), "purpose", terms.purpose()));
-    disk.write(decisionFile(runId), SiteCodec.write(new Decision(isApproved, clock.time(), terms)));
+    RecordFiles.write(disk, decisionFile(runId), new Decision(isApproved, clock.time(), terms));
   }
 
   private Optional<Decision> decision(String runId) {
-    return disk.read(decisionFile(runId)).map(json -> SiteCodec.read(json, Decision.class));
+    return RecordFiles.read(disk, decisionFile(runId), Decision.class);
   }
 
   private static String requestFile(String runId) {

@@ -36,13 +36,14 @@ final class EndedRuns {
     }
     SavedRun saved = run.saved;
     // The mean is for those who took part, and the site may have been given a budget since.
-    boolean hasMean =
-        saved.end() == SavedRun.End.FINISHED
-            && saved.sites().stream().anyMatch(part -> part.site().equals(from))
+    boolean isEntitled =
+        saved.sites().stream().anyMatch(part -> part.site().equals(from))
             && (run.isPrivate || site.policy().budget().isEmpty());
+    boolean hasMean = isEntitled && saved.end() == SavedRun.End.FINISHED;
     if (asksForMean && hasMean) {
       site.audit().released(message.runId(), "mean", List.of(from), Map.of());
-      site.network().send(from, new RunMessage.Mean(message.runId(), saved.result(), true));
+      site.network()
+          .send(from, new RunMessage.Mean(message.runId(), saved.result(), true, saved.votes()));
     } else if (message instanceof RunMessage.Heartbeat heartbeat
         && heartbeat.state().phase() != SiteState.Phase.ENDED) {
       SiteState state =
@@ -65,7 +66,10 @@ final class EndedRuns {
                   true,
                   0,
                   0,
-                  state));
+                  state,
+                  isEntitled ? saved.votesOf(site.name()) : List.of(),
+                  Map.of(),
+                  List.of()));
     }
   }
 

@@ -1,7 +1,10 @@
 package dev.starling.site;
 
+import dev.starling.federation.SiteRequest;
+import dev.starling.policy.AuditLog;
 import dev.starling.policy.Rule;
 import dev.starling.summary.ConsensusSummary;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -19,6 +22,9 @@ import java.util.stream.IntStream;
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record FinalMix(float[] theta, List<String> sites, String withheld, boolean modelsDiffer) {
   static final FinalMix NONE = withholding("");
+
+  /** Allows for rounding, and for a leader whose build has a wider threshold of agreement. */
+  private static final double SLACK = 2;
 
   public FinalMix {
     sites = List.copyOf(sites);
@@ -89,6 +95,32 @@ public record FinalMix(float[] theta, List<String> sites, String withheld, boole
         ? "rule %s: %d sites made their least number of steps, and the run requires %d"
             .formatted(Rule.MIN_STEPS.key(), trained, quorum)
         : "";
+  }
+
+  /** Returns the hash by which a vote names this mean. */
+  String sha256() {
+    String parts = SiteRequest.digest(theta) + " " + modelsDiffer + " " + String.join("\n", sites);
+    return AuditLog.sha256(parts.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Returns whether {@code own} can be one of the models behind this mean. If m models agree, none
+   * is further from their mean than √m times their consensus distance. If they are said to differ,
+   * any mean is possible.
+   */
+  boolean mayInclude(float[] own) {
+    if (own.length != theta.length) {
+      return false;
+    }
+    double squares = 0;
+    for (int i = 0; i < theta.length; i++) {
+      double distance = own[i] - theta[i];
+      squares += distance * distance;
+    }
+    double leastRms = Math.sqrt(squares / sites.size() / theta.length);
+    return modelsDiffer
+        || (Double.isFinite(leastRms)
+            && !new ConsensusSummary(leastRms / SLACK).showsDisagreement(theta));
   }
 
   /** Returns whether the submitter may have θ. */

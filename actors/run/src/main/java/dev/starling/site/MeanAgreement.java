@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -18,7 +17,9 @@ import java.util.function.Supplier;
  * Each site of that mean votes for it, unless it has voted before; a vote is on disk before it is
  * announced. Any voter passes the proposal on, so the loss of the leader delays the decision at
  * most. A mean of m sites is decided with max(q, m/2 + q/4) votes, where q is the run's least
- * number of sites, and every site that hears of the decision adopts it.
+ * number of sites. Each site counts the votes itself with a {@link VoteCount}, and so adopts no
+ * mean on a peer's word. A mean that is withheld gets no votes: its leader keeps it, and the other
+ * sites treat that leader as one that has given up.
  *
  * <p>Two leaders in quick succession can split the votes. Proposals are therefore ordered, and a
  * site moves its vote to a higher one once so many sites have voted for higher ones that its own
@@ -39,27 +40,54 @@ final class MeanAgreement {
   private static final Comparator<List<String>> ORDER =
       Comparator.<List<String>>comparingInt(List::size).thenComparing(List::toString);
 
+  /** The longest that one peer's silence keeps the site from asking another for a mean. */
+  private static final long TURN_NS = 10_000_000_000L;
+
+  private static final int MAX_REASON_CHARS = 200;
+
   private final Site site;
-  private final String runId;
+  private final SiteRequest request;
   private final int quorum;
   private final int parameters;
   private final RunPeers peers;
+  private final VoteCount votes;
   private final Map<String, RunMessage.FinalModel> models = new HashMap<>();
 
-  // Each of the next three is null until there is one.
-  private FinalMix proposal;
-  private FinalMix decided;
+  /** By peer, its latest answer to a request for the mean, also if that was invalid. */
+  private final Map<String, RunMessage.Mean> answers = new HashMap<>();
+
+  /** By peer, the proposal that it has passed on, unless this site has rejected it. */
+  private final Map<String, FinalMix> proposals = new TreeMap<>();
+
+  // Each of the next two is null until there is one.
+  private VoteCount.Decision decided;
   private RunPeer askedForMean;
 
+  private long askedForMeanNs;
+  private FinalMix ownVote;
+  private String ownSha256;
+  private String withheldElsewhere = "";
   private boolean isLeading;
   private long leadingSinceNs;
 
-  MeanAgreement(Site site, SiteRequest request, int parameters, RunPeers peers) {
+  /**
+   * @param ownVote from before a restart; {@link FinalMix#NONE} if the site has not voted
+   */
+  MeanAgreement(
+      Site site,
+      SiteRequest request,
+      String ticketSha256,
+      int parameters,
+      RunPeers peers,
+      FinalMix ownVote) {
     this.site = site;
+    this.request = request;
     this.parameters = parameters;
     this.peers = peers;
-    runId = request.runId();
+    this.ownVote = ownVote;
+    ownSha256 = ownVote.sha256();
     quorum = request.quorum();
+    votes = new VoteCount(site, request, ticketSha256);
   }
 
   /** Returns the votes that decide a mean of so many sites. */
@@ -71,57 +99,96 @@ final class MeanAgreement {
     models.put(from.name, model);
   }
 
-  void onMean(RunMessage.Mean mean) {
+  void onHeartbeat(String from, RunMessage.Heartbeat heartbeat) {
+    heartbeat.votes().stream().findFirst().ifPresent(vote -> votes.onVote(from, vote));
+  }
+
+  /** Takes note of the site's own vote, once that is on disk. */
+  void onVoted(FinalMix mean) {
+    ownVote = mean;
+    ownSha256 = mean.sha256();
+  }
+
+  void onMean(RunPeer from, RunMessage.Mean mean) {
     FinalMix mix = mean.mix();
-    boolean isValid =
-        mix.theta().length == 0
-            ? !mix.withheld().isEmpty()
-            : FinalMix.isUsable(mix.theta(), parameters)
-                && (!mix.isReleased() || Set.copyOf(mix.sites()).size() >= quorum);
-    if (isValid && mean.isDecided() && decided == null) {
-      decided = mix;
-    } else if (isValid && mix.isReleased() && mix.sites().contains(site.name())) {
-      proposal = mix;
+    from.onAnswered();
+    answers.put(from.name, mean);
+    if (mean.isDecided() && !mix.withheld().isEmpty()) {
+      from.onWithheld();
+      String reason =
+          mix.withheld().substring(0, Math.min(MAX_REASON_CHARS, mix.withheld().length()));
+      withheldElsewhere =
+          "site "
+              + from.name
+              + " found no mean to release: "
+              + reason.replaceAll("\\p{Cntrl}", "?");
+    } else if (isWellFormed(mix)) {
+      votes.onMean(from, mean);
+      if (!mean.isDecided() && mix.sites().contains(site.name())) {
+        proposals.put(from.name, mix);
+      }
     }
   }
 
-  /** Returns the run's result, if this site has heard of one or has counted enough votes. */
-  Optional<FinalMix> decision(FinalMix ownVote) {
-    List<String> sites = ownVote.sites();
-    if (decided == null && !sites.isEmpty()) {
-      long votes =
-          (sites.contains(site.name()) ? 1 : 0)
-              + peers.all().stream()
-                  .filter(peer -> sites.contains(peer.name) && peer.state().vote().equals(sites))
-                  .count();
-      decided = votes >= requiredVotes(sites.size(), quorum) ? ownVote : null;
+  private boolean isWellFormed(FinalMix mix) {
+    List<String> sites = mix.sites();
+    return mix.isReleased()
+        && FinalMix.isUsable(mix.theta(), parameters)
+        && sites.size() >= quorum
+        && sites.size() <= peers.slots()
+        && sites.equals(sites.stream().distinct().sorted().filter(request::admits).toList());
+  }
+
+  /** Returns the run's result, once this site has counted enough votes or has withheld the mean. */
+  Optional<VoteCount.Decision> decision() {
+    if (decided == null) {
+      decided = votes.decision(ownVote, ownSha256).orElse(null);
     }
     return Optional.ofNullable(decided);
   }
 
-  /** Returns whether a peer that this site hears has the decided mean. */
-  boolean isDecidedElsewhere() {
-    return peers.all().stream().anyMatch(peer -> peer.isHeard() && peer.state().hasMean());
+  /** Returns whether a peer that this site hears claims a decided mean, and has yet to send it. */
+  boolean awaitsDecision() {
+    return peers.all().stream().anyMatch(peer -> peer.isHeard() && owesDecision(peer));
+  }
+
+  private boolean owesDecision(RunPeer peer) {
+    return peer.state().hasMean() && !hasSentDecision(peer);
+  }
+
+  private boolean hasSentDecision(RunPeer peer) {
+    return answers.containsKey(peer.name) && answers.get(peer.name).isDecided();
+  }
+
+  /** Returns the reason of a peer that has withheld the mean; empty if none has. */
+  String withheldElsewhere() {
+    return withheldElsewhere;
+  }
+
+  /** Returns the peers that have sent a mean as decided for which this site lacks the votes. */
+  List<String> unverifiedClaims() {
+    return peers.all().stream()
+        .filter(peer -> hasSentDecision(peer) && !peer.hasGivenUp())
+        .map(peer -> peer.name)
+        .toList();
   }
 
   /**
-   * Asks one peer at a time for the decided mean, or for a proposal that awaits this site's vote.
+   * Asks one peer at a time for the decided mean, for a proposal that awaits this site's vote, or
+   * for the mean behind an unsigned vote.
    */
-  void fetchMean(boolean hasFinalModel, FinalMix ownVote, long nowNs) {
-    if (decided != null || (askedForMean != null && askedForMean.isAnswering())) {
+  void fetchMean(boolean hasFinalModel, long nowNs) {
+    if (decision().isPresent()
+        || (askedForMean != null
+            && askedForMean.isAnswering()
+            && nowNs - askedForMeanNs < TURN_NS)) {
       return;
     }
-    boolean wantsProposal = hasFinalModel && mayMove(ownVote) && !hasHigherProposal(ownVote);
+    boolean wantsProposal = hasFinalModel && mayMove() && higherProposal().isEmpty();
     List<RunPeer> holders =
         peers.all().stream()
-            .filter(RunPeer::isHeard)
-            .filter(
-                peer ->
-                    peer.state().hasMean()
-                        || (wantsProposal
-                            && peer.isLinked()
-                            && peer.state().vote().contains(site.name())
-                            && isHigher(peer.state().vote(), ownVote)))
+            .filter(peer -> peer.isHeard() && !peer.isAnswering())
+            .filter(peer -> owesDecision(peer) || hasWantedVote(peer, wantsProposal))
             .toList();
     // The holders take turns, since one of them may be unable to answer.
     askedForMean =
@@ -129,41 +196,68 @@ final class MeanAgreement {
             ? null
             : holders.get((holders.indexOf(askedForMean) + 1) % holders.size());
     if (askedForMean != null) {
+      askedForMeanNs = nowNs;
       ask(askedForMean, RunMessage.Item.MEAN, nowNs);
     }
   }
 
+  private boolean hasWantedVote(RunPeer peer, boolean wantsProposal) {
+    List<String> vote = peer.state().vote();
+    if (!peer.isLinked()
+        || (answers.containsKey(peer.name) && answers.get(peer.name).mix().sites().equals(vote))) {
+      return false;
+    }
+    return (wantsProposal && vote.contains(site.name()) && isHigher(vote))
+        || (vote.contains(peer.name) && !votes.signs(peer.name));
+  }
+
   /** Returns whether the site has not voted, or has voted for a mean that can never be decided. */
-  private boolean mayMove(FinalMix ownVote) {
+  private boolean mayMove() {
     List<String> sites = ownVote.sites();
     long lost =
         peers.all().stream()
-            .filter(peer -> sites.contains(peer.name) && isHigher(peer.state().vote(), ownVote))
+            .filter(peer -> sites.contains(peer.name) && isHigher(peer.state().vote()))
             .count();
     return sites.size() - lost < requiredVotes(sites.size(), quorum);
   }
 
-  private boolean hasHigherProposal(FinalMix ownVote) {
-    return proposal != null && isHigher(proposal.sites(), ownVote);
+  private Optional<FinalMix> higherProposal() {
+    return proposals.values().stream()
+        .filter(proposal -> isHigher(proposal.sites()))
+        .max(Comparator.comparing(FinalMix::sites, ORDER));
   }
 
-  private static boolean isHigher(List<String> sites, FinalMix ownVote) {
+  private boolean isHigher(List<String> sites) {
     return ORDER.compare(sites, ownVote.sites()) > 0;
   }
 
+  private void rejectProposals(Supplier<RunMessage.FinalModel> own) {
+    for (String sender : List.copyOf(proposals.keySet())) {
+      FinalMix proposal = proposals.get(sender);
+      if (isHigher(proposal.sites()) && mayMove() && !proposal.mayInclude(own.get().theta())) {
+        proposals.remove(sender);
+        site.log()
+            .warn(
+                "run {}: site {} proposes a mean that cannot include this site's model, and gets no vote",
+                request.runId(),
+                sender);
+      }
+    }
+  }
+
   /** Returns the mean for which this site should vote now, if any. Requires a final model. */
-  Optional<FinalMix> nextVote(FinalMix ownVote, Supplier<RunMessage.FinalModel> own, long nowNs) {
-    if (proposal != null
+  Optional<FinalMix> nextVote(Supplier<RunMessage.FinalModel> own, long nowNs) {
+    rejectProposals(own);
+    if (!proposals.isEmpty()
         || !ownVote.sites().isEmpty()
         || !peers.leader(false).equals(site.name())) {
       isLeading = false;
-      return Optional.ofNullable(proposal)
-          .filter(any -> mayMove(ownVote) && hasHigherProposal(ownVote));
+      return higherProposal().filter(any -> mayMove());
     }
     leadingSinceNs = isLeading ? leadingSinceNs : nowNs;
     isLeading = true;
     SortedMap<String, RunMessage.FinalModel> collected = new TreeMap<>();
-    boolean mustWait = isDecidedElsewhere();
+    boolean mustWait = awaitsDecision() && nowNs - leadingSinceNs < COLLECTING_NS;
     for (RunPeer peer : peers.all()) {
       mustWait |= collect(peer, collected, nowNs);
     }
@@ -180,7 +274,7 @@ final class MeanAgreement {
     // lacking.
     if (peers.all().stream()
         .allMatch(peer -> collected.containsKey(peer.name) || peer.hasGivenUp())) {
-      decided = mix;
+      decided = new VoteCount.Decision(mix, List.of());
     }
     return Optional.empty();
   }
@@ -211,6 +305,6 @@ final class MeanAgreement {
 
   private void ask(RunPeer peer, RunMessage.Item item, long nowNs) {
     peer.onAsked(nowNs);
-    site.network().send(peer.name, new RunMessage.Ask(runId, item));
+    site.network().send(peer.name, new RunMessage.Ask(request.runId(), item));
   }
 }

@@ -2,6 +2,7 @@ package dev.starling.site;
 
 import dev.starling.federation.SitePrivacy;
 import dev.starling.federation.SiteReport;
+import dev.starling.federation.SiteRequest;
 import dev.starling.federation.TestScore;
 import dev.starling.saved.ModelDescription;
 import java.util.Locale;
@@ -37,7 +38,12 @@ final class RunEnding {
       report = withoutScores(site, last, 0, faults.of(runId, header.submitter(), thrown).text());
     }
     SitePrivacy privacy = new SitePrivacy(site.policy(), site.disk().ledger(), header.describe());
-    last = last.withReport(report.withPrivacy(privacy.spent()));
+    float[] theta = last.result().theta();
+    last =
+        last.withReport(
+            report
+                .withPrivacy(privacy.spent())
+                .withModelSha256(theta.length == 0 ? "" : SiteRequest.digest(theta)));
     RunFiles files = new RunFiles(site.disk(), runId);
     files.writeResults(header, last, model);
     files.save(last);

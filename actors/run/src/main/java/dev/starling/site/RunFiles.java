@@ -8,6 +8,7 @@ import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** The files of one run in a site's directory. Thread-safe. */
@@ -18,8 +19,7 @@ final class RunFiles {
   private static final String HEADER = "request.json";
   private static final String STATE = "state.json";
 
-  /** The format of the two files above. */
-  private static final int FORMAT = 1;
+  private static final String MODEL = "model.npy";
 
   private final SiteDisk disk;
   private final String runId;
@@ -36,10 +36,7 @@ final class RunFiles {
    * @param ticket the request as the submitter signed it
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  record Header(int format, String submitter, SiteRequest request, byte[] ticket) {
-    static Header of(String submitter, SiteRequest request, byte[] ticket) {
-      return new Header(FORMAT, submitter, request, ticket);
-    }
+  record Header(String submitter, SiteRequest request, byte[] ticket) {
 
     RunDescription describe() {
       return request.describe(RunKeys.admit(request.keys()));
@@ -62,7 +59,7 @@ final class RunFiles {
    * Writes the files of a new run. The site is in the run, also after a crash, once this returns.
    */
   void create(Header header, SavedRun initial) {
-    disk.write(path(HEADER), SiteCodec.write(header));
+    RecordFiles.write(disk, path(HEADER), header);
     writeText("data.sha256", initial.dataHash());
     save(initial);
     disk.write(LATEST, runId.getBytes(StandardCharsets.UTF_8));
@@ -70,22 +67,53 @@ final class RunFiles {
 
   /** Returns the header; empty if the site has not started the run, or its files are gone. */
   Optional<Header> header() {
-    return disk.read(path(HEADER)).map(json -> SiteCodec.read(json, Header.class));
+    return RecordFiles.read(disk, path(HEADER), Header.class);
   }
 
+  /**
+   * Returns the state; empty if there is none.
+   *
+   * @throws UnusableFileException if the file is malformed, or a model in it is not the saved one
+   */
   Optional<SavedRun> state() {
-    return disk.read(path(STATE)).map(json -> SiteCodec.read(json, SavedRun.class));
+    Optional<SavedRun> state = RecordFiles.read(disk, path(STATE), SavedRun.class);
+    state.ifPresent(this::requireIntact);
+    return state;
+  }
+
+  private void requireIntact(SavedRun state) {
+    if (!state.modelsSha256().isEmpty()) {
+      if (!state.modelsSha256().equals(state.checksum())) {
+        throw UnusableFileException.damaged(
+            path(STATE), "its models do not have the recorded SHA-256", null);
+      }
+    } else if (state.end() != SavedRun.End.NONE && !matchesModelFile(state.result())) {
+      // Starling 0.4 records no checksum, but keeps a second copy of the result.
+      throw UnusableFileException.damaged(
+          "runs/" + runId, STATE + " and " + MODEL + " hold different models", null);
+    }
+  }
+
+  /** Returns whether {@code model.npy} holds the result, or does not exist. */
+  boolean matchesModelFile(FinalMix result) {
+    try {
+      return disk.readModel(path(MODEL))
+          .map(theta -> Arrays.equals(theta, result.theta()))
+          .orElse(true);
+    } catch (IllegalArgumentException malformed) {
+      return false;
+    }
   }
 
   void save(SavedRun state) {
-    disk.write(path(STATE), SiteCodec.write(state));
+    RecordFiles.write(disk, path(STATE), state.withModelsSha256(state.checksum()));
   }
 
   /** Writes the model, if there is one, and {@code report.json}. */
   void writeResults(Header header, SavedRun state, ModelDescription model) {
     FinalMix result = state.result();
     if (result.theta().length > 0) {
-      disk.writeModel(path("model.npy"), result.theta());
+      disk.writeModel(path(MODEL), result.theta());
       writeText("model.json", ModelJson.write(model));
     }
     writeText(

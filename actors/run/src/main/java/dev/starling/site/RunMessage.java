@@ -1,7 +1,9 @@
 package dev.starling.site;
 
+import dev.starling.federation.AddedKey;
 import dev.starling.federation.SiteRequest;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Map;
 
 /** A message from one site to another about a run. */
@@ -19,7 +21,11 @@ public sealed interface RunMessage extends SiteMessage {
    * @param sentBytes the sender's count of the bytes that it has pushed to the receiver
    * @param receivedBytes the latest such count from the receiver; stands in for a lost {@link
    *     Receipt}
+   * @param votes the sender's vote, if it has signed one
+   * @param nonces by site, of the sender and its linked peers; see {@link RelayedLinks}
+   * @param proofs answers to such nonces, of the sender and its linked peers
    */
+  @RecordBuilder
   record Heartbeat(
       String runId,
       String ticketSha256,
@@ -28,8 +34,11 @@ public sealed interface RunMessage extends SiteMessage {
       boolean hearsYou,
       long sentBytes,
       long receivedBytes,
-      SiteState state)
-      implements RunMessage {}
+      SiteState state,
+      @AddedKey List<SignedVote> votes,
+      @AddedKey Map<String, Long> nonces,
+      @AddedKey List<LivenessProof> proofs)
+      implements RunMessage, RunMessageHeartbeatBuilder.With {}
 
   /**
    * One slice of a push.
@@ -95,6 +104,8 @@ public sealed interface RunMessage extends SiteMessage {
    * A mean of final models.
    *
    * @param isDecided whether the mean is the run's result; otherwise the sender has voted for it
+   * @param votes the signed votes that the sender has for a decided mean
    */
-  record Mean(String runId, FinalMix mix, boolean isDecided) implements RunMessage {}
+  record Mean(String runId, FinalMix mix, boolean isDecided, @AddedKey List<SignedVote> votes)
+      implements RunMessage {}
 }

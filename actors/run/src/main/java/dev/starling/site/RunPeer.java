@@ -3,6 +3,7 @@ package dev.starling.site;
 import dev.starling.federation.Participation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Another site of a run, as this site knows it from its heartbeats. Used by one thread. */
@@ -44,6 +45,7 @@ final class RunPeer {
   private long askedNs;
   private long receivedBytes;
   private long receiptBytes;
+  private boolean hasWithheld;
 
   RunPeer(int slot, Participation known, long nowNs) {
     this.slot = slot;
@@ -86,7 +88,17 @@ final class RunPeer {
 
   RunMessage.Heartbeat heartbeat(String runId, String ticketSha256, SiteState own, long nowNs) {
     return new RunMessage.Heartbeat(
-        runId, ticketSha256, nowNs, theirNs, isHeard, window.sentBytes(), receivedBytes, own);
+        runId,
+        ticketSha256,
+        nowNs,
+        theirNs,
+        isHeard,
+        window.sentBytes(),
+        receivedBytes,
+        own,
+        List.of(),
+        Map.of(),
+        List.of());
   }
 
   /** Brings all that follows from the time up to date. */
@@ -136,9 +148,18 @@ final class RunPeer {
     return !isOut && nowNs - activeNs < ABSENT_NS;
   }
 
-  /** Returns whether the run is over at the peer without a mean. */
+  /** Returns whether the run is over at the peer without a mean that can be released. */
   boolean hasGivenUp() {
-    return state.phase() == SiteState.Phase.ENDED && !state.hasMean();
+    return hasWithheld || (state.phase() == SiteState.Phase.ENDED && !state.hasMean());
+  }
+
+  /** Notes that the peer has ended the run with a mean that it withholds. */
+  void onWithheld() {
+    hasWithheld = true;
+  }
+
+  void onAnswered() {
+    isAsked = false;
   }
 
   void onAsked(long nowNs) {

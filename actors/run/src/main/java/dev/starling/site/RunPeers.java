@@ -5,8 +5,10 @@ import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteRequest;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -91,10 +93,22 @@ final class RunPeers {
    * Returns whether this site or a linked peer has links to enough sites to take the final mean.
    * That site and its peers then all train, so no site spends budget on a model that cannot be
    * released, and a single broken link between two sites stops nobody.
+   *
+   * @param proven sites that have shown that they take part; see {@link RelayedLinks}
    */
-  boolean hasQuorum() {
-    return isEnough(linked.size())
-        || linked.stream().anyMatch(peer -> isEnough(peer.state().links()));
+  boolean hasQuorum(Set<String> proven) {
+    if (!dependsOnRelay()) {
+      return isEnough(linked.size());
+    }
+    Set<String> verified = new HashSet<>(proven);
+    linked.forEach(peer -> verified.add(peer.name));
+    return isEnough(verified.size());
+  }
+
+  /** Returns whether this site has too few links, and a linked peer says that it has enough. */
+  boolean dependsOnRelay() {
+    return !isEnough(linked.size())
+        && linked.stream().anyMatch(peer -> isEnough(peer.state().links()));
   }
 
   private boolean isEnough(int links) {

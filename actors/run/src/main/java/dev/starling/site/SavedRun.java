@@ -1,10 +1,14 @@
 package dev.starling.site;
 
+import dev.starling.federation.AddedKey;
 import dev.starling.federation.Participation;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteReport;
+import dev.starling.federation.SiteRequest;
 import dev.starling.federation.TestScore;
+import dev.starling.policy.AuditLog;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -22,6 +26,8 @@ import java.util.List;
  * @param sites every site that has taken part, as this one has seen it
  * @param report with all scores, also those that may not leave; set when the run has ended
  * @param warnings as in {@link AdmittedRun}
+ * @param votes the site's own signed vote, and those that decided the result
+ * @param modelsSha256 the {@link #checksum} at the time of writing; only valid after reading
  */
 @RecordBuilder
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -38,7 +44,9 @@ record SavedRun(
     boolean isDataChanged,
     List<Participation> sites,
     SiteReport report,
-    List<String> warnings)
+    List<String> warnings,
+    @AddedKey List<SignedVote> votes,
+    @AddedKey String modelsSha256)
     implements SavedRunBuilder.With {
   /** The ways in which a run ends at a site. */
   enum End {
@@ -62,7 +70,20 @@ record SavedRun(
         .sites(List.of())
         .report(new SiteReport(site, 0, 0, TestScore.NONE, TestScore.NONE, false, ""))
         .warnings(warnings)
+        .votes(List.of())
+        .modelsSha256("")
         .build();
+  }
+
+  /** Returns a SHA-256 over the three models. */
+  String checksum() {
+    String hashes = SiteRequest.digest(theta) + vote.sha256() + result.sha256();
+    return AuditLog.sha256(hashes.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the signed votes of one site. */
+  List<SignedVote> votesOf(String site) {
+    return votes.stream().filter(signed -> signed.site().equals(site)).toList();
   }
 
   boolean hasFinalModel() {

@@ -25,6 +25,7 @@ public record Site(
     SiteNetwork network,
     SiteWorker worker,
     TicketVerifier tickets,
+    SiteSignatures signatures,
     NanoClock nanos,
     EpochClock epoch,
     LongSupplier seeds,

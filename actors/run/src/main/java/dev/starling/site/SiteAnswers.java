@@ -15,6 +15,7 @@ import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.PrivacyBudget;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +137,8 @@ final class SiteAnswers {
         site.policy().requiresApproval()
             ? request.siteNames().stream().filter(site.policy()::allowsPeer).toList()
             : site.policy().peers(),
-        site.policy().minSites());
+        site.policy().minSites(),
+        true);
   }
 
   private Answer evaluate(String submitter, SiteRequest request, SiteRules rules) {
@@ -161,7 +163,8 @@ final class SiteAnswers {
     String note = data.test().isPresent() ? "" : "no test.csv";
     SiteReport report =
         new SiteReport(site.name(), 0, 0, score, TestScore.NONE, false, note)
-            .released(0, true, site.policy().minCount());
+            .released(0, true, site.policy().minCount())
+            .withModelSha256(request.startSha256());
     if (report.together().rows() > 0) {
       release(
           request,
@@ -222,7 +225,8 @@ final class SiteAnswers {
             && policy.releases(Release.SCORES, isPrivate);
     SiteReport report =
         (isPrivate ? own.underPrivacy(policy.releases(Release.WARNINGS, true)) : own)
-            .released(privacy.statedRowsSoFar(own.trainRows()), releasesScores, policy.minCount());
+            .released(privacy.statedRowsSoFar(own.trainRows()), releasesScores, policy.minCount())
+            .withModelSha256(mean.isReleased() ? own.modelSha256() : "");
     if (report.trainRows() > 0) {
       release(request, "rows", submitter, Map.of("rows", report.trainRows()));
     }
@@ -235,14 +239,25 @@ final class SiteAnswers {
     if (report.isDataChanged()) {
       release(request, "warnings", submitter, Map.of("content", List.of(), "dataChanged", true));
     }
+    List<String> warnings =
+        new ArrayList<>(releaseWarnings(request, submitter, saved.warnings(), isPrivate));
+    if (!new RunFiles(site.disk(), request.runId()).matchesModelFile(saved.result())) {
+      String damage =
+          "its own copy runs/%s/model.npy is damaged: replace it with the fetched model"
+              .formatted(request.runId());
+      site.log().error("site {}: {}", site.name(), damage);
+      warnings.add(damage);
+    }
     return new Answer.Outcome(
         report,
         run.model(),
         request.schema(),
         mean,
         saved.endCause(),
-        releaseWarnings(request, submitter, saved.warnings(), isPrivate),
-        saved.sites());
+        warnings,
+        saved.sites(),
+        request.rowsBySite(),
+        true);
   }
 
   private FinalMix releasable(FinalMix mean, RunDescription run) {

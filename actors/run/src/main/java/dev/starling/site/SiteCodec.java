@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.starling.data.ShareableText;
+import dev.starling.federation.AddedKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
  * Encodes the messages and the stored state of sites. A message is its record's simple name, a
  * space, and the record as JSON; the values of a push follow a line feed as raw bytes. Arrays of
  * floats are Base64 of big-endian float32. A reader ignores unknown keys, so a later build can add
- * one without raising {@link #PROTOCOL}. Stateless.
+ * an {@link AddedKey} without raising {@link #PROTOCOL}. A new kind of message or a new enum
+ * constant needs a new protocol, because a reader hangs up on either. Stateless.
  */
 public final class SiteCodec {
   /** Sites and submitters work together if they have the same number, whatever their versions. */
@@ -49,8 +51,8 @@ public final class SiteCodec {
           .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
           .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          // Also rejects an absent key.
           .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
           .addModule(
               new SimpleModule()

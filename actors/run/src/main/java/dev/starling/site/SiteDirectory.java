@@ -12,6 +12,7 @@ import dev.starling.policy.AuditLog;
 import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.PrivacyLedger;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.NpyFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -93,10 +94,16 @@ public final class SiteDirectory implements SiteDisk {
 
   @Override
   public synchronized void write(String file, byte[] content) {
-    Path path = directory.toAbsolutePath().resolve(file);
-    RunDirectory.at(directory.toAbsolutePath()).write(path, content);
+    Path root = directory.toAbsolutePath();
+    Path path = root.resolve(file);
+    // The directories of a new file may be new too, and a name is durable once its parent is
+    // synced.
+    Path top = Files.exists(path) ? path.getParent() : root;
+    RunDirectory.at(root).write(path, content);
     try {
-      Platform.current().forceDirectory(path.getParent());
+      for (Path child = path; !child.equals(top); child = child.getParent()) {
+        Platform.current().forceDirectory(child.getParent());
+      }
     } catch (IOException unwritable) {
       throw new UncheckedIOException("cannot write " + path, unwritable);
     }
@@ -105,5 +112,11 @@ public final class SiteDirectory implements SiteDisk {
   @Override
   public void writeModel(String file, float[] theta) {
     RunDirectory.at(directory).writeModel(directory.resolve(file), theta);
+  }
+
+  @Override
+  public Optional<float[]> readModel(String file) {
+    Path path = directory.resolve(file);
+    return Files.exists(path) ? Optional.of(NpyFile.read(path)) : Optional.empty();
   }
 }

@@ -35,6 +35,13 @@ public interface SiteDisk {
   /** Writes θ in NumPy's format, like {@link #write}. */
   void writeModel(String file, float[] theta);
 
+  /**
+   * Reverses {@link #writeModel}; empty if there is no such file.
+   *
+   * @throws IllegalArgumentException if the file is malformed
+   */
+  Optional<float[]> readModel(String file);
+
   /** Returns the SHA-256 of each table, which changes with any byte of them. Never leaves. */
   default String dataHash() {
     SiteTables tables = tables();

@@ -54,7 +54,10 @@ final class SiteFaults {
     String reference = runId + "#" + count.incrementAndGet();
     String kind = SiteFault.ERROR;
     String text = "an error occurred";
-    if (thrown instanceof DataException) {
+    if (thrown instanceof UnusableFileException unusable) {
+      kind = unusable.kind;
+      text = unusable.getMessage();
+    } else if (thrown instanceof DataException) {
       kind = SiteFault.DATA;
     } else if (thrown instanceof UncheckedIOException) {
       kind = SiteFault.DISK;

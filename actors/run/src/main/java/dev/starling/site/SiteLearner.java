@@ -49,6 +49,12 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
   private SiteState.Validation validation = SiteState.Validation.NONE;
   private long polledNs;
   private long reportedNs;
+  private long gaugedNs;
+  private long lagSamples;
+  private double lagSum;
+
+  /** In configured updates; NaN until a push has been sampled. */
+  private double staleness = Double.NaN;
 
   /**
    * Creates a learner that continues from the saved model and progress.
@@ -76,6 +82,7 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
             bits -> SitePushes.pushBytes(sites, workspace.parameters(), bits));
     polledNs = site.nanos().nanoTime();
     reportedNs = polledNs;
+    gaugedNs = polledNs;
     long runNs = before.elapsedNs();
     validationDueNs = runNs + intervalNs();
     followLinks(runNs);
@@ -128,10 +135,31 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     polledNs = endNs;
     if (endNs - reportedNs >= NodeControl.REPORT_NS) {
       reportedNs = endNs;
+      gaugeStaleness(endNs);
       control.report(measured, runNs);
       followController(runNs);
     }
     return Math.min(stepDueNs, gossipDueNs);
+  }
+
+  private void gaugeStaleness(long nowNs) {
+    lagSamples += measured.remote().count();
+    lagSum += measured.remote().count() * measured.remote().staleness();
+    if (lagSamples > 0 && nowNs - gaugedNs >= NS_PER_SECOND) {
+      staleness = lagSum / lagSamples;
+      gaugedNs = nowNs;
+      lagSamples = 0;
+      lagSum = 0;
+    }
+  }
+
+  SiteGauges gauges() {
+    return new SiteGauges(
+        validation,
+        staleness / choice.plan().updateLength(),
+        staleness * run.steps().perUpdate(),
+        choice.predicted(),
+        learner.counters().framesRefused());
   }
 
   private void followLinks(long runNs) {

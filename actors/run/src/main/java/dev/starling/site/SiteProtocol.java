@@ -55,10 +55,11 @@ public final class SiteProtocol implements AutoCloseable {
       // The site may have voted, so it must not enter the run anew.
       site.log()
           .error(
-              "run {}: cannot go on, because runs/{} is damaged: {}",
+              "run {}: cannot go on: {}",
               runId,
-              runId,
-              damaged.toString());
+              damaged instanceof UnusableFileException
+                  ? damaged.getMessage()
+                  : "runs/" + runId + " is damaged: " + damaged);
       site.audit().ended(runId, "failed");
     }
   }
@@ -66,6 +67,11 @@ public final class SiteProtocol implements AutoCloseable {
   /** Returns whether the site is in a run. */
   public boolean isBusy() {
     return run != null;
+  }
+
+  /** Returns the measurements of the site's learner, which no question gets. */
+  public SiteGauges gauges() {
+    return run == null ? SiteGauges.NONE : run.gauges();
   }
 
   /** Returns whether the site's owner has asked it to shut down. */
@@ -120,7 +126,10 @@ public final class SiteProtocol implements AutoCloseable {
     } else if (message instanceof RunMessage.Offer offer) {
       invitations.onOffer(from, offer);
     } else if (message instanceof RunMessage.Ticket ticket && invitations.expectsTicketFrom(from)) {
-      start(from, ticket.ticket(), answer -> invitations.onAnswer(ticket.runId(), answer));
+      Consumer<Answer> reply = answer -> invitations.onAnswer(ticket.runId(), answer);
+      open(from, ticket.ticket(), reply)
+          .filter(header -> invitations.isInProgress(header.request()))
+          .ifPresent(header -> start(from, header, reply));
     }
   }
 
@@ -135,7 +144,9 @@ public final class SiteProtocol implements AutoCloseable {
     try {
       if (question instanceof Question.GetStatus) {
         reply.accept(
-            run == null ? new Answer.Status("", Double.NaN, Map.of(), List.of()) : run.status());
+            run == null
+                ? new Answer.Status("", Double.NaN, Map.of(), List.of(), List.of())
+                : run.status());
       } else if (question instanceof Question.StopSite stop) {
         stopSite(caller, stop.name());
         reply.accept(new Answer.Done());
@@ -177,7 +188,7 @@ public final class SiteProtocol implements AutoCloseable {
       }
       site.worker().run(() -> answers.answer(who, asked), reply, onFault);
     } else if (question instanceof Question.Start start) {
-      start(who, start.ticket(), reply);
+      open(who, start.ticket(), reply).ifPresent(header -> startAsSubmitter(who, header, reply));
     } else if (isCurrent(runIdOf(question))) {
       requireSubmitterOf(run.header(), who);
       reply.accept(run.running());
@@ -212,22 +223,33 @@ public final class SiteProtocol implements AutoCloseable {
                 new SiteFault(SiteFault.UNKNOWN_RUN, "the site has no results of this run")));
   }
 
+  /** Returns the run of a ticket; empty after a reply that says why the ticket is invalid. */
+  private Optional<RunFiles.Header> open(String from, byte[] ticket, Consumer<Answer> reply) {
+    try {
+      TicketVerifier.Verified verified = site.tickets().verify(ticket);
+      return Optional.of(
+          new RunFiles.Header(
+              verified.submitter(), SiteCodec.read(verified.payload(), SiteRequest.class), ticket));
+    } catch (RuntimeException thrown) {
+      reply.accept(failure("", from, thrown));
+      return Optional.empty();
+    }
+  }
+
+  private void startAsSubmitter(String who, RunFiles.Header header, Consumer<Answer> reply) {
+    if (!header.submitter().equals(who)) {
+      throw new RefusedException(
+          Rule.SUBMITTERS, "only the submitter who has signed a request starts its run");
+    }
+    start(who, header, reply);
+  }
+
   /**
-   * Enters the run of a ticket.
+   * Enters a run.
    *
    * @param from the submitter, or the peer that has passed the ticket on
    */
-  private void start(String from, byte[] ticket, Consumer<Answer> reply) {
-    RunFiles.Header header;
-    try {
-      TicketVerifier.Verified verified = site.tickets().verify(ticket);
-      header =
-          RunFiles.Header.of(
-              verified.submitter(), SiteCodec.read(verified.payload(), SiteRequest.class), ticket);
-    } catch (RuntimeException thrown) {
-      reply.accept(failure("", from, thrown));
-      return;
-    }
+  private void start(String from, RunFiles.Header header, Consumer<Answer> reply) {
     Consumer<Throwable> onFault =
         thrown -> reply.accept(failure(header.request().runId(), from, thrown));
     Consumer<AdmittedRun> onAdmitted =

@@ -48,6 +48,7 @@ final class SiteRun implements AutoCloseable {
   private final RunDescription run;
   private final ModelDescription model;
   private final RunPeers peers;
+  private final RelayedLinks relayed;
   private final MeanAgreement agreement;
   private final EarlyStopping earlyStopping;
 
@@ -103,7 +104,9 @@ final class SiteRun implements AutoCloseable {
     model =
         ModelDescription.of(site.version(), run.model(), SchemaJson.read(request.schema()).data());
     peers = new RunPeers(site, request, saved.sites());
-    agreement = new MeanAgreement(site, request, model.parameters(), peers);
+    relayed = new RelayedLinks(site, ticketSha256, peers);
+    agreement =
+        new MeanAgreement(site, request, ticketSha256, model.parameters(), peers, saved.vote());
     earlyStopping = new EarlyStopping(run.limits());
     elapsedNs = saved.progress().elapsedNs();
     waitedNs = saved.progress().waitedNs();
@@ -141,7 +144,7 @@ final class SiteRun implements AutoCloseable {
     advanceClock(nowNs);
     long dueNs = nowNs + HEARTBEAT_NS;
     if (saved.end() == SavedRun.End.NONE) {
-      agreement.fetchMean(saved.hasFinalModel(), saved.vote(), nowNs);
+      agreement.fetchMean(saved.hasFinalModel(), nowNs);
     }
     if (!isWorkerBusy && !isOver && (fault.isNone() || nowNs - retryAtNs >= 0)) {
       try {
@@ -164,8 +167,8 @@ final class SiteRun implements AutoCloseable {
       waitedNs += passedNs;
     }
     peers.update(nowNs);
-    hadQuorum = peers.hasQuorum();
-    quorumNs = hadQuorum || agreement.isDecidedElsewhere() ? nowNs : quorumNs;
+    hadQuorum = peers.hasQuorum(relayed.update(nowNs));
+    quorumNs = hadQuorum || agreement.awaitsDecision() ? nowNs : quorumNs;
   }
 
   /** Takes the next step of the run, and returns the nanoseconds until another is due. */
@@ -189,15 +192,20 @@ final class SiteRun implements AutoCloseable {
   }
 
   private void endIfDue(long nowNs) {
-    Optional<FinalMix> mean = agreement.decision(saved.vote());
-    if (mean.isPresent()) {
-      end(SavedRun.End.FINISHED, mean.get());
+    Optional<VoteCount.Decision> decision = agreement.decision();
+    if (decision.isPresent()) {
+      List<SignedVote> votes = new ArrayList<>(saved.votesOf(site.name()));
+      votes.addAll(decision.get().votes());
+      end(SavedRun.End.FINISHED, decision.get().mean(), votes);
       return;
     }
     long waitNs = TimeUnit.SECONDS.toNanos(request.waitSeconds());
     boolean isAlone = nowNs - quorumNs >= RunPeer.ABSENT_NS;
     String tooFew = "fewer than " + request.quorum() + " sites could exchange models";
-    if (isAlone && isStopRequested) {
+    String withheld = agreement.withheldElsewhere();
+    if (!withheld.isEmpty() && !hadQuorum && !agreement.awaitsDecision() && peers.isHopeless()) {
+      giveUp(withheld);
+    } else if (isAlone && isStopRequested) {
       giveUp("the run was stopped while " + tooFew);
     } else if (isAlone && peers.isHopeless()) {
       giveUp(tooFew + ", and the others have stopped waiting");
@@ -208,7 +216,14 @@ final class SiteRun implements AutoCloseable {
     }
   }
 
-  private void giveUp(String reason) {
+  private void giveUp(String cause) {
+    List<String> claims = agreement.unverifiedClaims();
+    String reason =
+        claims.isEmpty()
+            ? cause
+            : cause
+                + "; too few votes could be verified for the mean from "
+                + String.join(", ", claims);
     site.log().warn("run {}: the site keeps the model that it has: {}", id(), reason);
     closeLearner();
     FinalMix vote = saved.vote();
@@ -217,12 +232,13 @@ final class SiteRun implements AutoCloseable {
         SavedRun.End.ABANDONED,
         vote.sites().isEmpty()
             ? new FinalMix(own, own.length == 0 ? List.of() : List.of(site.name()), reason, false)
-            : new FinalMix(vote.theta(), vote.sites(), reason, false));
+            : new FinalMix(vote.theta(), vote.sites(), reason, false),
+        saved.votes());
   }
 
-  private void end(SavedRun.End end, FinalMix result) {
+  private void end(SavedRun.End end, FinalMix result, List<SignedVote> votes) {
     closeLearner();
-    save(saved.with().end(end).result(result).build());
+    save(saved.with().end(end).result(result).votes(votes).build());
   }
 
   private void writeResults() {
@@ -341,12 +357,16 @@ final class SiteRun implements AutoCloseable {
             ahead.isPresent() ? ", from the peers' model at update " + updates : "");
   }
 
+  /** Returns the sites that may take part besides this one; may hold "*". */
+  private List<String> receivers() {
+    return Stream.concat(request.siteNames().stream(), request.joiners().stream())
+        .distinct()
+        .filter(name -> !name.equals(site.name()))
+        .toList();
+  }
+
   private void auditTraining() {
-    List<String> receivers =
-        Stream.concat(request.siteNames().stream(), request.joiners().stream())
-            .distinct()
-            .filter(name -> !name.equals(site.name()))
-            .toList();
+    List<String> receivers = receivers();
     PrivacySettings privacy = run.privacy();
     site.audit()
         .released(
@@ -371,12 +391,14 @@ final class SiteRun implements AutoCloseable {
   }
 
   private long agree(long nowNs) {
-    agreement.nextVote(saved.vote(), this::finalModel, nowNs).ifPresent(this::vote);
-    return agreement.decision(saved.vote()).isPresent() ? 0 : HEARTBEAT_NS;
+    agreement.nextVote(this::finalModel, nowNs).ifPresent(this::vote);
+    return agreement.decision().isPresent() ? 0 : HEARTBEAT_NS;
   }
 
   private void vote(FinalMix mix) {
-    save(saved.withVote(mix));
+    site.audit().released(id(), "vote", receivers(), Map.of());
+    save(saved.with().vote(mix).votes(List.of(SignedVote.of(site, ticketSha256, mix))).build());
+    agreement.onVoted(mix);
   }
 
   private RunMessage.FinalModel finalModel() {
@@ -451,7 +473,14 @@ final class SiteRun implements AutoCloseable {
         saved.endCause(),
         progress(),
         learner == null ? SiteState.Validation.NONE : learner.validation(),
-        fault);
+        fault,
+        learner == null
+            ? saved.progress().steps() > 0 && saved.theta().length == 0
+            : learner.hasDiverged());
+  }
+
+  SiteGauges gauges() {
+    return learner == null ? SiteGauges.NONE : learner.gauges();
   }
 
   private SiteState.Phase phase() {
@@ -489,7 +518,7 @@ final class SiteRun implements AutoCloseable {
                 .validation(SiteState.Validation.NONE)
                 .fault(new SiteFault(state.fault().kind(), ""))
                 .build());
-    return new Answer.Status(id(), run.gossip().stalenessTarget(), states, List.of());
+    return new Answer.Status(id(), run.gossip().stalenessTarget(), states, List.of(), List.of());
   }
 
   private void announce(long nowNs) {
@@ -508,13 +537,7 @@ final class SiteRun implements AutoCloseable {
     if (state.differsFrom(announced) || nowNs - heartbeatNs >= HEARTBEAT_NS) {
       announced = state;
       heartbeatNs = nowNs;
-      // An error's text is for the submitter only.
-      SiteState told = state.withFault(new SiteFault(fault.kind(), ""));
-      peers
-          .all()
-          .forEach(
-              peer ->
-                  site.network().send(peer.name, peer.heartbeat(id(), ticketSha256, told, nowNs)));
+      sendHeartbeats(state, nowNs);
     }
     if (nowNs - invitedNs >= INVITE_NS && state.phase().takesPart()) {
       invitedNs = nowNs;
@@ -531,6 +554,29 @@ final class SiteRun implements AutoCloseable {
     }
   }
 
+  private void sendHeartbeats(SiteState state, long nowNs) {
+    // An error's text is for the submitter only.
+    SiteState told = state.withFault(new SiteFault(fault.kind(), ""));
+    // After a restart, the site releases nothing before its policy has admitted the run again.
+    List<SignedVote> votes = admitted == null ? List.of() : saved.votesOf(site.name());
+    if (state.phase().takesPart()) {
+      relayed.answerNonces();
+    }
+    Map<String, Long> nonces = relayed.nonces();
+    for (RunPeer peer : peers.all()) {
+      RunMessage.Heartbeat heartbeat = peer.heartbeat(id(), ticketSha256, told, nowNs);
+      site.network()
+          .send(
+              peer.name,
+              heartbeat
+                  .with()
+                  .votes(votes)
+                  .nonces(nonces)
+                  .proofs(relayed.takeProofsFor(peer))
+                  .build());
+    }
+  }
+
   void onTraffic(String from) {
     peers.find(from).ifPresent(peer -> peer.onTraffic(site.nanos().nanoTime()));
   }
@@ -543,7 +589,7 @@ final class SiteRun implements AutoCloseable {
     try {
       if (message instanceof RunMessage.Heartbeat heartbeat) {
         if (heartbeat.ticketSha256().equals(ticketSha256)) {
-          peers.admit(from).ifPresent(peer -> peer.onHeartbeat(heartbeat, site.nanos().nanoTime()));
+          peers.admit(from).ifPresent(peer -> onHeartbeat(peer, heartbeat));
         }
       } else if (message instanceof RunMessage.Invitation) {
         // Two sites that have joined later learn of each other in this way.
@@ -556,6 +602,12 @@ final class SiteRun implements AutoCloseable {
     } catch (RuntimeException | OutOfMemoryError thrown) {
       onFault(thrown);
     }
+  }
+
+  private void onHeartbeat(RunPeer peer, RunMessage.Heartbeat heartbeat) {
+    peer.onHeartbeat(heartbeat, site.nanos().nanoTime());
+    relayed.onHeartbeat(peer.name, heartbeat);
+    agreement.onHeartbeat(peer.name, heartbeat);
   }
 
   private void onMessage(RunPeer peer, RunMessage message) {
@@ -574,7 +626,7 @@ final class SiteRun implements AutoCloseable {
     } else if (message instanceof RunMessage.FinalModel model) {
       agreement.onFinalModel(peer, model);
     } else if (message instanceof RunMessage.Mean mean) {
-      agreement.onMean(mean);
+      agreement.onMean(peer, mean);
     }
   }
 
@@ -598,7 +650,7 @@ final class SiteRun implements AutoCloseable {
       }
       case MEAN -> {
         if (isPeer && (isDecided || !mean.sites().isEmpty())) {
-          release("mean", to, new RunMessage.Mean(id(), mean, isDecided));
+          release("mean", to, new RunMessage.Mean(id(), mean, isDecided, saved.votes()));
         }
       }
     }

@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.federation.AddedKey;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -15,6 +16,7 @@ import java.util.List;
  * @param hasMean whether it has the decided mean
  * @param endCause why the training ended: a {@link RunEnd#label}; empty while it goes on
  * @param fault set in the phase {@link Phase#FAULT}
+ * @param hasDiverged whether its model is no longer finite; Starling 0.4 does not say
  */
 @RecordBuilder
 public record SiteState(
@@ -27,7 +29,8 @@ public record SiteState(
     String endCause,
     SiteProgress progress,
     Validation validation,
-    SiteFault fault)
+    SiteFault fault,
+    @AddedKey boolean hasDiverged)
     implements SiteStateBuilder.With {
   /** The state of a site that has not been heard. */
   static final SiteState UNKNOWN =
@@ -41,7 +44,8 @@ public record SiteState(
           "",
           SiteProgress.NONE,
           Validation.NONE,
-          SiteFault.NONE);
+          SiteFault.NONE,
+          false);
 
   /** The stages of a run at one site. */
   public enum Phase {

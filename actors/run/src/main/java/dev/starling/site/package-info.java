@@ -7,8 +7,9 @@
  * itself, from the heartbeats that it receives, whether it trains or waits, and the sites agree on
  * the final mean by a vote. {@link dev.starling.site.SiteProtocol} is the entry point.
  *
- * <p>Two rules hold throughout. A line is in the audit log before anything that depends on the rows
- * is handed to the network. A decision that must survive a crash is on disk before a peer hears of
- * it.
+ * <p>Three rules hold throughout. A line is in the audit log before anything that depends on the
+ * rows is handed to the network. A decision that must survive a crash is on disk before a peer
+ * hears of it. A site counts toward a quorum or a vote only what comes from the counted site
+ * itself, or has its signature.
  */
 package dev.starling.site;

@@ -2,6 +2,8 @@ package dev.starling.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,21 @@ class FinalMixTest {
   void shouldSayWhetherTheMeanHidesDifferentModels() {
     assertThat(mix(2, model(99.5f), model(100.5f)).modelsDiffer()).isFalse();
     assertThat(mix(2, model(98), model(102)).modelsDiffer()).isTrue();
+  }
+
+  @Test
+  void shouldFitEachOfItsOwnModelsButNoFarOneWhileTheyAgree() {
+    long seed = 66;
+    System.out.println("seed " + seed);
+    Random random = new Random(seed);
+    for (int i = 0; i < 1000; i++) {
+      RunMessage.FinalModel[] models = new RunMessage.FinalModel[random.nextInt(1, 9)];
+      Arrays.setAll(models, site -> model(1 + (site == 0 ? random.nextFloat(0.04f) : 0)));
+      FinalMix mix = mix(1, models);
+
+      assertThat(models).allMatch(model -> mix.mayInclude(model.theta()));
+      assertThat(mix.mayInclude(new float[] {1.2f})).isEqualTo(mix.modelsDiffer());
+    }
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.agrona.concurrent.EpochClock;
 
 /** A site's disk in memory. It outlives the site's process, and can be full. */
@@ -157,5 +158,16 @@ final class MemoryDisk implements SiteDisk {
   public void writeModel(String file, float[] theta) {
     requireSpace();
     models.put(file, theta.clone());
+  }
+
+  @Override
+  public Optional<float[]> readModel(String file) {
+    return Optional.ofNullable(models.get(file));
+  }
+
+  /** Changes a file behind the site's back, even if the disk is full. */
+  void edit(String file, UnaryOperator<String> change) {
+    text(file)
+        .ifPresent(text -> files.put(file, change.apply(text).getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -6,6 +6,7 @@ import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SchemaMerge;
 import dev.starling.data.schema.SiteStatistics;
+import dev.starling.federation.Participation;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteRequest;
 import dev.starling.keys.Keys;
@@ -49,6 +50,9 @@ final class ScriptedSubmitter {
 
   /** Whether a ticket may be the first that the sites hear of the run, which saves CPU time. */
   boolean skipsQuestions;
+
+  /** A site that the submitter no longer reaches with the ticket. */
+  String skipsStartOf = "";
 
   int waitSeconds = 60;
   SiteRequest request = SiteRequest.of(VirtualFederation.RUN, Map.of(), List.of());
@@ -140,7 +144,8 @@ final class ScriptedSubmitter {
     for (String name : survey.siteNames()) {
       SitePolicy policy = federation.site(name).policy;
       holdings.put(
-          name, new Answer.Holdings(MemoryDisk.ROWS, "", 0, 0, policy.peers(), policy.minSites()));
+          name,
+          new Answer.Holdings(MemoryDisk.ROWS, "", 0, 0, policy.peers(), policy.minSites(), true));
     }
     request = draft(survey, holdings);
     return holdings.size() >= request.quorum()
@@ -194,7 +199,9 @@ final class ScriptedSubmitter {
   /** Repeats the start until a site confirms it, and then polls the site until it has results. */
   private void follow(Question.Start start) {
     for (VirtualSite site : federation.sites()) {
-      if (request.siteNames().contains(site.name) && !started.contains(site.name)) {
+      if (request.siteNames().contains(site.name)
+          && !started.contains(site.name)
+          && !site.name.equals(skipsStartOf)) {
         site.ask(CALLER, start, answer -> onAnswer(site.name, answer));
       } else if (site.hasEntered() && !outcomes.containsKey(site.name)) {
         site.ask(
@@ -224,6 +231,27 @@ final class ScriptedSubmitter {
         .sites()
         .forEach(
             site -> site.ask(CALLER, new Question.StopRun(VirtualFederation.RUN), answer -> {}));
+  }
+
+  /** Asks all sites anew, and compares their answers as {@code fetch} does. */
+  ModelChoice fetch() {
+    Map<String, Answer.Outcome> fetched = new TreeMap<>();
+    Map<String, List<Participation>> views = new TreeMap<>();
+    for (VirtualSite site : federation.sites()) {
+      site.ask(
+          CALLER,
+          new Question.GetOutcome(VirtualFederation.RUN),
+          answer -> {
+            if (answer instanceof Answer.Outcome outcome) {
+              fetched.put(site.name, outcome);
+              views.put(site.name, outcome.sites());
+            } else {
+              onAnswer(site.name, answer);
+            }
+          });
+    }
+    federation.clock.run(5);
+    return new ModelChoice(fetched, views, Set.of());
   }
 
   /** Returns the means that the sites have released. */

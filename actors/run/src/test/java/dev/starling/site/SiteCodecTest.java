@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +96,33 @@ class SiteCodecTest {
           .map(text -> text.replace('\'', '"'))
           .toList();
 
+  private static final String VOTES = "'votes':[{'site':'a','meanSha256':'x','signature':'AQI='}]";
+
+  /** The same kinds with the keys that builds after 0.4 have added. */
+  private static final List<String> ADDED =
+      Stream.of(
+              "Status {'runId':'r','stalenessTarget':1.0,'states':{'a':"
+                  + extended(STATE, "'hasDiverged':true")
+                  + "},'others':[],'excluded':['e']}",
+              extended(golden("Holdings"), "'verifies':true"),
+              "Scores {'report':" + extended(REPORT, "'modelSha256':'x'") + ",'warnings':[]}",
+              extended(golden("Outcome"), "'statedRows':{'a':40},'verifies':true"),
+              extended(
+                  golden("Heartbeat"),
+                  VOTES
+                      + ",'nonces':{'a':1},'proofs':[{'site':'b','nonces':[1],'signature':'AQI='}]"),
+              extended(golden("Mean"), VOTES))
+          .map(text -> text.replace('\'', '"'))
+          .toList();
+
+  private static String golden(String kind) {
+    return GOLDEN.stream().filter(text -> text.startsWith(kind + " ")).findFirst().orElseThrow();
+  }
+
+  private static String extended(String object, String keys) {
+    return object.substring(0, object.length() - 1) + "," + keys + "}";
+  }
+
   private static String recoded(String text) {
     try {
       return new String(SiteCodec.encode(SiteCodec.decode(bytes(text))), StandardCharsets.UTF_8);
@@ -129,6 +158,23 @@ class SiteCodecTest {
   }
 
   @Test
+  void shouldKeepTheKeysThatItHasAdded() {
+    ADDED.forEach(text -> assertThat(recoded(text)).isEqualTo(text));
+  }
+
+  @Test
+  void shouldRequireEveryKeyOfTheFirstBuild() {
+    for (String text : GOLDEN) {
+      Matcher key = Pattern.compile("\"(\\w\\w+)\":").matcher(text);
+      while (key.find()) {
+        String renamed = text.substring(0, key.start(1)) + "x" + text.substring(key.start(1));
+        assertThatThrownBy(() -> SiteCodec.decode(bytes(renamed)), "%s", renamed)
+            .isInstanceOf(IllegalArgumentException.class);
+      }
+    }
+  }
+
+  @Test
   void shouldIgnoreTheKeysOfALaterBuild() {
     for (String text : GOLDEN) {
       assertThat(recoded(text.replaceFirst("\\{", "{\"later\":[{\"x\":null}],").replace(",}", "}")))
@@ -144,6 +190,7 @@ class SiteCodecTest {
         "Later {}",
         "Invitation {}",
         "Invitation null",
+        "Status {\"runId\":\"\",\"stalenessTarget\":1,\"states\":{},\"others\":[],\"excluded\":[null]}",
         "Invitation {\"runId\":null}",
         "Consent {\"warnings\":[null]}"
       })
@@ -157,11 +204,12 @@ class SiteCodecTest {
     long seed = 51;
     System.out.println("seed " + seed);
     Random random = new Random(seed);
+    List<String> texts = Stream.concat(GOLDEN.stream(), ADDED.stream()).toList();
     int rejected = 0;
     for (int i = 0; i < 5000; i++) {
       SiteMessage message;
       try {
-        message = SiteCodec.decode(garble(bytes(GOLDEN.get(i % GOLDEN.size())), random));
+        message = SiteCodec.decode(garble(bytes(texts.get(i % texts.size())), random));
       } catch (IllegalArgumentException malformed) {
         rejected++;
         continue;

@@ -77,6 +77,9 @@ final class SiteMonitor {
     require(site.policy.allowsPeer(to), "talks to a site that is not among its peers");
     if (message instanceof RunMessage.Heartbeat heartbeat) {
       onHeartbeat(to, heartbeat.state());
+      if (!heartbeat.votes().isEmpty()) {
+        requireRelease("vote", to, 0);
+      }
     } else if (message instanceof RunMessage.Push) {
       requireRelease("updates", to, 0);
     } else if (message instanceof RunMessage.Ticket) {
@@ -100,14 +103,16 @@ final class SiteMonitor {
       require(releasesScores(), "releases losses against its policy");
       requireRelease("losses", to, 0);
     }
-    if (!state.vote().equals(vote)) {
+    if (!state.vote().equals(vote) && !site.equals(federation.faulty)) {
       int order =
           state.vote().size() == vote.size()
               ? state.vote().toString().compareTo(vote.toString())
               : state.vote().size() - vote.size();
       require(order > 0, "moves its vote to a lower proposal");
       require(
-          federation.sites().stream().noneMatch(other -> !vote.isEmpty() && other.hasDecided(vote)),
+          federation.sites().stream()
+              .filter(other -> !other.equals(federation.faulty))
+              .noneMatch(other -> !vote.isEmpty() && other.hasDecided(vote)),
           "withdraws its vote from a decided mean");
       vote = state.vote();
       require(site.saved().vote().sites().equals(vote), "announces a vote that is not on disk");
@@ -152,6 +157,9 @@ final class SiteMonitor {
 
   private void onOutcome(String to, Answer.Outcome outcome) {
     require(to.equals(ScriptedSubmitter.NAME), "gives its results to another submitter");
+    require(
+        outcome.mean().isReleased() || outcome.report().modelSha256().isEmpty(),
+        "releases the hash of a withheld model");
     if (outcome.mean().theta().length > 0) {
       require(
           outcome.mean().sites().size() >= site.policy.minSites(),

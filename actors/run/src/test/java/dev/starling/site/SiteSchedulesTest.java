@@ -2,12 +2,18 @@ package dev.starling.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.federation.Participation;
+import dev.starling.federation.SiteProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs federations through seeded schedules of faults. {@link SiteMonitor} checks each release and
- * each step as it happens, and this class checks how the runs end. A failure prints its seed and
- * its trace.
+ * each step as it happens, and this class checks how the runs end, also if one site has a {@link
+ * Misbehaviour}. A failure prints its seed and its trace.
  */
 class SiteSchedulesTest {
   @TempDir private static Path tables;
@@ -32,7 +38,7 @@ class SiteSchedulesTest {
   @Test
   @Tag("compute")
   void shouldKeepItsPromisesInThirtySchedules() {
-    check(0, 30);
+    check(0, 30, this::run);
 
     assertThat(ends).containsKeys("model", "reason", "refused", "joined later");
   }
@@ -40,18 +46,37 @@ class SiteSchedulesTest {
   @Test
   @Tag("long")
   void shouldKeepItsPromisesInAThousandSchedules() {
-    check(1000, 1000);
+    check(1000, 1000, this::run);
 
     assertThat(ends).containsKeys("model", "reason", "refused", "joined later");
   }
 
-  private void check(long firstSeed, int schedules) {
+  @Test
+  @Tag("compute")
+  void shouldLetNoFaultySiteDecideInThirtySchedules() {
+    check(0, 30, this::runWithFaultySite);
+
+    assertThat(ends).containsKeys("confirmed model", "no model", "faulty site named");
+  }
+
+  @Test
+  @Tag("long")
+  void shouldLetNoFaultySiteDecideInAThousandSchedules() {
+    check(2000, 1000, this::runWithFaultySite);
+
+    assertThat(ends)
+        .containsKeys(
+            "confirmed model", "unconfirmed model", "no model", "faulty site named", "outsider")
+        .containsKeys(Stream.of(Misbehaviour.values()).map(Enum::name).toArray(String[]::new));
+  }
+
+  private void check(long firstSeed, int schedules, Consumer<VirtualFederation> run) {
     System.out.println("seeds " + firstSeed + " to " + (firstSeed + schedules - 1));
     List<AssertionError> failures = new ArrayList<>();
     for (long seed = firstSeed; seed < firstSeed + schedules; seed++) {
       try (VirtualFederation federation = new VirtualFederation(tables, seed)) {
         try {
-          run(federation);
+          run.accept(federation);
         } catch (AssertionError | RuntimeException failure) {
           System.out.println("seed " + seed + " fails: " + failure + "\n" + federation.trace());
           failures.add(new AssertionError("seed " + seed + ": " + failure.getMessage(), failure));
@@ -92,6 +117,112 @@ class SiteSchedulesTest {
     count(federation.submitter.means().isEmpty() ? "reason" : "model");
     if (entered.size() > federation.submitter.request.sites().size()) {
       count("joined later");
+    }
+  }
+
+  /** Adds to the faults one site that misbehaves from some moment on, or answers as an outsider. */
+  private void runWithFaultySite(VirtualFederation federation) {
+    FaultSchedule schedule = new FaultSchedule(federation);
+    if (!federation.submitter.submit()) {
+      count("refused");
+      return;
+    }
+    Random random = federation.random;
+    VirtualSite faulty = federation.sites().get(random.nextInt(federation.sites().size()));
+    Misbehaviour kind = Misbehaviour.values()[random.nextInt(Misbehaviour.values().length)];
+    federation.faulty = faulty;
+    double fromSeconds = random.nextDouble(16);
+    federation.clock.after(
+        fromSeconds,
+        () -> {
+          federation.trace(faulty.name + " " + kind);
+          kind.begin(faulty, federation);
+        });
+    schedule.begin();
+    federation.clock.run(fromSeconds);
+    federation.finish(400);
+    if (!faulty.hasEntered()) {
+      List<Participation> view =
+          federation.sites().stream()
+              .map(site -> new Participation(site.name, SiteProgress.NONE, List.of(), 0))
+              .toList();
+      faulty.alterAnswer = any -> Misbehaviour.forgedOutcome(faulty.name, view);
+    }
+    count(faulty.hasEntered() ? kind.name() : "outsider");
+    List<VirtualSite> honest =
+        federation.sites().stream()
+            .filter(site -> site.hasEntered() && !site.equals(faulty))
+            .toList();
+    for (VirtualSite site : honest) {
+      checkEnd(federation, site);
+      checkVotes(federation, site, honest);
+    }
+    assertThat(
+            federation.clock.runUntil(
+                () ->
+                    federation.sites().stream()
+                        .allMatch(site -> site.isUp() && site.disk.blockers == 0),
+                60))
+        .isTrue();
+    checkChoice(federation, federation.submitter.fetch(), honest);
+  }
+
+  /** An honest site keeps no forged model, and releases only what enough honest sites voted for. */
+  private static void checkVotes(
+      VirtualFederation federation, VirtualSite site, List<VirtualSite> honest) {
+    assertThat(Misbehaviour.isForged(site.model()))
+        .as(site.name + " keeps a forged model")
+        .isFalse();
+    FinalMix result = site.saved().result();
+    if (result.isReleased()) {
+      int required =
+          MeanAgreement.requiredVotes(result.sites().size(), federation.submitter.request.quorum());
+      assertThat(honest)
+          .as("the honest votes for the result of " + site.name)
+          .filteredOn(voter -> Arrays.equals(voter.saved().vote().theta(), result.theta()))
+          .hasSizeGreaterThanOrEqualTo(required - 1);
+    }
+  }
+
+  private void checkChoice(
+      VirtualFederation federation, ModelChoice choice, List<VirtualSite> honest) {
+    String faulty = federation.faulty.name;
+    List<float[]> held =
+        honest.stream()
+            .filter(site -> site.saved().result().isReleased())
+            .map(VirtualSite::model)
+            .toList();
+    if (held.stream()
+        .anyMatch(one -> held.stream().filter(other -> Arrays.equals(one, other)).count() > 1)) {
+      assertThat(choice.isConfirmed()).as("two honest sites hold one model").isTrue();
+    }
+    if (choice.chosen().isEmpty()) {
+      assertThat(held.isEmpty() || choice.conflicting().size() > 1)
+          .as("a reason for no model")
+          .isTrue();
+      count("no model");
+      return;
+    }
+    float[] theta = choice.chosen().get().mean().theta();
+    if (choice.isConfirmed()) {
+      assertThat(held)
+          .as("the honest sites' models")
+          .anyMatch(model -> Arrays.equals(model, theta));
+      count("confirmed model");
+    } else {
+      assertThat(choice.warnings()).anyMatch(line -> line.contains("unconfirmed"));
+      assertThat(held)
+          .as("the honest sites' models")
+          .allMatch(model -> Arrays.equals(model, theta));
+      count("unconfirmed model");
+    }
+    if (!choice.holders().contains(faulty)) {
+      assertThat(
+              choice.warnings().stream().anyMatch(line -> line.startsWith("site " + faulty))
+                  || federation.submitter.faults.containsKey(faulty))
+          .as("the faulty site is named")
+          .isTrue();
+      count("faulty site named");
     }
   }
 

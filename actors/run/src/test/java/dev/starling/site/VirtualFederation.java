@@ -37,6 +37,9 @@ final class VirtualFederation implements AutoCloseable {
   /** Sees each message as it leaves a site. */
   BiConsumer<VirtualSite, RunMessage> onSend = (site, message) -> {};
 
+  /** The site that lies or has damaged files; null if all are sound. */
+  VirtualSite faulty;
+
   private final Path tables;
   private final Map<String, VirtualSite> sites = new TreeMap<>();
   private final Map<VirtualSite, Map<VirtualSite, Link>> links = new HashMap<>();
@@ -195,6 +198,9 @@ final class VirtualFederation implements AutoCloseable {
   }
 
   private boolean isDone(VirtualSite site) {
+    if (site.equals(faulty) && site.disk.audit().hasEnded(RUN)) {
+      return site.isUp();
+    }
     return site.isUp()
         && (site.hasEntered()
             ? submitter.outcomes.containsKey(site.name)

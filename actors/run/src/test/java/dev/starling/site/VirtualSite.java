@@ -1,13 +1,19 @@
 package dev.starling.site;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.policy.SitePolicy;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Marker;
 import org.slf4j.event.Level;
@@ -15,13 +21,19 @@ import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
 /** Hosts a real {@link SiteProtocol} in a {@link VirtualFederation}, as a node does. */
-final class VirtualSite implements SiteNetwork, SiteWorker {
+final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {
   final String name;
   final MemoryDisk disk;
   final SiteMonitor monitor;
 
   /** Applies from the next start. */
   SitePolicy policy;
+
+  /** By receiver, replaces a message with those that are sent in its place. */
+  BiFunction<String, RunMessage, List<RunMessage>> alterMessage = (to, message) -> List.of(message);
+
+  /** Replaces an answer to the run's submitter. */
+  UnaryOperator<Answer> alterAnswer = answer -> answer;
 
   private final VirtualFederation federation;
   private final VirtualClock clock;
@@ -65,6 +77,10 @@ final class VirtualSite implements SiteNetwork, SiteWorker {
         .isPresent();
   }
 
+  SiteGauges gauges() {
+    return protocol.gauges();
+  }
+
   SavedRun saved() {
     return new RunFiles(disk, VirtualFederation.RUN).state().orElseThrow();
   }
@@ -93,6 +109,7 @@ final class VirtualSite implements SiteNetwork, SiteWorker {
         this,
         this,
         ticket -> new TicketVerifier.Verified(ScriptedSubmitter.NAME, ticket),
+        this,
         () -> originNs + clock.nowNs(),
         clock::epochMs,
         federation.random::nextLong,
@@ -108,7 +125,14 @@ final class VirtualSite implements SiteNetwork, SiteWorker {
     disk.reopen();
     // The monotonic clocks of two processes have nothing in common.
     originNs = federation.random.nextLong() >> 4;
-    protocol = new SiteProtocol(ports());
+    try {
+      protocol = new SiteProtocol(ports());
+    } catch (UncheckedIOException unwritable) {
+      // A site that cannot record that its damaged run has ended does not start; its owner retries.
+      assertThat(federation.faulty).isSameAs(this);
+      crashFor(1);
+      return;
+    }
     pollAtNs = Long.MAX_VALUE;
     workerFreeNs = 0;
     poll();
@@ -176,10 +200,14 @@ final class VirtualSite implements SiteNetwork, SiteWorker {
 
   /** Asks a question; the answer never comes if the site is down or crashes first. */
   void ask(Caller caller, Question question, Consumer<Answer> reply) {
+    UnaryOperator<Answer> alter =
+        caller.equals(ScriptedSubmitter.CALLER) ? alterAnswer : UnaryOperator.identity();
     Consumer<Answer> checked = answer -> monitor.onAnswer(caller, answer);
     callAt(
         clock.nowNs() + federation.latencyNs,
-        asked -> asked.onQuestion(caller, question, checked.andThen(reply)));
+        asked ->
+            asked.onQuestion(
+                caller, question, checked.andThen(answer -> reply.accept(alter.apply(answer)))));
   }
 
   @Override
@@ -201,7 +229,22 @@ final class VirtualSite implements SiteNetwork, SiteWorker {
   @Override
   public void send(String site, RunMessage message) {
     monitor.onSend(site, message);
-    federation.send(this, federation.site(site), message);
+    alterMessage
+        .apply(site, message)
+        .forEach(sent -> federation.send(this, federation.site(site), sent));
+  }
+
+  /**
+   * Stands in for RSA, which would take most of a schedule's time. No test signs for another site.
+   */
+  @Override
+  public byte[] signStatement(String statement) {
+    return (name + " " + statement).getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public boolean isSignedBy(String site, String statement, byte[] signature) {
+    return new String(signature, StandardCharsets.UTF_8).equals(site + " " + statement);
   }
 
   @Override

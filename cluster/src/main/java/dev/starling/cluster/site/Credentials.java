@@ -12,6 +12,7 @@ import dev.starling.policy.RefusedException;
 import dev.starling.policy.Rule;
 import dev.starling.site.Caller;
 import dev.starling.site.SiteCodec;
+import dev.starling.site.SiteSignatures;
 import dev.starling.site.TicketVerifier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -26,6 +27,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -37,15 +39,18 @@ import org.slf4j.LoggerFactory;
 /**
  * The TLS files of a site or a submitter, whose renewal it follows. Secures connections, and signs
  * and verifies tickets. A ticket holds the signer's certificate chain, the request, and a
- * SHA256withRSA signature over both.
+ * SHA256withRSA signature over both. A site's signature of a statement holds the chain and such a
+ * signature, under another context.
  *
  * <p>Without TLS files, which sites allow only on loopback, nothing is encrypted or signed. A
  * process with TLS files refuses such connections and tickets. Thread-safe.
  */
-public final class Credentials implements TicketVerifier {
+public final class Credentials implements TicketVerifier, SiteSignatures {
   private static final Logger LOG = LoggerFactory.getLogger(Credentials.class);
   private static final String ALGORITHM = "SHA256withRSA";
   private static final byte[] CONTEXT = "starling site ticket 1".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] STATEMENT_CONTEXT =
+      "starling site statement 1".getBytes(StandardCharsets.UTF_8);
   private static final byte[] EMPTY = {};
 
   /** In TLS 1.2 the handshake fails at the client too if the server rejects its certificate. */
@@ -176,6 +181,39 @@ public final class Credentials implements TicketVerifier {
     if (files == null) {
       return Fields.join(EMPTY, payload, EMPTY);
     }
+    return signed(CONTEXT, payload, (chain, signature) -> Fields.join(chain, payload, signature));
+  }
+
+  @Override
+  public byte[] signStatement(String statement) {
+    return files == null
+        ? EMPTY
+        : signed(STATEMENT_CONTEXT, statement.getBytes(StandardCharsets.UTF_8), Fields::join);
+  }
+
+  @Override
+  public boolean isSignedBy(String site, String statement, byte[] signature) {
+    if (files == null) {
+      return true;
+    }
+    try {
+      byte[][] fields = Fields.split(signature, 2);
+      X509Certificate signer = trusted(fields[0]);
+      byte[] content =
+          Fields.join(STATEMENT_CONTEXT, fields[0], statement.getBytes(StandardCharsets.UTF_8));
+      return Subject.of(signer)
+              .filter(subject -> subject.role() == Role.SITE && subject.name().equals(site))
+              .isPresent()
+          && isValid(signer, content, fields[1]);
+    } catch (RefusedException untrusted) {
+      return false;
+    }
+  }
+
+  /**
+   * @param join combines the own certificate chain and the signature
+   */
+  private byte[] signed(byte[] context, byte[] payload, BinaryOperator<byte[]> join) {
     TlsIdentity identity = identity();
     try {
       ByteArrayOutputStream chain = new ByteArrayOutputStream();
@@ -184,8 +222,8 @@ public final class Credentials implements TicketVerifier {
       }
       Signature signature = Signature.getInstance(ALGORITHM);
       signature.initSign(identity.key());
-      signature.update(Fields.join(CONTEXT, chain.toByteArray(), payload));
-      return Fields.join(chain.toByteArray(), payload, signature.sign());
+      signature.update(Fields.join(context, chain.toByteArray(), payload));
+      return join.apply(chain.toByteArray(), signature.sign());
     } catch (GeneralSecurityException unusable) {
       throw new NodeException("this Java cannot sign with the TLS key: " + unusable, unusable);
     }

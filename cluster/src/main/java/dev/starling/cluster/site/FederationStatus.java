@@ -11,6 +11,7 @@ import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.site.Answer;
+import dev.starling.site.SiteGauges;
 import dev.starling.site.SiteState;
 import java.util.Collection;
 import java.util.Comparator;
@@ -32,8 +33,11 @@ public final class FederationStatus {
   /**
    * @param answers of one or more sites. Disjoint sets of sites can be in different runs; the
    *     status then has the first run, and the state of every site
+   * @param own the measurements of the site that serves the status; {@link SiteGauges#NONE} for a
+   *     command
    */
-  public static ClusterStatus of(List<Answer.KnownSite> sites, List<Answer.Status> answers) {
+  public static ClusterStatus of(
+      List<Answer.KnownSite> sites, List<Answer.Status> answers, SiteGauges own) {
     Optional<Answer.Status> run =
         answers.stream().filter(each -> !each.runId().isEmpty()).findFirst();
     String runId = run.map(Answer.Status::runId).orElse("");
@@ -57,7 +61,7 @@ public final class FederationStatus {
         phase(ofRun.values()),
         ofRun.size(),
         run.map(Answer.Status::stalenessTarget).orElse(Double.NaN),
-        ofRun.isEmpty() ? List.of() : List.of(progress(ofRun.values())),
+        ofRun.isEmpty() ? List.of() : List.of(progress(ofRun.values(), own)),
         List.of(),
         List.of(),
         "",
@@ -123,14 +127,28 @@ public final class FederationStatus {
   private static LearnerGauges gauges(SiteState state) {
     long updates = state.progress().updates();
     return new LearnerGauges(
-        1, state.isDone() ? 0 : 1, 0, updates, updates, updates, 0, AchievedGossip.NONE);
+        1,
+        state.isDone() ? 0 : 1,
+        state.hasDiverged() ? 1 : 0,
+        updates,
+        updates,
+        updates,
+        0,
+        AchievedGossip.NONE);
   }
 
-  private static RunProgress progress(Collection<SiteState> states) {
+  private static RunProgress progress(Collection<SiteState> states, SiteGauges own) {
     CounterSnapshot now =
         states.stream()
             .map(FederationStatus::counts)
-            .reduce(CounterSnapshot.ZERO, CounterSnapshot::plus);
+            .reduce(
+                CounterSnapshot.ofLanes(
+                    0,
+                    CounterTotals.none().add(LaneCounter.DROPPED_MISFIT, own.framesDropped()),
+                    false),
+                CounterSnapshot::plus);
+    double loss = own.validation().loss();
+    double accuracy = own.validation().accuracy();
     LearnerGauges gauges =
         states.stream()
             .map(FederationStatus::gauges)
@@ -140,6 +158,15 @@ public final class FederationStatus {
         .updatesMin(gauges.updatesMin())
         .updateRate(now.updateRateSince(CounterSnapshot.ZERO))
         .gossipRate(now.gossipRateSince(CounterSnapshot.ZERO))
+        .stalenessRecent(own.stalenessUpdates())
+        .stalenessSteps(own.stalenessSteps())
+        .stalenessLaw(own.predictedUpdates())
+        .lossMin(loss)
+        .lossMedian(loss)
+        .lossMax(loss)
+        .accuracyMin(accuracy)
+        .accuracyMedian(accuracy)
+        .accuracyMax(accuracy)
         .build();
   }
 }

@@ -22,7 +22,11 @@ final class PeerLink implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
   private static final long RETRY_MS = 1_000;
 
+  /** A policy changes only with a restart, so an excluded link is tried less often. */
+  private static final long EXCLUDED_RETRY_MS = 10_000;
+
   private final String address;
+  private final PeerFilter filter;
   private final Party self;
   private final Supplier<LinkMessage.Presence> presence;
   private final BlockingQueue<SiteMessage> queue = new LinkedBlockingQueue<>();
@@ -32,16 +36,18 @@ final class PeerLink implements AutoCloseable {
   /** Null while there is none. */
   private volatile SiteConnection connection;
 
-  /** Empty until the first connection, and after the site has said goodbye. */
+  /** Empty until the first connection, and after the site has said goodbye or is excluded. */
   private volatile String name = "";
 
   private volatile long aliveNs = SystemNanoClock.INSTANCE.nanoTime();
   private volatile boolean isClosed;
   private String lastProblem = "";
+  private boolean isExcluded;
 
-  PeerLink(String address, Party self, Supplier<LinkMessage.Presence> presence) {
+  PeerLink(String address, Party self, PeerFilter filter, Supplier<LinkMessage.Presence> presence) {
     this.address = address;
     this.self = self;
+    this.filter = filter;
     this.presence = presence;
     thread = SiteThreads.start("site-link-" + address, this::run);
   }
@@ -87,7 +93,10 @@ final class PeerLink implements AutoCloseable {
     try {
       while (!isClosed) {
         connectAndFeed();
-        boolean unused = isClosed || wakeUps.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS);
+        boolean unused =
+            isClosed
+                || wakeUps.tryAcquire(
+                    isExcluded ? EXCLUDED_RETRY_MS : RETRY_MS, TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
@@ -95,7 +104,9 @@ final class PeerLink implements AutoCloseable {
   }
 
   private void connectAndFeed() throws InterruptedException {
-    try (SiteConnection opened = SiteConnection.open(HostPort.parse(address, 0), self)) {
+    isExcluded = false;
+    try (SiteConnection opened =
+        SiteConnection.open(HostPort.parse(address, 0), self, filter::admits)) {
       name = opened.siteName();
       lastProblem = "";
       queue.removeIf(message -> !(message instanceof LinkMessage.Goodbye));
@@ -106,6 +117,13 @@ final class PeerLink implements AutoCloseable {
       // The other site hangs up when it has read the goodbye. Closing first would reset the
       // connection at that site's next sign of life, and discard what the site has not read yet.
       watcher.join();
+    } catch (ExcludedException excluded) {
+      isExcluded = true;
+      name = "";
+      if (!excluded.getMessage().equals(lastProblem)) {
+        lastProblem = excluded.getMessage();
+        LOG.info("{}", lastProblem);
+      }
     } catch (IOException | IllegalArgumentException fault) {
       String problem =
           isConnected()

@@ -4,7 +4,10 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.JoinProbe;
 import dev.starling.cluster.joining.SiteFoundException;
+import dev.starling.federation.SiteFault;
 import dev.starling.policy.RefusedException;
+import dev.starling.policy.Rule;
+import dev.starling.site.Answer;
 import dev.starling.site.Caller;
 import dev.starling.site.LinkMessage;
 import dev.starling.site.SiteCodec;
@@ -23,13 +26,15 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * One connection to or from a site. Each side first sends {@link SiteFoundException#PROTOCOL_NAME}
- * and its {@link LinkMessage.Hello}. A message is its length as a big-endian int, and its bytes; a
- * length of 0 only shows that the sender is alive.
+ * and its {@link LinkMessage.Hello}; a site that refuses another's link sends a failure in its
+ * place. A message is its length as a big-endian int, and its bytes; a length of 0 only shows that
+ * the sender is alive.
  *
  * <p>A connection on which nothing arrives for {@value #SILENCE_MS} ms is given up, because TCP
  * backs off for as long as an outage has lasted, and a new connection works at once. One thread may
@@ -56,7 +61,8 @@ final class SiteConnection implements AutoCloseable {
   private final LinkMessage.Hello hello;
   private long keptAliveNs = SystemNanoClock.INSTANCE.nanoTime();
 
-  private SiteConnection(Socket plain, Party self, boolean isClient) throws IOException {
+  private SiteConnection(Socket plain, Party self, Predicate<String> admits, boolean isClient)
+      throws IOException {
     this.plain = plain;
     plain.setTcpNoDelay(true);
     plain.setSoTimeout(HANDSHAKE_MS);
@@ -66,14 +72,40 @@ final class SiteConnection implements AutoCloseable {
     caller = Credentials.callerOf(socket);
     out.write(GREETING);
     out.flush();
-    send(self.hello());
-    if (!Arrays.equals(in.readNBytes(GREETING.length), GREETING)
-        || !(receive(() -> {}) instanceof LinkMessage.Hello other)) {
-      throw new ProtocolException("the other side does not speak the protocol of sites");
+    if (isClient) {
+      send(self.hello());
     }
-    hello = other;
+    hello = readHello(self);
+    boolean isExcluded = isOfSite() && !admits.test(siteName());
+    if (!isClient) {
+      send(
+          isExcluded
+              ? new Answer.Failure(new SiteFault(SiteFault.REFUSED, Rule.PEERS.key()))
+              : self.hello());
+    }
+    if (isExcluded) {
+      throw new ExcludedException(
+          "this site does not link with site %s: add it to peers in site.conf, or join another site"
+              .formatted(RefusedException.quote(siteName())));
+    }
     requireFit(self);
     plain.setSoTimeout(SILENCE_MS);
+  }
+
+  private LinkMessage.Hello readHello(Party self) throws IOException {
+    SiteMessage first =
+        Arrays.equals(in.readNBytes(GREETING.length), GREETING) ? receive(() -> {}) : null;
+    if (first instanceof LinkMessage.Hello other) {
+      return other;
+    }
+    if (first instanceof Answer.Failure) {
+      throw new ExcludedException(
+          "the site at %s refuses a link by its rule peers: its owner must add %s to site.conf, or this site must join another"
+              .formatted(
+                  new HostPort(plain.getInetAddress().getHostAddress(), plain.getPort()),
+                  self.name()));
+    }
+    throw new ProtocolException("the other side does not speak the protocol of sites");
   }
 
   private void requireFit(Party self) throws MisfitException {
@@ -100,10 +132,15 @@ final class SiteConnection implements AutoCloseable {
     }
   }
 
-  /** Takes over an accepted socket, and closes it on failure. */
-  static SiteConnection accept(Socket plain, Party self) throws IOException {
+  /**
+   * Takes over an accepted socket, and closes it on failure.
+   *
+   * @param admits whether a site of that name may have a link
+   */
+  static SiteConnection accept(Socket plain, Party self, Predicate<String> admits)
+      throws IOException {
     try {
-      return new SiteConnection(plain, self, false);
+      return new SiteConnection(plain, self, admits, false);
     } catch (IOException fault) {
       plain.close();
       throw fault;
@@ -116,15 +153,25 @@ final class SiteConnection implements AutoCloseable {
    * @throws MisfitException if something else answers there
    */
   static SiteConnection open(HostPort address, Party self) throws IOException {
+    return open(address, self, any -> true);
+  }
+
+  /**
+   * Connects one site to another.
+   *
+   * @throws ExcludedException if {@code admits} rejects the other site's name, or that site refuses
+   */
+  static SiteConnection open(HostPort address, Party self, Predicate<String> admits)
+      throws IOException {
     Socket plain = connect(address);
     try {
-      SiteConnection connection = new SiteConnection(plain, self, true);
+      SiteConnection connection = new SiteConnection(plain, self, admits, true);
       if (!connection.isOfSite()) {
         throw new MisfitException(
             "the node at " + address + " has no certificate with the role site", null);
       }
       return connection;
-    } catch (MisfitException | SocketTimeoutException fault) {
+    } catch (MisfitException | ExcludedException | SocketTimeoutException fault) {
       plain.close();
       throw fault;
     } catch (IOException fault) {

@@ -15,9 +15,10 @@ import java.util.stream.Collectors;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * A site's links to all other sites that it has heard of. It learns addresses from its seeds, from
- * sites that connect to it, and from their lists of sites. No site is ever removed for being slow
- * or silent; an address is only forgotten after a long time. Thread-safe.
+ * A site's links to all other sites that it has heard of, and that its policy admits. It learns
+ * addresses from its seeds, from sites that connect to it, and from their lists of sites. No site
+ * is ever removed for being slow or silent; an address is only forgotten after a long time.
+ * Thread-safe.
  */
 final class SiteLinks implements SiteNetwork, AutoCloseable {
   /** Bounds the threads and connections that other sites can make this one start. */
@@ -30,11 +31,17 @@ final class SiteLinks implements SiteNetwork, AutoCloseable {
   private static final long GOODBYE_NS = TimeUnit.SECONDS.toNanos(3);
 
   private final Party self;
+  private final PeerFilter filter;
   private final Map<String, PeerLink> byAddress = new ConcurrentSkipListMap<>();
   private boolean isClosed;
 
-  SiteLinks(Party self) {
+  SiteLinks(Party self, PeerFilter filter) {
     this.self = self;
+    this.filter = filter;
+  }
+
+  PeerFilter filter() {
+    return filter;
   }
 
   @Override
@@ -61,7 +68,7 @@ final class SiteLinks implements SiteNetwork, AutoCloseable {
     if (known != null) {
       known.refresh();
     } else if (!isClosed && !address.equals(self.address()) && byAddress.size() < MAX_SITES) {
-      byAddress.put(address, new PeerLink(address, self, this::presence));
+      byAddress.put(address, new PeerLink(address, self, filter, this::presence));
     }
   }
 

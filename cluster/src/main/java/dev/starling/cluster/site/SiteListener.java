@@ -73,7 +73,7 @@ final class SiteListener implements AutoCloseable {
   }
 
   private void serve(Socket socket) {
-    try (SiteConnection connection = SiteConnection.accept(socket, self)) {
+    try (SiteConnection connection = SiteConnection.accept(socket, self, links.filter()::admits)) {
       handshakes.remove(socket);
       if (connection.isOfSite()) {
         links.connect(connection.siteAddress());
@@ -127,7 +127,8 @@ final class SiteListener implements AutoCloseable {
   }
 
   private boolean reaches(String address) {
-    try (SiteConnection back = SiteConnection.open(HostPort.parse(address, 0), self)) {
+    try (SiteConnection back =
+        SiteConnection.open(HostPort.parse(address, 0), self, links.filter()::admits)) {
       return back.siteAddress().equals(address);
     } catch (IOException | IllegalArgumentException unreachable) {
       LOG.warn(
@@ -145,7 +146,11 @@ final class SiteListener implements AutoCloseable {
     Answer answer = await(pending, connection);
     return answer instanceof Answer.Status status
         ? new Answer.Status(
-            status.runId(), status.stalenessTarget(), status.states(), links.known())
+            status.runId(),
+            status.stalenessTarget(),
+            status.states(),
+            links.known(),
+            links.filter().refused())
         : answer;
   }
 

@@ -78,7 +78,11 @@ public final class SiteNode implements AutoCloseable {
             settings.cluster(),
             settings.name(),
             address.toString());
-    links = new SiteLinks(self);
+    links =
+        new SiteLinks(
+            self,
+            new PeerFilter(
+                settings.name(), settings.directory().policy(), SystemNanoClock.INSTANCE));
     SiteProtocol protocol;
     try {
       protocol = new SiteProtocol(site(settings));
@@ -109,6 +113,7 @@ public final class SiteNode implements AutoCloseable {
         .network(links)
         .worker(loop)
         .tickets(settings.credentials())
+        .signatures(settings.credentials())
         .nanos(SystemNanoClock.INSTANCE)
         .epoch(SystemEpochClock.INSTANCE)
         .seeds(new SecureRandom()::nextLong)
@@ -156,15 +161,21 @@ public final class SiteNode implements AutoCloseable {
     loop.stop();
   }
 
-  /** Returns the federation and its run as this site sees them. */
+  /** Returns the federation and its run as this site sees them, with its own measurements. */
   public ClusterStatus status() {
-    CompletableFuture<Answer> answer = new CompletableFuture<>();
-    loop.offer(
-        protocol -> protocol.onQuestion(Caller.LOCAL, new Question.GetStatus(), answer::complete));
-    Answer.Status own = (Answer.Status) answer.orTimeout(STATUS_SECONDS, TimeUnit.SECONDS).join();
+    CompletableFuture<ClusterStatus> status = new CompletableFuture<>();
     List<Answer.KnownSite> sites = new ArrayList<>(links.known());
     sites.add(new Answer.KnownSite(self.name(), self.address(), true));
-    return FederationStatus.of(sites, List.of(own));
+    loop.offer(
+        protocol ->
+            protocol.onQuestion(
+                Caller.LOCAL,
+                new Question.GetStatus(),
+                own ->
+                    status.complete(
+                        FederationStatus.of(
+                            sites, List.of((Answer.Status) own), protocol.gauges()))));
+    return status.orTimeout(STATUS_SECONDS, TimeUnit.SECONDS).join();
   }
 
   @Override

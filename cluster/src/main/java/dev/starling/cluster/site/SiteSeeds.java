@@ -41,7 +41,8 @@ final class SiteSeeds implements AutoCloseable {
 
   /**
    * Completes once a seed has connected back. Fails with a {@link NodeException} if a seed does not
-   * fit or cannot connect back before that; a seed that is merely silent is tried forever.
+   * fit or cannot connect back before that; a seed that is silent, or excluded by either policy, is
+   * tried forever.
    */
   CompletableFuture<Void> joined() {
     return joined;
@@ -64,7 +65,7 @@ final class SiteSeeds implements AutoCloseable {
           boolean isFinal = fault instanceof MisfitException;
           failures = isFinal ? failures + 1 : 0;
           String problem =
-              isFinal
+              isFinal || fault instanceof ExcludedException
                   ? fault.getMessage()
                   : "no site answers at " + seed + " (" + fault.getMessage() + "); trying again";
           if (failures >= ATTEMPTS_TO_FAIL
@@ -87,7 +88,7 @@ final class SiteSeeds implements AutoCloseable {
     if (seed.toString().equals(self.address())) {
       return self.address();
     }
-    try (SiteConnection connection = SiteConnection.open(seed, self)) {
+    try (SiteConnection connection = SiteConnection.open(seed, self, links.filter()::admits)) {
       links.connect(connection.siteAddress());
       if (!connection.siteAddress().equals(self.address())
           && connection

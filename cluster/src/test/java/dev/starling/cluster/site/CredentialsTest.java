@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,32 @@ class CredentialsTest {
 
     assertThat(verified.submitter()).isEqualTo("alice");
     assertThat(verified.payload()).isEqualTo(SiteCodec.write(REQUEST));
+  }
+
+  @Test
+  void shouldAcceptAStatementOnlyAsTheNamedSiteHasSignedIt() {
+    byte[] signature = north.signStatement("vote");
+
+    assertThat(alice.isSignedBy("north", "vote", signature)).isTrue();
+    assertThat(alice.isSignedBy("south", "vote", signature)).isFalse();
+    assertThat(alice.isSignedBy("north", "other", signature)).isFalse();
+    assertThat(north.isSignedBy("alice", "vote", alice.signStatement("vote"))).isFalse();
+    assertThat(alice.isSignedBy("north", "vote", NONE.signStatement("vote"))).isFalse();
+    assertThat(aliceOfOtherAuthority.isSignedBy("north", "vote", signature)).isFalse();
+  }
+
+  @Test
+  void shouldRejectAGarbledSignatureOfAStatement() {
+    long seed = 66;
+    Random random = new Random(seed);
+    byte[] signature = north.signStatement("vote");
+    for (int i = 0; i < 300; i++) {
+      int at = random.nextInt(signature.length);
+      byte[] garbled = Arrays.copyOf(signature, i % 5 == 0 ? at + 1 : signature.length);
+      garbled[at] ^= (byte) random.nextInt(1, 256);
+
+      assertThat(alice.isSignedBy("north", "vote", garbled)).as("seed %d", seed).isFalse();
+    }
   }
 
   @Test

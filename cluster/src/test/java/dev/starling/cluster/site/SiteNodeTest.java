@@ -140,6 +140,39 @@ class SiteNodeTest {
   }
 
   @Test
+  void shouldRefuseAndNameASiteThatItsPolicyExcludesAndNotDialItsAddress() throws IOException {
+    try (SiteNode site = start(north, "peers = [east]");
+        ServerSocket chosen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Party expelled =
+          new Party(south, "1.0", CLUSTER, "south", LOOPBACK + ":" + chosen.getLocalPort());
+
+      assertThatExceptionOfType(ExcludedException.class)
+          .isThrownBy(() -> SiteConnection.open(address(site), expelled))
+          .withMessageContainingAll(site.address(), "rule peers", "add south to site.conf");
+
+      Answer.Status status = (Answer.Status) ask(site, alice, new Question.GetStatus());
+      assertThat(status.excluded()).containsExactly("south");
+      assertThat(status.others()).isEmpty();
+      chosen.setSoTimeout(300);
+      assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(chosen::accept);
+    }
+  }
+
+  @Test
+  void shouldNotLinkWithASeedThatItsPolicyExcludes(@TempDir Path ofSouth) throws IOException {
+    try (SiteNode seed = start(ofSouth, south, "", List.of());
+        SiteNode site = start(directory, north, "peers = [east]", List.of(address(seed)))) {
+      long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+      while (((Answer.Status) ask(site, alice, new Question.GetStatus())).excluded().isEmpty()) {
+        assertThat(SystemNanoClock.INSTANCE.nanoTime()).as("a refusal").isLessThan(deadlineNs);
+      }
+
+      assertThat(site.status().nodes()).hasSize(1);
+      assertThat(site.ready()).isNotDone();
+    }
+  }
+
+  @Test
   void shouldAcknowledgeAGoodbyeByHangingUp() throws IOException {
     try (SiteNode site = start(north, "");
         SiteConnection ofSite =

@@ -11,6 +11,8 @@ import dev.starling.ops.process.RunFailedException;
 import dev.starling.site.Answer;
 import dev.starling.site.Answer.KnownSite;
 import dev.starling.site.Question;
+import dev.starling.site.SiteGauges;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +114,23 @@ public final class KnownSites implements AutoCloseable {
         .map(SitesText::fault);
   }
 
+  /**
+   * Returns, by name, the sites that are known only from the refusals of others, and those others.
+   */
+  SortedMap<String, List<String>> excluded() {
+    SortedMap<String, List<String>> excluded = new TreeMap<>();
+    for (KnownSite site : all()) {
+      if (answers.get(site.address()) instanceof Answer.Status status) {
+        status
+            .excluded()
+            .forEach(
+                name -> excluded.computeIfAbsent(name, any -> new ArrayList<>()).add(site.name()));
+      }
+    }
+    all().forEach(site -> excluded.remove(site.name()));
+    return excluded;
+  }
+
   /** Returns the sites' answers at the last {@link #refresh}. */
   public ClusterStatus status() {
     List<KnownSite> sites =
@@ -126,7 +145,7 @@ public final class KnownSites implements AutoCloseable {
             .filter(Answer.Status.class::isInstance)
             .map(Answer.Status.class::cast)
             .toList();
-    return FederationStatus.of(sites, statuses);
+    return FederationStatus.of(sites, statuses, SiteGauges.NONE);
   }
 
   /**

@@ -3,13 +3,17 @@ package dev.starling.ops.sites;
 import dev.starling.cluster.NodeException;
 import dev.starling.federation.Participation;
 import dev.starling.federation.SiteFault;
+import dev.starling.federation.SiteRequest;
 import dev.starling.site.Answer;
 import dev.starling.site.Answer.KnownSite;
+import dev.starling.site.ModelChoice;
 import dev.starling.site.Question;
 import dev.starling.site.SiteState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -31,7 +36,12 @@ final class SitesFollower {
   /** After the last site that works has ended, the time in which the others may still answer. */
   private static final long GRACE_NS = 10_000_000_000L;
 
+  /** The least time for which a site that says it works delays a confirmed model. */
+  private static final long LATE_SITE_NS =
+      TimeUnit.SECONDS.toNanos(SiteRequest.DEFAULT_WAIT_SECONDS);
+
   private final KnownSites known;
+  private final Set<String> founders;
   private final String runId;
   private final SitesOutput output;
   private final SortedMap<String, Followed> sites = new TreeMap<>();
@@ -39,6 +49,7 @@ final class SitesFollower {
   private long waitNs;
   private long shownNs;
   private boolean isWaitingShown;
+  private boolean hasConfirmedModel;
 
   /** The open question for the other sites' addresses; null if there is none. */
   private CompletableFuture<Answer> addresses;
@@ -73,17 +84,25 @@ final class SitesFollower {
 
     private boolean isSettled() {
       return latest.answer instanceof Answer.Outcome
-          || SitesText.fault(latest.answer).hasKind(SiteFault.REFUSED);
+          || Stream.of(SiteFault.REFUSED, SiteFault.DAMAGED, SiteFault.UNKNOWN_FORMAT)
+              .anyMatch(SitesText.fault(latest.answer)::hasKind);
     }
   }
 
   /**
+   * @param founders the sites that started the run; empty if they are not known
    * @param waitSeconds how long to wait if no site answers; 0 if the run may not exist
    */
   SitesFollower(
-      KnownSites known, List<KnownSite> first, String runId, int waitSeconds, SitesOutput output) {
+      KnownSites known,
+      List<KnownSite> first,
+      String runId,
+      Set<String> founders,
+      int waitSeconds,
+      SitesOutput output) {
     this.known = known;
     this.runId = runId;
+    this.founders = founders;
     this.output = output;
     waitNs = TimeUnit.SECONDS.toNanos(waitSeconds);
     first.forEach(site -> sites.put(site.name(), new Followed(site)));
@@ -96,6 +115,8 @@ final class SitesFollower {
    */
   SortedMap<String, Latest> follow(BooleanSupplier isStopRequested) {
     long workedNs = SystemNanoClock.INSTANCE.nanoTime();
+    long startNs = workedNs;
+    long unconfirmedNs = workedNs;
     shownNs = workedNs;
     while (true) {
       if (isStopRequested.getAsBoolean()) {
@@ -106,7 +127,11 @@ final class SitesFollower {
       long nowNs = SystemNanoClock.INSTANCE.nanoTime();
       findJoiners();
       findMoved();
-      if (isAnyWorking()) {
+      unconfirmedNs = hasConfirmedModel ? unconfirmedNs : nowNs;
+      // A site's baseline may take as long as the training did.
+      boolean isWorking =
+          isAnyWorking() && nowNs - unconfirmedNs < Math.max(LATE_SITE_NS, unconfirmedNs - startNs);
+      if (isWorking) {
         workedNs = nowNs;
         showProgress(nowNs);
       }
@@ -114,15 +139,50 @@ final class SitesFollower {
       long patienceNs = hasOutcome || isStopRequested.getAsBoolean() ? GRACE_NS : waitNs;
       boolean haveAllAnswered =
           sites.values().stream().noneMatch(site -> SitesText.fault(site.latest.answer).isNone());
-      if (!isAnyWorking()
-          && haveAllAnswered
-          && (areAllSettled() || nowNs - workedNs >= patienceNs)) {
-        SortedMap<String, Latest> last = new TreeMap<>();
-        sites.forEach((name, site) -> last.put(name, site.latest));
-        return last;
+      if (!isWorking && haveAllAnswered && (areAllSettled() || nowNs - workedNs >= patienceNs)) {
+        return latest();
       }
       new SleepingMillisIdleStrategy(POLL_MS).idle();
     }
+  }
+
+  private SortedMap<String, Latest> latest() {
+    SortedMap<String, Latest> latest = new TreeMap<>();
+    sites.forEach((name, site) -> latest.put(name, site.latest));
+    return latest;
+  }
+
+  /** Returns the views of the sites that have spoken of the run. */
+  private static Map<String, List<Participation>> views(Map<String, Latest> sites) {
+    Map<String, List<Participation>> views = new TreeMap<>();
+    sites.forEach(
+        (name, latest) -> {
+          if (latest.answer instanceof Answer.Outcome
+              || latest.answer instanceof Answer.Running
+              || !latest.view.isEmpty()) {
+            views.put(name, latest.view);
+          }
+        });
+    return views;
+  }
+
+  /** Compares the outcomes among the sites' answers. */
+  static ModelChoice choose(Map<String, Latest> sites, Set<String> founders) {
+    Map<String, Answer.Outcome> outcomes = new TreeMap<>();
+    sites.forEach(
+        (name, latest) -> {
+          if (latest.answer instanceof Answer.Outcome outcome) {
+            outcomes.put(name, outcome);
+          }
+        });
+    return new ModelChoice(outcomes, views(sites), founders);
+  }
+
+  /** Returns the latest of the sites, without those that speak of the run but took no part. */
+  private Collection<Latest> credible() {
+    SortedMap<String, Latest> latest = latest();
+    latest.keySet().removeAll(ModelChoice.outsiders(views(latest), founders));
+    return latest.values();
   }
 
   private void poll(Followed site, boolean isStopRequested) {
@@ -165,12 +225,15 @@ final class SitesFollower {
       view = outcome.sites();
     }
     site.latest = new Latest(answer, view, before.silences + (isSilent ? 1 : 0));
+    if (answer instanceof Answer.Outcome && !hasConfirmedModel) {
+      hasConfirmedModel = choose(latest(), founders).isConfirmed();
+    }
   }
 
   /** Returns the names of the sites that any site counts as taking part. */
   private Set<String> participants() {
-    return sites.values().stream()
-        .flatMap(site -> site.latest.view.stream())
+    return credible().stream()
+        .flatMap(latest -> latest.view.stream())
         .map(Participation::site)
         .collect(Collectors.toSet());
   }
@@ -216,26 +279,24 @@ final class SitesFollower {
   }
 
   private <T> List<T> answers(Class<T> type) {
-    return sites.values().stream()
-        .map(site -> site.latest.answer)
+    return credible().stream()
+        .map(Latest::answer)
         .filter(type::isInstance)
         .map(type::cast)
         .toList();
   }
 
   /**
-   * Once a model has come, a site that waits for the others is no reason to wait here too. A fault
-   * may never pass.
+   * Once a model is confirmed, a site that waits for the others is no reason to wait here too. A
+   * fault may never pass.
    */
   private boolean isAnyWorking() {
-    boolean hasModel =
-        answers(Answer.Outcome.class).stream().anyMatch(outcome -> outcome.mean().isReleased());
     return answers(Answer.Running.class).stream()
         .map(running -> running.state().phase())
         .filter(phase -> phase != SiteState.Phase.FAULT)
         .anyMatch(
             phase ->
-                !hasModel
+                !hasConfirmedModel
                     || phase == SiteState.Phase.TRAINING
                     || phase == SiteState.Phase.REPORTING);
   }

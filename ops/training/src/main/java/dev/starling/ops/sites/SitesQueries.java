@@ -84,8 +84,7 @@ public final class SitesQueries {
               scores.warnings().forEach(warning -> output.warn("site " + site + ": " + warning));
               entries.put(
                   site,
-                  new SiteReportJson.Entry(
-                      site, Optional.of(scores.report()), Optional.empty(), SiteFault.NONE));
+                  new SiteReportJson.Entry(site, Optional.of(scores.report()), SiteFault.NONE));
             });
     List<SiteReport> reports =
         entries.values().stream().flatMap(entry -> entry.report().stream()).toList();
@@ -93,9 +92,7 @@ public final class SitesQueries {
         .leftOut()
         .forEach(
             (site, fault) ->
-                entries.put(
-                    site,
-                    new SiteReportJson.Entry(site, Optional.empty(), Optional.empty(), fault)));
+                entries.put(site, new SiteReportJson.Entry(site, Optional.empty(), fault)));
     output
         .console()
         .result()
@@ -104,6 +101,7 @@ public final class SitesQueries {
                 ? SiteReportJson.ofRun(
                     request.runId(),
                     List.of(),
+                    SiteReportJson.Provenance.NONE,
                     List.copyOf(entries.values()),
                     "",
                     output.warnings())

@@ -6,15 +6,15 @@ import dev.starling.federation.Participation;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteReportJson;
-import dev.starling.keys.Keys;
+import dev.starling.federation.SiteRequest;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.results.ModelFiles;
-import dev.starling.policy.RunKeys;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
 import dev.starling.site.Answer;
+import dev.starling.site.ModelChoice;
 import dev.starling.summary.RunEnd;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns the last answers of a run's sites into the submitter's run directory and summary. */
 final class SitesResults {
@@ -33,20 +34,45 @@ final class SitesResults {
   private static final int PUSHES_TO_AGREE = 20;
 
   private final String runId;
-  private final SortedMap<String, SitesFollower.Latest> sites;
+  private final boolean isCertified;
   private final SitesOutput output;
-  private final SortedMap<String, Answer.Outcome> outcomes = new TreeMap<>();
+  private final ModelChoice choice;
+  private final SortedMap<String, Answer.Outcome> outcomes;
 
-  SitesResults(String runId, SortedMap<String, SitesFollower.Latest> sites, SitesOutput output) {
+  /** The answers, with a failure in place of each that {@link #choice} has passed over. */
+  private final SortedMap<String, SitesFollower.Latest> sites;
+
+  private final Map<String, Integer> statedRows;
+
+  /**
+   * @param founders the stated rows of the sites that started the run; empty if they are not known
+   * @param isCertified whether the sites have certificates
+   */
+  SitesResults(
+      String runId,
+      Map<String, Integer> founders,
+      boolean isCertified,
+      SortedMap<String, SitesFollower.Latest> answers,
+      SitesOutput output) {
     this.runId = runId;
-    this.sites = sites;
+    this.isCertified = isCertified;
     this.output = output;
-    sites.forEach(
-        (name, latest) -> {
-          if (latest.answer() instanceof Answer.Outcome outcome) {
-            outcomes.put(name, outcome);
-          }
-        });
+    choice = SitesFollower.choose(answers, founders.keySet());
+    outcomes = choice.valid();
+    sites = new TreeMap<>(answers);
+    choice
+        .outsiders()
+        .forEach(name -> reject(name, SiteFault.UNKNOWN_RUN, "it took no part in the run"));
+    choice.invalid().forEach((name, defect) -> reject(name, SiteFault.DAMAGED, defect));
+    statedRows = new TreeMap<>(founders);
+    Stream.concat(choice.holders().stream(), outcomes.keySet().stream())
+        .forEach(name -> outcomes.get(name).statedRows().forEach(statedRows::putIfAbsent));
+  }
+
+  private void reject(String name, String kind, String text) {
+    sites.put(
+        name,
+        new SitesFollower.Latest(new Answer.Failure(new SiteFault(kind, text)), List.of(), 0));
   }
 
   /** Returns whether any site has said that it knows the run. */
@@ -66,30 +92,48 @@ final class SitesResults {
    * @throws RunFailedException afterwards, if the submitter has got no model
    */
   void write(RunDirectory directory) {
-    Optional<Answer.Outcome> best =
-        outcomes.values().stream()
-            .max(
-                Comparator.comparing((Answer.Outcome each) -> each.mean().isReleased())
-                    .thenComparing(each -> each.mean().sites().size()));
-    List<String> mixed = best.map(outcome -> outcome.mean().sites()).orElse(List.of());
-    if (best.filter(outcome -> outcome.endCause().equals(RunEnd.PATIENCE.label())).isPresent()) {
+    Optional<Answer.Outcome> chosen = choice.chosen();
+    List<String> mixed = chosen.map(outcome -> outcome.mean().sites()).orElse(List.of());
+    if (chosen.filter(outcome -> outcome.endCause().equals(RunEnd.PATIENCE.label())).isPresent()) {
       output.say("stopped early: the loss on the sites' validation rows no longer falls");
     }
     String observer = observer();
-    List<SiteReportJson.Entry> entries = entries(observer, mixed);
+    List<SiteReportJson.Entry> entries = entries(observer);
     entries.forEach(
         entry ->
             warnOf(
-                entry, mixed, best.filter(outcome -> outcome.mean().modelsDiffer()).isPresent()));
-    String json = SiteReportJson.ofRun(runId, mixed, entries, observer, output.warnings());
+                entry, mixed, chosen.filter(outcome -> outcome.mean().modelsDiffer()).isPresent()));
+    choice.warnings().forEach(output::warn);
+    // An invalid outcome may be of a site that no other has listed.
+    choice
+        .invalid()
+        .keySet()
+        .forEach(name -> warnOfFault(name, SitesText.fault(sites.get(name).answer())));
+    SiteReportJson.Provenance provenance =
+        chosen.map(this::provenance).orElse(SiteReportJson.Provenance.NONE);
+    String json =
+        SiteReportJson.ofRun(runId, mixed, provenance, entries, observer, output.warnings());
     directory.write(directory.root().resolve("sites.json"), json);
     if (output.isJson()) {
       output.console().result().print(json);
     }
-    best.ifPresent(outcome -> writeModel(outcome, entries, directory));
+    chosen.ifPresent(outcome -> writeModel(outcome, directory));
+    chosen
+        .or(() -> outcomes.values().stream().findFirst())
+        .ifPresent(outcome -> writeSummary(outcome, entries, directory));
+    provenance
+        .unverified()
+        .forEach(line -> output.text().println("unverified  " + SitesText.plain(line)));
     output
         .text()
         .println("results     " + directory.root() + ", and runs/" + runId + " at each site");
+    if (!choice.conflicting().isEmpty()) {
+      throw new RunFailedException(
+          SitesText.plain(
+              "%s hold different models of run %s, and no second site confirms any of them, so none is taken: fetch again when more sites of the run answer, or have the owners compare their runs/%s"
+                  .formatted(SitesText.named(choice.conflicting()), runId, runId)),
+          null);
+    }
     if (mixed.isEmpty()) {
       boolean mayCome =
           entries.stream()
@@ -106,18 +150,45 @@ final class SitesResults {
     }
   }
 
-  private void writeModel(
+  private SiteReportJson.Provenance provenance(Answer.Outcome chosen) {
+    List<String> unverified = new ArrayList<>();
+    if (!isCertified) {
+      unverified.add("without certificates, nothing proves a site's name or its vote");
+    }
+    if (chosen.mean().sites().size() <= 2) {
+      unverified.add(
+          "with two sites or fewer in the mean, no third has checked the quorum or the vote");
+    }
+    if (chosen.mean().modelsDiffer()) {
+      unverified.add(
+          "the final models differ, so no site could check the mean against its own model");
+    }
+    List<String> unnamed =
+        choice.holders().stream()
+            .filter(site -> outcomes.get(site).report().modelSha256().isEmpty())
+            .toList();
+    if (!unnamed.isEmpty()) {
+      unverified.add(
+          SitesText.named(unnamed)
+              + ": a report of Starling 0.4 does not name the model that it has scored");
+    }
+    return new SiteReportJson.Provenance(
+        SiteRequest.digest(chosen.mean().theta()), choice.holders(), unverified);
+  }
+
+  private void writeModel(Answer.Outcome outcome, RunDirectory directory) {
+    DataSchema schema = SchemaJson.read(outcome.schema()).data();
+    ModelDescription model = ModelDescription.of(Versions.starling(), outcome.model(), schema);
+    directory.writeModel(directory.model(), outcome.mean().theta());
+    directory.write(directory.modelDescription(), ModelJson.write(model));
+    new ModelFiles(directory, model).writeForOthers(output.console().people());
+  }
+
+  /** Writes the schema, and prints the scores. */
+  private void writeSummary(
       Answer.Outcome outcome, List<SiteReportJson.Entry> entries, RunDirectory directory) {
     DataSchema schema = SchemaJson.read(outcome.schema()).data();
     directory.write(directory.root().resolve("schema.json"), outcome.schema());
-    if (outcome.mean().isReleased()) {
-      // The name comes from a site, so it must not name a class or a file.
-      RunKeys.admit(Map.of(Keys.MODEL.name(), outcome.model()));
-      ModelDescription model = ModelDescription.of(Versions.starling(), outcome.model(), schema);
-      directory.writeModel(directory.model(), outcome.mean().theta());
-      directory.write(directory.modelDescription(), ModelJson.write(model));
-      new ModelFiles(directory, model).writeForOthers(output.console().people());
-    }
     output.text().println();
     output
         .text()
@@ -165,7 +236,7 @@ final class SitesResults {
         .orElse("");
   }
 
-  private List<SiteReportJson.Entry> entries(String observer, List<String> mixed) {
+  private List<SiteReportJson.Entry> entries(String observer) {
     SortedMap<String, Participation> parts = new TreeMap<>();
     sites.get(observer).view().forEach(part -> parts.put(part.site(), part));
     for (SitesFollower.Latest latest : sites.values()) {
@@ -173,7 +244,7 @@ final class SitesResults {
           .view()
           .forEach(part -> parts.merge(part.site(), part, SitesResults::withLaterProgress));
     }
-    return parts.values().stream().map(part -> entry(part, mixed)).toList();
+    return parts.values().stream().map(this::entry).toList();
   }
 
   private static Participation withLaterProgress(Participation kept, Participation other) {
@@ -185,7 +256,7 @@ final class SitesResults {
         : kept;
   }
 
-  private SiteReportJson.Entry entry(Participation part, List<String> mixed) {
+  private SiteReportJson.Entry entry(Participation part) {
     String name = part.site();
     Answer.Outcome outcome = outcomes.get(name);
     if (outcome == null) {
@@ -193,21 +264,25 @@ final class SitesResults {
           sites.containsKey(name)
               ? SitesText.fault(sites.get(name).answer())
               : new SiteFault(SiteFault.UNREACHABLE, "no site that answers knows its address");
-      return new SiteReportJson.Entry(name, Optional.empty(), Optional.of(part), fault);
+      return new SiteReportJson.Entry(
+          name, Optional.empty(), Optional.of(part), fault, statedRows.getOrDefault(name, 0));
     }
     outcome.warnings().forEach(warning -> output.warn("site " + name + ": " + warning));
-    SiteReport report = outcome.report();
-    if (!mixed.isEmpty() && !outcome.mean().sites().equals(mixed)) {
-      // Its scores, if any, are those of another model.
-      String reason =
-          outcome.mean().isReleased()
-              ? "it ended apart from the others, with the mean of "
-                  + String.join(", ", outcome.mean().sites())
-              : "it has not released this model: " + outcome.mean().withheld();
-      output.warn("site " + name + ": " + reason);
-      report = report.released(report.trainRows(), false, 0);
+    if (!outcome.verifies()) {
+      output.warn(SitesText.lacksChecks(name));
     }
-    return new SiteReportJson.Entry(name, Optional.of(report), Optional.of(part), SiteFault.NONE);
+    SiteReport report = outcome.report();
+    if (!choice.holders().contains(name)
+        && (outcome.mean().isReleased() || choice.chosen().isPresent())) {
+      // Its scores, if any, are those of another model.
+      report = report.released(report.trainRows(), false, 0).withModelSha256(report.modelSha256());
+    }
+    return new SiteReportJson.Entry(
+        name, Optional.of(report), Optional.of(part), SiteFault.NONE, 0);
+  }
+
+  private void warnOfFault(String site, SiteFault fault) {
+    output.warn("site %s sent no results (%s): %s".formatted(site, fault.kind(), fault.text()));
   }
 
   private void warnOf(SiteReportJson.Entry entry, List<String> mixed, boolean modelsDiffer) {
@@ -224,9 +299,7 @@ final class SitesResults {
               part.progress().steps()));
     }
     if (!entry.fault().isNone()) {
-      output.warn(
-          "%s sent no results (%s): %s"
-              .formatted(site, entry.fault().kind(), entry.fault().text()));
+      warnOfFault(entry.site(), entry.fault());
     }
     if (entry.report().filter(SiteReport::isDataChanged).isPresent()) {
       output.warn(site + ": its table changed during the run");

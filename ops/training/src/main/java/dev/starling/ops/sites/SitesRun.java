@@ -18,7 +18,9 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import org.agrona.concurrent.SystemEpochClock;
 
@@ -53,9 +55,16 @@ public final class SitesRun {
       announce(agreed);
       interruption.note();
       start(agreed.request(), sites);
+      Map<String, Integer> founders = agreed.request().rowsBySite();
       SitesFollower follower =
-          new SitesFollower(known, sites.sites(), runId, asked.selection().waitSeconds(), output);
-      results = knownResults(runId, follower.follow(interruption::isRequested));
+          new SitesFollower(
+              known,
+              sites.sites(),
+              runId,
+              founders.keySet(),
+              asked.selection().waitSeconds(),
+              output);
+      results = knownResults(runId, founders, follower.follow(interruption::isRequested));
     } catch (RuntimeException fault) {
       ResultFiles.discard(directory, fault);
       throw fault;
@@ -86,7 +95,10 @@ public final class SitesRun {
     try {
       results =
           knownResults(
-              runId, new SitesFollower(known, known.all(), runId, 0, output).follow(() -> false));
+              runId,
+              Map.of(),
+              new SitesFollower(known, known.all(), runId, Set.of(), 0, output)
+                  .follow(() -> false));
     } catch (RuntimeException fault) {
       ResultFiles.discard(directory, fault);
       throw fault;
@@ -95,8 +107,10 @@ public final class SitesRun {
     return ExitCode.OK;
   }
 
-  private SitesResults knownResults(String runId, SortedMap<String, SitesFollower.Latest> sites) {
-    SitesResults results = new SitesResults(runId, sites, output);
+  private SitesResults knownResults(
+      String runId, Map<String, Integer> founders, SortedMap<String, SitesFollower.Latest> sites) {
+    boolean isCertified = known.client().credentials().settings().isPresent();
+    SitesResults results = new SitesResults(runId, founders, isCertified, sites, output);
     if (!results.isKnown()) {
       throw results.unknown();
     }
