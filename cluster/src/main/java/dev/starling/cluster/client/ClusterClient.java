@@ -48,6 +48,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.LoggerFactory;
 
 /**
  * A client of a long-running cluster that does not join it: submits, follows and ends runs, and
@@ -114,6 +116,9 @@ public final class ClusterClient implements AutoCloseable {
       Config overrides) {
     Optional<HostPort> forwarded = own.forwarded();
     own.requireFreePort(node);
+    // SLF4J warns if one thread logs while another initializes it, as the caller may after the
+    // probe.
+    ILoggerFactory unused = LoggerFactory.getILoggerFactory();
     // Start in parallel: the probe waits, and an actor system takes a second to load its classes.
     CompletableFuture<ActorSystem<Void>> starting =
         CompletableFuture.supplyAsync(
