@@ -151,7 +151,7 @@ public final class ModelChoice {
 
   /** Returns the outcome of one site that holds the chosen model. */
   public Optional<Answer.Outcome> chosen() {
-    return holders.stream().findFirst().map(valid::get);
+    return holders.stream().findFirst().map(site -> valid.get(site));
   }
 
   public boolean isConfirmed() {

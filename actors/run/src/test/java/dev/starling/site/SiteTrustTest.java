@@ -142,11 +142,11 @@ class SiteTrustTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a", "c", "ab"})
+  @ValueSource(strings = {"a", "c", "a b"})
   void shouldCountTheVotesOfSitesThatSignNone(String unsigned) {
     submit("abc", "");
-    for (char name : unsigned.toCharArray()) {
-      site(Character.toString(name)).alterMessage =
+    for (String name : unsigned.split(" ", -1)) {
+      site(name).alterMessage =
           (to, message) ->
               List.of(
                   message instanceof RunMessage.Heartbeat beat
