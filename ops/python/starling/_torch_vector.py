@@ -8,9 +8,8 @@ import torch
 from torch import Tensor
 
 from ._parameters import boxes, overlapping
+from ._torch_rounding import DROPPED_BITS, round_stochastically
 from ._torch_selection import Entry, dense_strides
-
-NARROW_TYPES = (torch.bfloat16, torch.float16)
 
 
 class TorchVector:
@@ -22,9 +21,6 @@ class TorchVector:
 
     A run is a sequence of pieces of one type on one device, which one call can serve. A tensor whose memory has gaps,
     or no longer has the order that it had at `join`, has no flat view and is a run of its own.
-
-    A run of 16-bit values keeps the rounding errors of its moves, from its first move on, and adds them to the next
-    move (error feedback). Otherwise small moves would be lost. Reads include these remainders.
     """
 
     def __init__(self, entries: Sequence[Entry], bounds: Sequence[int],
@@ -39,12 +35,15 @@ class TorchVector:
         has_wrappers = any(tensor is not entry.tensor for tensor, entry in zip(self._tensors, entries))
         self._first_replaceable = 0 if has_wrappers else self._first_buffer
         self._is_tracked = True
+        self._turn = 0
         self._build()
 
     def parallel(self, first: int, entries: Sequence[Entry]) -> TorchVector:
         """Returns a vector of other tensors, with the offsets and the order of this vector's from index `first` on."""
         end = first + len(entries)
-        return TorchVector(entries, self._bounds[first:end + 1], self._orders[first:end])
+        vector = TorchVector(entries, self._bounds[first:end + 1], self._orders[first:end])
+        vector._turn = self._turn
+        return vector
 
     def set_tracked(self, is_tracked: bool) -> None:
         """Sets whether writes advance the tensors' version counters, by which autograd notices them."""
@@ -54,7 +53,6 @@ class TorchVector:
 
     def _build(self) -> None:
         self._tensors = [entry.memory for entry in self._entries]
-        self._remainders: dict[int, Tensor] = {}
         self._views: list[Tensor] = []
         # Padding is read from zeros and written to scratch memory, so reads and writes have their own pieces.
         self._sources: list[Tensor] = []
@@ -98,50 +96,36 @@ class TorchVector:
 
     def read(self, offset: int, values: Tensor) -> None:
         self._revalidate(offset, offset + values.numel())
-        for pieces, _, part, is_native, run, start in self._runs(self._sources, offset, values):
+        for pieces, _, part, is_native in self._runs(self._sources, offset, values):
             if len(pieces) == 1:
                 part.copy_(pieces[0])
             elif is_native:
                 torch.cat(pieces, out=part)
             else:
                 part.copy_(torch.cat(pieces))
-            if run in self._remainders:
-                part.add_(self._remainder(run, start, part).cpu())
 
     def add(self, offset: int, values: Tensor) -> None:
-        """Adds in float32 or wider, so that a narrower tensor is rounded once."""
+        """Adds in float32 or wider, so that a narrower tensor is rounded once, and without bias."""
         tensors = self._revalidate(offset, offset + values.numel())
-        for pieces, sizes, part, is_native, run, start in self._runs(self._targets, offset, values):
-            if not is_native and pieces[0].dtype in NARROW_TYPES:
-                _add_with_remainder(pieces, sizes, part, self._remainder(run, start, part))
+        for pieces, sizes, part, is_native in self._runs(self._targets, offset, values):
+            if not is_native and pieces[0].dtype in DROPPED_BITS:
+                self._turn += 1
+                _add_to_narrow(pieces, sizes, part, self._turn)
             elif len(pieces) == 1:
                 pieces[0].add_(part if is_native else part.to(pieces[0].device))
             elif is_native:
                 # The unsafe split is faster because autograd does not track its views, which are only read.
                 torch._foreach_add_(pieces, part.unsafe_split_with_sizes(sizes))
             else:
-                # One conversion of the whole run is faster than one for each piece.
-                torch.split_with_sizes_copy(torch.cat(pieces).add_(part.to(pieces[0].device)), sizes, out=pieces)
+                torch._foreach_add_(pieces, part.to(pieces[0]).unsafe_split_with_sizes(sizes))
         self._clamp_variances(tensors)
 
     def assign(self, offset: int, values: Tensor) -> None:
         tensors = self._revalidate(offset, offset + values.numel())
-        for pieces, sizes, part, _, run, start in self._runs(self._targets, offset, values):
+        for pieces, sizes, part, _ in self._runs(self._targets, offset, values):
             for piece, new in zip(pieces, part.split_with_sizes(sizes) if len(pieces) > 1 else [part]):
                 piece.copy_(new)
-            if run in self._remainders:
-                self._remainder(run, start, part).zero_()
         self._clamp_variances(tensors)
-
-    def _remainder(self, run: int, start: int, part: Tensor) -> Tensor:
-        """Returns the remainders of the part of a run that begins at the offset `start`."""
-        first = self._run_starts[run]
-        if run not in self._remainders:
-            length = self._piece_bounds[self._run_starts[run + 1]] - self._piece_bounds[first]
-            with torch.inference_mode(False):
-                self._remainders[run] = torch.zeros(length, dtype=torch.bfloat16, device=self._sources[first].device)
-        start -= self._piece_bounds[first]
-        return self._remainders[run][start:start + part.numel()].view(part.shape)
 
     def _clamp_variances(self, tensors: range) -> None:
         """The error of a quantized or late move can exceed a small variance."""
@@ -163,11 +147,10 @@ class TorchVector:
         return tensors
 
     def _runs(self, pieces: list[Tensor], offset: int,
-              values: Tensor) -> Iterator[tuple[list[Tensor], list[int], Tensor, bool, int, int]]:
+              values: Tensor) -> Iterator[tuple[list[Tensor], list[int], Tensor, bool]]:
         """Yields the pieces of each run in a fragment, cut to the fragment, their sizes, and their part of `values`.
 
-        The other items are whether the run is native (float32 on the CPU, like `values`), the run's index, and the
-        part's offset.
+        The last item says whether the run is native: float32 on the CPU, like `values`.
         """
         bounds, length = self._piece_bounds, values.numel()
         indices = overlapping(bounds, offset, offset + length)
@@ -181,8 +164,7 @@ class TorchVector:
             if not is_flat:
                 position = start - offset
                 for box in boxes(run[0], start - bounds[first], end - bounds[first]):
-                    part = values[position:position + box.numel()].view(box.shape)
-                    yield [box], [box.numel()], part, is_native, next_run - 1, offset + position
+                    yield [box], [box.numel()], values[position:position + box.numel()].view(box.shape), is_native
                     position += box.numel()
             else:
                 if cut := bounds[stop] - end:
@@ -191,19 +173,21 @@ class TorchVector:
                 if cut := start - bounds[first]:
                     run[0] = run[0][cut:]
                     sizes[0] -= cut
-                part = values if end - start == length else values[start - offset:end - offset]
-                yield run, sizes, part, is_native, next_run - 1, start
+                yield run, sizes, values if end - start == length else values[start - offset:end - offset], is_native
             first = stop
 
 
-def _add_with_remainder(pieces: list[Tensor], sizes: list[int], move: Tensor, remainder: Tensor) -> None:
-    rounded = torch.cat(pieces) if len(pieces) > 1 else pieces[0]
-    exact = remainder.float().add_(move.to(remainder.device)).add_(rounded)
-    rounded.copy_(exact)
-    # A remainder that is not finite would spoil weights that are loaded later.
-    remainder.copy_(exact.sub_(rounded).nan_to_num_(0, 0, 0))
-    if len(pieces) > 1:
-        torch.split_with_sizes_copy(rounded, sizes, out=pieces)
+def _add_to_narrow(pieces: list[Tensor], sizes: list[int], move: Tensor, turn: int) -> None:
+    """Converts the whole run at once, which is faster than piece by piece."""
+    narrow = torch.cat(pieces) if len(pieces) > 1 else pieces[0]
+    exact = narrow.float().contiguous().add_(move.to(narrow.device))
+    round_stochastically(exact, narrow.dtype, turn)
+    if len(pieces) == 1:
+        narrow.copy_(exact)
+    elif hasattr(torch, "_foreach_copy_"):
+        torch._foreach_copy_(pieces, exact.unsafe_split_with_sizes(sizes))
+    else:
+        torch.split_with_sizes_copy(narrow.copy_(exact), sizes, out=pieces)
 
 
 def _memory_order(tensor: Tensor) -> list[int]:

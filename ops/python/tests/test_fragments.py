@@ -64,28 +64,29 @@ def test_random_records_reach_arrays_of_every_type_and_stride(fake):
     assert [each.flatten().tolist() for each in arrays.values()] == expected
 
 
+@pytest.mark.parametrize("dtype, unit", [(torch.bfloat16, 2 ** -7), (torch.half, 2 ** -10)])
 @pytest.mark.parametrize("tensors", [1, 3])
-def test_a_move_is_rounded_to_bfloat16_once(fake, tensors):
-    model = nn.ParameterList(nn.Parameter(torch.ones(16, dtype=torch.bfloat16)) for _ in range(tensors))
+def test_moves_below_the_resolution_of_16_bit_weights_arrive_on_average(fake, dtype, unit, tensors):
+    model = nn.ParameterList(torch.full((4800 // tensors,), 1.25, dtype=dtype) for _ in range(tensors))
     member, node = fake(model)
-    # Rounded first, the move would be 2⁻⁸, and the sum a tie that rounds to 1.
-    node.add(0, np.full(node.length, 2 ** -8 + 2 ** -18))
-    node.read(member)
-    assert set(torch.cat(list(model)).tolist()) == {1 + 2 ** -7}
+    random_state = torch.get_rng_state()
+    node.add(0, np.full(4800, unit / 16))
+    units = (node.read(member) - 1.25) / unit
+    assert set(units) == {0, 1} and units.mean() == pytest.approx(1 / 16, rel=0.02)
+    for _ in range(159):
+        node.add(0, np.full(4800, unit / 16))
+        units = (node.read(member) - 1.25) / unit
+    assert 8 <= units.min() <= units.max() <= 12
+    assert torch.equal(random_state, torch.get_rng_state())
 
 
 @pytest.mark.parametrize("dtype", [torch.bfloat16, torch.half])
-def test_moves_below_the_resolution_of_a_weight_add_up_and_are_read_until_it_is_replaced(fake, dtype):
-    model = nn.ParameterList(torch.ones(shape, dtype=dtype)[index] for shape, index in
-                             [(16, ...), (16, ...), ((4, 8), np.s_[:, ::2])])
+def test_a_move_of_zero_keeps_every_16_bit_value(fake, dtype):
+    values = torch.arange(-2 ** 15, 2 ** 15).to(torch.int16).view(dtype)
+    model = nn.ParameterList([values.clone()])
     member, node = fake(model)
-    for moves in range(1, 65):
-        node.add(5, np.full(40, 2 ** -12))
-        assert node.read(member).tolist() == [1] * 5 + [1 + moves * 2 ** -12] * 40 + [1] * 3
-    assert torch.cat([each.flatten() for each in model]).tolist() == [1] * 5 + [1 + 2 ** -6] * 40 + [1] * 3
-    node.add(0, np.full(48, 2 ** -12))
-    node.assign(0, np.full(48, 2))
-    assert set(node.read(member)) == {2}
+    node.add(0, np.zeros(2 ** 16))
+    np.testing.assert_array_equal(node.read(member), values.float())
 
 
 class Wrapped(torch.Tensor):
@@ -114,6 +115,7 @@ def test_all_weights_of_a_wrapper_subclass_are_mixed_also_after_their_memory_was
 
 def test_parameters_with_the_same_memory_get_a_move_once(fake):
     model = Trainer(seed=1).model
+    model.gain.data.fill_(0.5)  # The sum is then exact in bfloat16.
     before = {name: each.clone() for name, each in model.named_parameters()}
     member, node = fake(model)
     node.add(0, np.ones(node.mixed_length))
