@@ -41,10 +41,11 @@ class _LoadHook:
         return functools.partial, (LOG.log, logging.NOTSET, "%s %s")
 
 
-def watch_loads(model: Any, on_load: Callable[[], None], cleanup: contextlib.ExitStack) -> None:
-    """Calls `on_load` after `load_state_dict` has reached a trained part of a PyTorch module, until `cleanup`."""
-    hook = _LoadHook(on_load)
+def watch_loads(model: Any, before: Callable[[], None], after: Callable[[], None],
+                cleanup: contextlib.ExitStack) -> None:
+    """Calls the functions when `load_state_dict` reaches a trained part of a PyTorch module, until `cleanup`."""
     for module in model.modules() if hasattr(model, "modules") else []:
         if any(parameter.requires_grad for parameter in module.parameters(recurse=False)):
             with contextlib.suppress(RuntimeError):  # A scripted module takes no hooks.
-                cleanup.enter_context(module.register_load_state_dict_post_hook(hook))
+                cleanup.enter_context(module.register_load_state_dict_post_hook(_LoadHook(after)))
+                cleanup.enter_context(module._register_load_state_dict_pre_hook(_LoadHook(before)))

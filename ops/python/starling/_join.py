@@ -1,9 +1,11 @@
 """Joining a group."""
 from __future__ import annotations
 
+import dataclasses
+import functools
 import os
 import sys
-from typing import Any, Iterable, Literal, Mapping, NoReturn, Sequence
+from typing import TYPE_CHECKING, Any, Iterable, Literal, Mapping, NoReturn, Sequence
 
 from ._adam_correction import require_adam
 from ._environment import find_job, searches_other_machines, with_job_defaults, with_run_defaults
@@ -12,14 +14,27 @@ from ._exclusion import Exclusion
 from ._job_record import MemberRecord
 from ._log import LOG
 from ._member import Member, TooLate, members_of_this_thread, saved_progress
-from ._optimizers import steps_in_state, unwrapped_optimizers
+from ._optimizers import optimizers_and_wrappers, steps_in_state, unwrapped_optimizers
 from ._parameters import Parameters
-from ._steps import Observer
+from ._rank_member import RankMember
+from ._rank_parameters import RankParameters
+from ._ranks import Ranks
+from ._steps import Observer, StepCount
+
+if TYPE_CHECKING:
+    from numpy.typing import NDArray
+    from torch.distributed import ProcessGroup
+    from torch.nn import Module
+    from torch.optim import Optimizer
 
 
-def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: Sequence[str] | None = None,
+def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
+         optimizer: Optimizer | Sequence[Optimizer] | None = None, *,
+         group: str | None = None, nodes: Sequence[str] | None = None,
          bind: str | None = None, min_members: int | None = None, join_timeout: float | None = None,
-         state: Mapping[str, Any] | None = None, exclude: str | Iterable[str] = (), buffers: bool = True,
+         state: Mapping[str, Any] | None = None, exclude: str | Iterable[str] = (),
+         buffers: bool | Literal["all", "statistics"] = True, process_group: ProcessGroup | None = None,
+         counted_optimizer: Optimizer | int | Literal["any"] | None = None,
          staleness_target: float | None = None, adam_correction: bool = False, equal_weight: bool = False,
          pushes_per_step: float | None = None, bits: int | Literal["auto"] | None = None,
          max_lead: int | None = None, transport: Literal["auto", "tcp", "udp"] | None = None, mtu: int | None = None,
@@ -27,7 +42,7 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
          tls_certificate: str | os.PathLike[str] | None = None, tls_authority: str | os.PathLike[str] | None = None,
          web: int | str | None = None, directory: str | os.PathLike[str] | None = None,
          aeron_directory: str | os.PathLike[str] | None = None, replace: bool = True, check_jumps: bool = True,
-         **options: Any) -> Member:
+         **options: str | float | os.PathLike[str] | Sequence[str] | None) -> Member:
     """Starts a node, joins a group, and mixes the peers' models into `model` before each optimizer step.
 
     If the group already has members, `model` holds their parameters and buffers on return. Members that start
@@ -53,12 +68,17 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
         exclude: names of tensors or submodules that are neither mixed, copied nor compared, such as
             `["head", "*.cache"]`. All members must exclude the same, and a name that matches nothing is an error.
         buffers: whether buffers are copied at `join`, and the running statistics of BatchNorm layers are mixed.
-            False keeps all buffers local.
+            True warns once if a copy changes a buffer, and "all" does not. "statistics" mixes the running statistics
+            and keeps the other buffers local. False keeps all buffers local.
+        process_group: the ranks of this machine, which train the model with DDP or FSDP2 and act as one member. All of
+            them must call `join`. [Several GPUs per machine](several-gpus.md) explains it.
+        counted_optimizer: the optimizer whose steps are the member's steps, or its index in the list. Gossip is paced
+            by these steps. By default and with "any", a step is a round of the optimizers.
         staleness_target: steps of a peer that this model may lack on average, 1 or more; by default 2. It sets the
             gossip rate, which grows with the logarithm of the group's size.
-        adam_correction: whether Adam's step is multiplied by √size, so that a learning rate tuned for DDP fits. The
-            factor ramps up over the first 300 steps. The weight decay per step is unchanged, and schedulers still see
-            their own learning rate.
+        adam_correction: whether the step of Adam or Muon is multiplied by √size, so that a learning rate tuned for DDP
+            fits. The factor ramps up over the first 300 steps. The weight decay per step is unchanged, and schedulers
+            still see their own learning rate. Another optimizer beside them, such as SGD, is not corrected.
         equal_weight: whether each member's data count equally, however fast the member is. A slow member then moves
             less in an exchange, and every member corrects its drift on non-IID data, which costs up to one pass over
             the model per step. All members must agree. Under SGD, the group then minimises the sum of the members'
@@ -87,8 +107,8 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
     Raises:
         StarlingError: if the node is not installed, cannot start, or refuses the model or an option. If the tensors
             differ from the group's, the message names the first such tensor.
-        TypeError: if the model or the optimizer is of an unsupported kind, or `group` is missing.
-        ValueError: if `state`, `exclude` or `adam_correction` does not fit the model or the optimizer.
+        TypeError: if the model or the optimizer is of an unsupported kind, such as FSDP1, or `group` is missing.
+        ValueError: if a keyword, such as `state` or `exclude`, does not fit the model or the optimizer.
         SystemExit: if `starling-run` has restarted this process and the group has finished meanwhile, so that the
             script neither trains again nor overwrites the result.
 
@@ -101,12 +121,14 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
             the step. Without `group`, `min_members` is the number of the step's tasks, but 1 for a step on several
             machines without `bind`. If both launchers are in use, torchrun's variables count.
         `nodes=[]` keeps the search on this machine under any launcher.
+        With `process_group`, these numbers are divided by its size.
         A script that names its `group` waits only if it passes `min_members`, because the processes of a sweep belong
             to different groups.
 
     What is shared:
         Parameters with `requires_grad` at `join` are mixed, and so are `running_mean` and `running_var`. The
-            optimizer's state stays local.
+            optimizer's state stays local, but copies of the weights in it receive the same moves. Such copies are
+            recognized by their values: float32 master weights, Lookahead's slow weights, or the initial weights.
         Frozen parameters, as with LoRA, must be equal on all members, which `join` checks by a hash. After unfreezing
             layers, leave and join a new group.
         Other buffers are copied exactly whenever a member takes a peer's model, and stay local in between. Their
@@ -118,22 +140,32 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
         The smallest tensors are copied, up to 128 MiB in all. Other buffers, and sparse ones, stay local with a
             warning; a larger teacher is compared by its hash.
         The limit is 536 million values, of which a copied tensor takes one for every two bytes.
-        Tensors of float32, bfloat16, float16 and float64, on any device, travel as float32. Rounding to bfloat16
-            loses small moves, so prefer float32 weights with autocast.
+        Tensors of float32, bfloat16, float16 and float64, on any device, travel as float32. Moves of 16-bit tensors
+            are rounded stochastically, so that small ones arrive on average.
         Tied weights, `channels_last` and other strides are kept. Members must have the same memory format at `join`.
         `torch.compile`, `DataParallel`, DDP, and the optimizers of Accelerate, Lightning and Opacus are seen through.
-            Tensor names leave out these wrappers.
+            Tensor names leave out these wrappers. So are tensor subclasses around one tensor, and a `base_optimizer`.
         `state_dict`, `deepcopy`, `model.to(...)` and `share_memory()` work as before. Load a checkpoint before
             `join`, and without `assign=True` afterwards.
 
     Steps:
         A step is a call of `optimizer.step()`, so gradient accumulation needs no setting.
         With several optimizers, a new step begins when an optimizer steps again: critic, generator is one step, and
-            five steps of the critic are five.
+            five steps of the critic are five. The member warns once if that differs from the last optimizer's count.
         Each call changes only its own optimizer's tensors, and those of an optimizer that has sat out the last 128
             optimizer steps. `finish` and `leave` apply the moves that still wait.
-        If a step changes a tensor between a forward pass and its backward pass, autograd raises its error about an
-            in-place operation. Pass all optimizers to prevent that.
+        If some parameter is in none of the given optimizers, a step may change it between a forward pass and its
+            backward pass. Autograd is not told, and the gradient is slightly off. Pass all optimizers to prevent that.
+
+    Checks:
+        A warning tells if the optimizer or the loop undoes the moves. About once a second, the member follows 16
+            weights through the two steps after a move, and it warns after eight undone moves in a row.
+        A warning tells if the weights keep changing for about 2 s without a step. On a GPU, this check sees only
+            in-place operations on the parameters, and none on their `.data`.
+        A warning tells if weights that were loaded after `join` are averaged away, replaced, or overwritten by the
+            next step. It follows the first and the last trained tensor after `load_state_dict` and `paused`.
+        A warning tells if `join` replaces weights that come with `state` or a trained optimizer, or that have all been
+            overwritten since the model was built, as by `load_state_dict`.
 
     Divergence:
         A model has diverged if it holds NaN or infinity, or if its own steps have made it jump. A jump is a change of
@@ -152,28 +184,32 @@ def join(model: Any, optimizer: Any = None, *, group: str | None = None, nodes: 
         A warning names parameters that are shared but never trained: frozen after `join`, in no optimizer, or without
             a gradient after 256 steps. With several optimizers, a parameter may be frozen during the others' steps.
         The member checks for both at `join`, every 32 steps, and in `finish` and `leave`. It also warns of DDP around
-            the model, which brings the barrier back.
+            the model, unless `process_group` has its ranks.
     """
     optimizers = unwrapped_optimizers(optimizer)
     if adam_correction:
         require_adam(optimizers)
-    parameters, observer = _adapt(model, optimizers, buffers, Exclusion(exclude))
+    count = StepCount(optimizers, counted_optimizer)
     progress = 0 if state is None else saved_progress(state)
     age = progress or max(map(steps_in_state, optimizers), default=0)
-    group, nodes, bind, min_members = _with_defaults(group, nodes, bind, min_members)
+    ranks = None if process_group is None else Ranks(process_group)
+    parameters, observer = _adapt(model, optimizer, buffers, Exclusion(exclude), ranks)
+    group, nodes, bind, min_members = _with_defaults(group, nodes, bind, min_members, ranks.count if ranks else 1)
     for earlier in members_of_this_thread(group) if replace else []:
         LOG.warning("starling: this process is already a member of the group '%s'; that earlier member leaves. Pass "
                     "replace=False to keep both", group)
         earlier.leave()
         earlier._leave_reason = "after a later join has replaced this member: pass replace=False to that join"
-    member = _start(parameters, observer, directory, progress, age, {
+    start = functools.partial(_start, parameters, observer, directory, progress, age, {
         "group": group, "nodes": nodes, "bind": bind, "min_members": min_members, "join_timeout": join_timeout,
         "staleness_target": staleness_target, "equal_weight": bool(equal_weight) or None,
         "pushes_per_step": pushes_per_step, "bits": bits, "max_lead": max_lead, "transport": transport, "mtu": mtu,
         "tls": tls, "tls_key": tls_key, "tls_certificate": tls_certificate, "tls_authority": tls_authority,
         "web": web, "aeron_directory": aeron_directory, **options})
+    member = RankMember(parameters, observer, group, start) if isinstance(parameters, RankParameters) else start()
     try:
-        member._hook(model, optimizers, adam_correction, check_jumps)
+        member._watch(model, optimizers, check_jumps)
+        member._hook(adam_correction, count)
     except BaseException:
         member.leave()
         raise
@@ -207,32 +243,44 @@ def _exit_late(record: MemberRecord) -> NoReturn:
     raise SystemExit(0) from None
 
 
-def _with_defaults(group: str | None, nodes: Sequence[str] | None, bind: str | None,
-                   min_members: int | None) -> tuple[str, Sequence[str] | None, str | None, int | None]:
+def _with_defaults(group: str | None, nodes: Sequence[str] | None, bind: str | None, min_members: int | None,
+                   ranks: int) -> tuple[str, Sequence[str] | None, str | None, int | None]:
     nodes, bind, min_members = with_run_defaults(os.environ, nodes, bind, min_members)
-    job = find_job(os.environ)
+    if (job := find_job(os.environ)) and ranks > 1:
+        job = dataclasses.replace(job, processes=max(job.processes // ranks, 1),
+                                  local_processes=job.local_processes and max(job.local_processes // ranks, 1))
     filled = with_job_defaults(job, group, [nodes] if isinstance(nodes, str) else nodes, bind, min_members)
     if job and bind is None and job.processes != (job.local_processes or 1):
         LOG.warning('starling: %s has started %d processes, but without bind this member meets only those on its own '
-                    'machine: pass bind="auto" to listen on the network', job.launcher, job.processes)
+                    'machine: pass bind="auto" to listen on the network', job.launcher, job.processes * ranks)
     if group is not None and nodes is None and bind != "auto" and searches_other_machines(filled[1]):
         LOG.warning("starling: under %s, this member joins those of the group '%s' on %s too. Pass nodes=[] for a "
                     'group of this machine alone, or nodes or bind="auto" to confirm the search',
                     job and job.launcher, group, ", ".join(filled[1] or []))
     if job and min_members is None and filled[3] not in (None, 1):
-        LOG.info("starling: waiting for %d processes of %s; min_members sets another number", filled[3], job.launcher)
+        LOG.info("starling: waiting for %d %s of %s; min_members sets another number", filled[3],
+                 "processes" if ranks == 1 else "process groups", job.launcher)
     return filled
 
 
-def _adapt(model: Any, optimizers: Sequence[Any], buffers: bool, exclusion: Exclusion) -> tuple[Parameters, Observer]:
+def _adapt(model: Any, optimizer: Any, buffers: bool | str, exclusion: Exclusion,
+           ranks: Ranks | None) -> tuple[Parameters, Observer]:
     """Imports only the library that the model comes from."""
     if "torch" in sys.modules and isinstance(model, sys.modules["torch"].nn.Module):
         from ._torch_observer import TorchObserver
         from ._torch_parameters import TorchParameters
+        from ._torch_ranks import combine, refuse_shards
         from ._torch_selection import Selection
         selection = Selection(model, buffers, exclusion)
-        parameters = TorchParameters(selection)
-        return parameters, TorchObserver(selection, parameters, optimizers)
+        if not ranks:
+            refuse_shards(selection)
+        parameters = TorchParameters(selection, optimizers_and_wrappers(optimizer))
+        observer = TorchObserver(selection, parameters, unwrapped_optimizers(optimizer), ranks.count if ranks else 1)
+        if ranks:
+            return combine(ranks, selection, parameters), observer
+        return parameters, observer
+    if ranks:
+        raise TypeError(f"the model is a {type(model).__name__}, but with process_group must be a torch.nn.Module")
     if "numpy" in sys.modules and isinstance(model, (Mapping, sys.modules["numpy"].ndarray)):
         from ._numpy_parameters import NumpyParameters
         return NumpyParameters(model if isinstance(model, Mapping) else {"parameters": model}, exclusion), Observer()

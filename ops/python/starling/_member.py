@@ -8,7 +8,7 @@ import os
 import sys
 import threading
 import time
-from typing import IO, Any, Iterator, Mapping, Sequence
+from typing import IO, Any, Iterator, Mapping, Sequence, SupportsFloat
 
 from . import _fingerprint
 from . import _shared_file as header
@@ -24,7 +24,7 @@ from ._notices import FinishWait, Notices
 from ._parameters import Parameters
 from ._queues import Queues
 from ._shared_file import Header, SharedFile, create_file
-from ._steps import Observer, OptimizerSteps
+from ._steps import Observer, OptimizerSteps, StepCount
 
 # A node whose heartbeat has stood for this long no longer holds the trainer back.
 SILENT_SECONDS = 1.0
@@ -45,6 +45,9 @@ class Member:
 
     In a signal handler, only set a flag. If the handler has interrupted the optimizer's hook, `finish` and `paused`
     raise `StarlingError`.
+
+    With `process_group`, all ranks get the same answers, which change only in a step, `finish` and `load_state_dict`.
+    All ranks must make these calls and those of `mean` together. Any rank may make the others alone.
     """
 
     def __init__(self, parameters: Parameters, observer: Observer, directory: str | os.PathLike[str] | None,
@@ -53,7 +56,7 @@ class Member:
         if not layout["tensors"]:
             raise StarlingError("the model has no trainable parameters to share")
         self._group: str = options["group"]
-        self._thread = threading.current_thread()
+        self._thread: threading.Thread | None = threading.current_thread()
         self._parameters: Parameters | None = parameters
         self._observer = observer
         self._queues: Queues | None = None
@@ -69,7 +72,7 @@ class Member:
         self._hook_seconds = self._wait_seconds = 0.0
         self._beat = (0, time.monotonic(), 0)
         with contextlib.ExitStack() as cleanup:
-            _MEMBERS.add(self)
+            MEMBERS.add(self)
             cleanup.callback(self._disconnect)
             file = cleanup.enter_context(create_file(directory))
             self._supervisor = self._start(file, layout, command_line(file, options), progress, age)
@@ -95,7 +98,8 @@ class Member:
             self._set_header(shared.header)
             self._parameters.place(mapped["offsets"], mapped["length"])
             self._mixed_length: int = [*mapped["offsets"], mapped["length"]][len(layout["tensors"])]
-            self._queues = Queues(shared, self._parameters)
+            self._queues = Queues(shared, self._parameters, layout["tensors"],
+                                  mapped["offsets"][:len(layout["tensors"])])
             self._words[header.RESUMED_PROGRESS] = progress
             self._words[header.RESUMED_AGE] = age
             self._words[header.RESTARTED] = self._record.is_rejoining
@@ -111,16 +115,21 @@ class Member:
         return Supervisor(node, joined, lambda: NodeProcess(command, file, layout),
                           lambda: self._words[header.HEARTBEAT], self._work_in_background)
 
-    def _hook(self, model: Any, optimizers: Sequence[Any], adam_correction: bool, check_jumps: bool) -> None:
+    def _watch(self, model: Any, optimizers: Sequence[Any], check_jumps: bool) -> None:
         self._observer.review()
         self._optimizers = optimizers
-        if check_jumps:
-            watch_loads(model, self._note_load, self._cleanup)
-        else:
+        watch_loads(model, self._before_load, self._note_load, self._cleanup)
+        if not check_jumps:
             self._words[header.LOADS] = -1
-        steps = OptimizerSteps(optimizers, self._before_step, self._after_step,
-                               (lambda: gain(self.size, self.progress())) if adam_correction else None)
+
+    def _hook(self, adam_correction: bool, count: StepCount) -> None:
+        steps = OptimizerSteps(self._optimizers, self._before_step, self._after_step,
+                               (lambda: gain(self.size, self.progress())) if adam_correction else None, count)
         steps.install(self._cleanup)
+
+    def _before_load(self) -> None:
+        if self._queues:
+            self._queues.before_load()
 
     def _note_load(self) -> None:
         """Tells the node that the weights may have been changed on purpose."""
@@ -140,6 +149,10 @@ class Member:
             LOG.warning("starling: the loaded weights, trained for %d steps, were replaced by the group's model from "
                         "%s, which has been trained at least as long. This is expected when a job restarts. If these "
                         "weights belong to another job, give that job its own group name", age, donor)
+        elif self._was_replaced and self._observer.has_loaded_weights:
+            LOG.warning("starling: this member's weights seem to have been loaded, and were replaced by the group's "
+                        "model from %s. This is expected when a job restarts. To begin with these weights, load them "
+                        "on all members, or pass state or a loaded optimizer, without which they count as fresh", donor)
 
     def _work_in_background(self) -> bool:
         """Runs on the supervisor's thread. Returns whether to call it again at once."""
@@ -153,6 +166,8 @@ class Member:
                 self._record.update(has_finished=False, saves=False)
         queues = self._queues
         try:
+            if queues:
+                queues.check_idle_weights()
             return queues is not None and queues.serve_snapshot()
         except Exception:
             # The training thread may be converting the model. If the error lasts, that thread's next step raises it.
@@ -164,10 +179,28 @@ class Member:
 
     def _disconnect(self) -> None:
         """Drops all references to the file and the model, but keeps a copy of the header for `stats`."""
-        _MEMBERS.discard(self)
+        MEMBERS.discard(self)
         self._queues, self._parameters, self._observer = None, None, Observer()
         self._optimizers = []
         self._set_header(self._header.copy())
+
+    def _disown(self) -> None:
+        """A forked child shares the file with its parent, and must neither serve the queues nor stop the node."""
+        self._disconnect()
+        self._cleanup = contextlib.ExitStack()
+        self._record = MemberRecord({}, self._group)
+
+    def _prepare_exit(self) -> None:
+        """A daemon thread that is inside PyTorch when the interpreter ends aborts the process."""
+        if queues := self._queues:
+            queues.set_paused(True)
+            if not hasattr(sys, "last_value"):  # An uncaught exception sets it.
+                self._note_leave()
+
+    @property
+    def _position_in_member(self) -> tuple[int, int]:
+        """This process's index among those that act as this member, and their number."""
+        return 0, 1
 
     @property
     def rank(self) -> int:
@@ -197,11 +230,17 @@ class Member:
         has timed out is a saver too. During training, it is the oldest healthy member, and another takes over within a
         second of its death. Each part of a split group has a saver, so replace files atomically.
         """
+        self._note_saver()
+        return self._should_save()
+
+    def _should_save(self) -> bool:
         steps, saves = self._last_finish
-        if steps != self._steps:
-            return bool(self._words[header.SAVER])
-        self._record.update(saves=saves)
-        return saves
+        return saves if steps == self._steps else bool(self._words[header.SAVER])
+
+    def _note_saver(self) -> None:
+        """Tells the job that the script has asked who saves the final mean."""
+        if self._last_finish[0] == self._steps:
+            self._record.update(saves=self._last_finish[1])
 
     def every(self, steps: float) -> bool:
         """Returns whether `progress` has passed a further multiple of `steps`, in the place of `step % steps == 0`.
@@ -211,7 +250,7 @@ class Member:
         """
         return self._intervals.has_passed(steps, self.progress(), self._steps)
 
-    def mean(self, name: str, value: Any) -> float:
+    def mean(self, name: str, value: SupportsFloat) -> float:
         """Returns the mean of a metric over the members without waiting, in the place of `all_reduce`.
 
         `value` is a number or a scalar tensor. The peers contribute their latest values of this name, which take about
@@ -286,9 +325,9 @@ class Member:
             "hook_seconds": self._hook_seconds, "wait_seconds": self._wait_seconds,
             "node_pid": self._supervisor.node.process.pid}
 
-    def report_loss(self, loss: Any) -> None:
+    def report_loss(self, loss: SupportsFloat) -> None:
         """Shows a training loss, a number or a scalar tensor, in `starling status`, the live page and the metrics."""
-        self._doubles[header.LOSS] = float(loss.item() if hasattr(loss, "item") else loss)
+        self._doubles[header.LOSS] = number_of(loss)
 
     @contextlib.contextmanager
     def step(self) -> Iterator[None]:
@@ -325,8 +364,10 @@ class Member:
 
         Weights that the block leaves changed count as loaded on purpose, and never as a jump.
         Without a pause, a member that makes no steps still gives its model to a newcomer, from a background thread.
+        That thread's copy from the GPU would break the capture of a CUDA graph, so capture inside a pause.
         """
         with self._paused():
+            self._before_load()
             try:
                 yield
             finally:
@@ -366,6 +407,7 @@ class Member:
             raise StarlingError(f"finish() cannot be called inside paused() or {self._leave_reason}")
         self._queues.refuse_reentry("finish()")
         self._observer.conclude(self._steps)
+        self._queues.rest()
         self._words[header.FINISH] += 1
         try:
             return self._await_consensus(timeout)
@@ -418,7 +460,7 @@ class Member:
         start = time.perf_counter()
         if optimizer is not None:
             self._observer.before_step(optimizer)
-        self._queues.serve_inbox(optimizer)
+        self._queues.begin_step(optimizer)
         mixed = time.perf_counter()
         self._hook_seconds += mixed - start
         if self._must_wait() or self._header.unordered[header.RESETS] != self._resets:
@@ -446,7 +488,7 @@ class Member:
                 self._words[header.FINGERPRINT] = _fingerprint.of_gradients(optimizer)
             self._words[header.STEPS] = self._steps = self._steps + 1
         if self._queues:
-            self._queues.serve_outbox()
+            self._queues.end_step()
         self._observer.after_step(optimizer, optimizer_steps)
         self._hook_seconds += time.perf_counter() - start
 
@@ -467,6 +509,11 @@ class Member:
             queues.serve_outbox()
 
 
+def number_of(value: Any) -> float:
+    """Unlike `float`, `item` does not warn of a tensor that requires a gradient."""
+    return float(value.item() if hasattr(value, "item") else value)
+
+
 def saved_progress(state: Mapping[str, Any]) -> int:
     """Returns the progress in a result of `Member.state_dict`, in whole steps."""
     progress = state.get("progress") if isinstance(state, Mapping) else None
@@ -478,27 +525,20 @@ def saved_progress(state: Mapping[str, Any]) -> int:
 
 
 def members_of_this_thread(group: str) -> list[Member]:
-    return [each for each in list(_MEMBERS) if each._group == group and each._thread is threading.current_thread()]
+    return [each for each in list(MEMBERS) if each._group == group and each._thread is threading.current_thread()]
 
 
 def _disown_members() -> None:
-    """A forked child shares the file with its parent, and must neither serve the queues nor stop the node."""
-    for member in list(_MEMBERS):
-        member._disconnect()
-        member._cleanup = contextlib.ExitStack()
-        member._record = MemberRecord({}, member._group)
+    for member in list(MEMBERS):
+        member._disown()
 
 
-def _pause_members() -> None:
-    """A daemon thread that is inside PyTorch when the interpreter ends aborts the process."""
-    for member in list(_MEMBERS):
-        if queues := member._queues:
-            queues.set_paused(True)
-            if not hasattr(sys, "last_value"):  # An uncaught exception sets it.
-                member._note_leave()
+def _prepare_exit() -> None:
+    for member in list(MEMBERS):
+        member._prepare_exit()
 
 
-_MEMBERS: set[Member] = set()
-atexit.register(_pause_members)
+MEMBERS: set[Member] = set()
+atexit.register(_prepare_exit)
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(after_in_child=_disown_members)

@@ -73,7 +73,7 @@ class NumpyParameters:
         """Does nothing, because arrays are never only copied."""
 
     def sample(self) -> Sample:
-        return Sample([view[(0,) * (view.ndim - 1)] for view in (self._views[0], self._views[-1])])
+        return Sample(self._views)
 
     def _parts(self, offset: int, values: memoryview) -> Iterator[tuple[Any, Any]]:
         """Yields views of the arrays in a fragment, each with its part of `values`."""

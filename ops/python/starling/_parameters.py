@@ -6,6 +6,9 @@ from typing import Any, Iterator, Protocol, Sequence
 
 from ._sample import Sample
 
+# An optimizer has stopped once the others have made so many steps. A Wasserstein GAN's critic makes up to 100 in a row.
+STOPPED_AFTER_STEPS = 128
+
 
 class Parameters(Protocol):
     """A model's tensors as the float32 vector θ. The tensors stay in their own memory.

@@ -3,12 +3,15 @@ from __future__ import annotations
 
 import threading
 import time
-from typing import Any, Callable
+from typing import Any, Callable, Mapping, Sequence
 
 from . import _shared_file as header
 from ._errors import StarlingError
+from ._load_check import LoadCheck
 from ._parameters import Parameters
 from ._shared_file import SharedFile
+from ._step_check import StepCheck
+from ._undo_check import UndoCheck
 
 
 class Queues:
@@ -19,23 +22,64 @@ class Queues:
 
     A signal handler may interrupt the thread that holds the lock. The lock is reentrant so that the handler does not
     hang, and `_is_serving` keeps the handler from applying a record twice.
+
+    Three checks see the steps and the records: whether moves stay, whether loaded weights stay, and whether the
+    weights change without steps.
     """
 
-    def __init__(self, file: SharedFile, parameters: Parameters) -> None:
+    def __init__(self, file: SharedFile, parameters: Parameters, tensors: Sequence[Mapping[str, Any]],
+                 offsets: Sequence[int]) -> None:
+        """`tensors` and `offsets` describe the mixed tensors."""
         self._lock = threading.RLock()
         self._words, self._inbox, self._outbox = file.header.words, file.inbox, file.outbox
+        # A stale value only delays a record. The words are loaded again, in order, before a queue is read.
+        self._unordered = file.header.unordered
         self._parameters = parameters
+        self._undo_check = UndoCheck(parameters, tensors, offsets)
+        self._load_check = LoadCheck(parameters)
+        self._step_check = StepCheck(parameters)
         self._inbox_done = self._outbox_done = self._serving_ns = 0
         self._is_paused = self._is_serving = False
         self._is_comparing = True
 
+    def begin_step(self, optimizer: int | None) -> None:
+        self._step_check.is_idle = False
+        if self._load_check.is_watching:
+            self._load_check.before_step()
+        if self._undo_check.is_probing:
+            self._serve(self._undo_check.before_step, optimizer)
+        self.serve_inbox(optimizer)
+
+    def end_step(self) -> None:
+        self.serve_outbox()
+        if self._load_check.is_watching:
+            self._load_check.after_step()
+        self._step_check.steps += 1
+        self._step_check.is_idle = True
+
+    def before_load(self) -> None:
+        self._load_check.before_load()
+
+    def rest(self) -> None:
+        """Suspends the checks for `finish`, which replaces the weights on request, until the next step or load."""
+        self._step_check.is_idle = self._load_check.is_watching = False
+
+    def check_idle_weights(self) -> None:
+        """Runs on the supervisor's thread, and like `serve_snapshot` never waits for the lock."""
+        if self._step_check.is_due() and self._lock.acquire(blocking=False):
+            try:
+                if not self._is_paused:
+                    self._step_check.poll((self._inbox_done, self._words[header.PAUSES]))
+            finally:
+                self._lock.release()
+
     def serve_inbox(self, optimizer: int | None) -> None:
         """Applies the inbox before a step of the optimizer with this index. None lets all tensors change."""
-        if self._words[header.INBOX_POSTED] != self._inbox_done or self._parameters.has_due_moves(optimizer):
+        if self._unordered[header.INBOX_POSTED] != self._inbox_done or self._parameters.has_due_moves(optimizer):
             self._serve(self._apply_inbox, optimizer)
 
     def serve_outbox(self) -> None:
-        if self._words[header.OUTBOX_POSTED] != self._outbox_done and not self._is_paused:
+        if self._unordered[header.OUTBOX_POSTED] != self._outbox_done and not self._is_paused:
             self._serve(self._fill_outbox)
 
     def serve_snapshot(self) -> bool:
@@ -60,6 +104,7 @@ class Queues:
     def complete_join(self) -> bool:
         """Returns whether a peer's model has changed any value."""
         self._parameters.complete_join()
+        self._step_check.is_idle = True
         has_changed, self._is_comparing = not self._is_comparing, False
         return has_changed
 
@@ -95,11 +140,15 @@ class Queues:
         self._parameters.open_for(optimizer)
         for end, offset, values, kind in self._inbox.fragments(self._inbox_done, self._words[header.INBOX_POSTED]):
             if values and kind == header.MOVE:
+                self._undo_check.before_move(optimizer, offset, values)
                 self._parameters.add(offset, values)
             elif values:
+                self._undo_check.is_probing = False
                 self._is_comparing = self._is_comparing and self._holds(offset, values)
                 self._parameters.assign(offset, values)
             self._words[header.INBOX_DONE] = self._inbox_done = end
+        if self._load_check.is_watching:
+            self._load_check.after_mixing()
 
     def _fill_outbox(self) -> None:
         steps = self._words[header.STEPS]

@@ -1,4 +1,4 @@
-"""A few of the weights, which are cheap enough to compare at every step."""
+"""A few of the weights, which are cheap to compare."""
 from __future__ import annotations
 
 from typing import Any, Sequence
@@ -7,22 +7,15 @@ VALUES_PER_TENSOR = 16
 
 
 class Sample:
-    """The first values of the first and the last trained tensor, given as flat views of arrays or tensors."""
+    """The first values of the first and the last of some arrays or tensors, which may have any strides."""
 
-    def __init__(self, views: Sequence[Any]) -> None:
-        self._first, self._last = views[0][:VALUES_PER_TENSOR], views[-1][:VALUES_PER_TENSOR]
-        self._remembered: Any = None
+    def __init__(self, arrays: Sequence[Any]) -> None:
+        self._views = [each[(0,) * (each.ndim - 1)][:VALUES_PER_TENSOR] if each.ndim else each[None]
+                       for each in (arrays[0], arrays[-1]) if 0 not in each.shape]
 
     def values(self) -> list[float]:
-        return self._first.tolist() + self._last.tolist()
+        return [value for view in self._views for value in view.tolist()]
 
     def fingerprint(self) -> object:
         """Returns a value that changes with the weights. It makes no call to a GPU, so any thread may ask."""
         return repr(self.values())  # Unlike NaN, its text equals itself.
-
-    def remember(self) -> None:
-        self._remembered = self.values()
-
-    def overwritten(self) -> list[float] | None:
-        """Returns the values at the last call of `remember` if they have changed since."""
-        return None if self.values() == self._remembered else self._remembered

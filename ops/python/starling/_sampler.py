@@ -13,7 +13,7 @@ class GossipSampler:
 
     Each iteration is a new epoch with a new order. Members in the same epoch have disjoint shards, except for the few
     examples that pad the shards to equal length. The length changes when members come and go. The callbacks for
-    Lightning and Transformers do not need this sampler.
+    Lightning and Transformers do not need this sampler. The ranks of a `process_group` divide their member's shard.
 
     Args:
         dataset: the whole data set, which is the same on all members.
@@ -53,4 +53,9 @@ class GossipSampler:
         # The group may grow between the two reads.
         shard: Any = DistributedSampler(dataset, size, self.member.rank % size, self.shuffle, self.seed, self.drop_last)
         shard.set_epoch(self.epoch)
-        return shard
+        index, ranks = getattr(self.member, "_position_in_member", (0, 1))
+        if ranks == 1:
+            return shard
+        indices: Any = list(shard)
+        own: Any = DistributedSampler(indices, ranks, index, False, drop_last=self.drop_last)
+        return [indices[each] for each in own]

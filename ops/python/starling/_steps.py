@@ -13,6 +13,9 @@ from ._optimizers import hooked, unwrapped_optimizers, wrapped_step
 class Observer:
     """Watches the training for mistakes. This base class, for NumPy, knows of none."""
 
+    # Whether the weights at `join` seem to have been loaded or trained.
+    has_loaded_weights = False
+
     def review(self) -> None:
         """Looks at the model and the optimizers, once the member has joined."""
 
@@ -75,10 +78,10 @@ class OptimizerSteps:
 
     def __init__(self, optimizers: Sequence[Any], before: Callable[[int], None],
                  after: Callable[[bool, Any, int], None], adam_gain: Callable[[], float] | None,
-                 count: StepCount | None = None) -> None:
+                 count: StepCount) -> None:
         """`before` gets the optimizer's index; `after` whether the step counts, the optimizer, and its steps."""
         self._optimizers = optimizers
-        self._count = count or StepCount(optimizers)
+        self._count = count
         self._before_step, self._after_step = before, after
         self._adam_gain = adam_gain
         self._corrections = [AdamCorrection(optimizer) for optimizer in optimizers] if adam_gain else []

@@ -8,6 +8,7 @@ import torch
 from ._errors import StarlingError
 from ._steps import Observer
 from ._torch_audit import Audit
+from ._torch_loaded import look_loaded
 from ._torch_parameters import TorchParameters
 from ._torch_selection import Selection
 from ._torch_wrappers import reshard
@@ -19,7 +20,8 @@ class TorchObserver(Observer):
     """Audits at `join`, at the first step and every 32nd, when a parameter group is added, and at the end."""
 
     def __init__(self, selection: Selection, parameters: TorchParameters, optimizers: Sequence[Any],
-                 ranks: int = 1) -> None:
+                 ranks: int) -> None:
+        self.has_loaded_weights = look_loaded(selection.trained)
         self._model = selection.model
         self._parameters = parameters
         self._optimizers = optimizers

@@ -8,17 +8,14 @@ import torch
 from torch import Tensor
 
 from ._log import LOG, listed
-from ._parameters import overlapping
+from ._parameters import STOPPED_AFTER_STEPS, overlapping
 from ._sample import Sample
 from ._torch_copied import CopiedTensor
 from ._torch_pending import PendingMoves
-from ._torch_sample import sample_of
+from ._torch_sample import TorchSample
 from ._torch_selection import Entry, Selection, describe, digest
 from ._torch_state_copies import StateCopies
 from ._torch_vector import TorchVector
-
-# An optimizer has stopped once the others have made so many steps. A Wasserstein GAN's critic makes up to 100 in a row.
-STOPPED_AFTER_STEPS = 128
 
 
 class TorchParameters:
@@ -29,7 +26,7 @@ class TorchParameters:
     include them, so that the node cannot tell the difference. No move waits for an optimizer that has stopped.
     """
 
-    def __init__(self, selection: Selection, optimizers: Sequence[Any] = ()) -> None:
+    def __init__(self, selection: Selection, optimizers: Sequence[Any]) -> None:
         """`optimizers` are searched for copies of the weights, and include the wrappers of optimizers."""
         self._selection = selection
         self.state_copies = StateCopies(selection.trained, optimizers)
@@ -128,7 +125,7 @@ class TorchParameters:
 
     def sample(self) -> Sample:
         tensors = [entry.memory for entry in self._selection.trained or self._mixed]
-        return sample_of([tensor for tensor in tensors if tensor.numel()] or tensors)
+        return TorchSample([tensor for tensor in tensors if tensor.numel()] or tensors)
 
     def _report_buffers(self, replaced: Sequence[Entry]) -> None:
         """Warns once. BatchNorm's count of batches differs between all members, and belongs to its statistics."""

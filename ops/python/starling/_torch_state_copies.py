@@ -9,13 +9,13 @@ from typing import Any, Iterator, Mapping, Sequence
 import torch
 from torch import Tensor
 
+from ._divergence import MOMENTS
 from ._torch_selection import Entry
 from ._torch_vector import TorchVector
 from ._torch_wrappers import plain
 
 # The statistics of torch.optim. They are never copies, although a gradient can equal the weights.
-STATISTICS = frozenset({"momentum_buffer", "exp_avg", "exp_avg_sq", "max_exp_avg_sq", "exp_inf", "square_avg",
-                        "acc_delta", "grad_avg", "sum", "prev", "step_size", "variance", "step", "eta", "mu"})
+STATISTICS = frozenset({*MOMENTS, "prev", "step_size", "step", "eta", "mu", "mu_product"})
 ROUNDING = 2 ** -7
 # A copy may lag behind the weights by this share of their deviation. With fewer values, chance could be as close.
 MAX_LAG = 0.25
@@ -76,10 +76,11 @@ class StateCopies:
             if is_wider:
                 vector.assign(offset, values)
             else:
-                copy, current = torch.zeros_like(values), torch.zeros_like(values)
-                vector.read(offset, copy)
-                weights.read(offset, current)
-                vector.assign(offset, copy.sub_(current).nan_to_num_(0, 0, 0).add_(values))
+                weights.read(offset, current := torch.zeros_like(values))
+                vector.read(offset, lag := current.clone())
+                lag -= current
+                # A lag beyond the size of the weights is left from a divergence, which it would repeat.
+                vector.assign(offset, values + lag if lag.norm() <= values.norm() else values)
 
     def _candidates(self) -> dict[Kind, dict[int, Tensor]]:
         """Returns each tensor of a parameter's size once, by its kind and the parameter's index."""

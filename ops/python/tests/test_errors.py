@@ -82,3 +82,12 @@ def test_a_model_beyond_the_limit_is_refused(group):
 def test_an_unsupported_argument_is_refused(model, optimizer, error, message):
     with pytest.raises(error, match=message):
         starling.join(model, optimizer, group="g")
+
+
+@pytest.mark.parametrize("keyword, error, message", [
+    ({"buffers": "none"}, ValueError, 'buffers is "none", but must be True, False, "all" or "statistics"'),
+    ({"process_group": True}, TypeError, "process_group is a bool, but must be a ProcessGroup"),
+])
+def test_an_unsupported_keyword_is_refused(keyword, error, message):
+    with pytest.raises(error, match=message):
+        starling.join(nn.Linear(1, 1), group="g", **keyword)

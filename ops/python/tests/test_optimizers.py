@@ -99,12 +99,48 @@ def test_freezing_one_network_around_the_others_step_is_no_mistake(fake, caplog,
 
 
 @pytest.mark.parametrize("pattern, steps", [("010101", 3), ("101010", 3), ("0000", 4), ("111", 3), ("001001", 4)])
-def test_optimizers_that_take_turns_make_one_step_per_round(fake, pattern, steps):
+def test_optimizers_that_take_turns_make_one_step_per_round(fake, caplog, pattern, steps):
     model, optimizers = gan()
     _, node = fake(model, optimizers)
     for index in pattern:
         optimizers[int(index)].step()
     assert node.words[header.STEPS] == steps
+    assert warnings_in(caplog).count("counted_optimizer=-1") == (steps > pattern.count("1"))
+
+
+@pytest.mark.parametrize("counted, steps", [(-1, 2), (0, 10), ("any", 10), ("the generator's", 2)])
+def test_the_counted_optimizer_decides_what_a_step_is_without_a_warning(fake, caplog, counted, steps):
+    model, optimizers = gan()
+    _, node = fake(model, optimizers, counted_optimizer=optimizers[1] if counted == "the generator's" else counted)
+    for index in "000001" * 2:
+        optimizers[int(index)].step()
+    assert (node.words[header.STEPS], warnings_in(caplog)) == (steps, "")
+
+
+def test_a_counted_optimizer_that_join_was_not_given_is_refused(fake):
+    model, optimizers = gan()
+    for counted in (2, "last", gan()[1][0]):
+        with pytest.raises(ValueError, match="counted_optimizer is .* must be one of the 2 optimizers"):
+            fake(model, optimizers, counted_optimizer=counted)
+
+
+@pytest.mark.parametrize("buffers, weight, warnings", [(True, 1, 1), ("all", 1, 0), ("statistics", 9, 0)])
+def test_a_buffer_that_differs_is_replaced_with_one_warning_unless_the_keyword_says_otherwise(
+        fake, caplog, buffers, weight, warnings):
+    def build(weight):
+        model = nn.Sequential(nn.BatchNorm1d(2), nn.CrossEntropyLoss(torch.tensor([1.0, weight])))
+        model[0].running_mean.fill_(weight)
+        model[0].num_batches_tracked.fill_(weight)
+        return model
+
+    member, node = fake(build(1), buffers=buffers)
+    theta, model = node.read(member), build(9)
+    member, node = fake(model, donor=theta, buffers=buffers)
+    assert (model[1].weight[1], model[0].running_mean[0]) == (weight, 1)
+    model[1].weight[1] = 9
+    node.assign(0, theta)
+    node.read(member)
+    assert warnings_in(caplog).count("the buffers '1.weight' differed") == warnings
 
 
 class Wrapper(torch.optim.Optimizer):
