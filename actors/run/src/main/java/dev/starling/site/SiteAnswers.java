@@ -15,6 +15,7 @@ import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.PrivacyBudget;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -241,7 +242,7 @@ final class SiteAnswers {
     }
     List<String> warnings =
         new ArrayList<>(releaseWarnings(request, submitter, saved.warnings(), isPrivate));
-    if (!new RunFiles(site.disk(), request.runId()).matchesModelFile(saved.result())) {
+    if (isModelFileDamaged(request.runId(), saved.result())) {
       String damage =
           "its own copy runs/%s/model.npy is damaged: replace it with the fetched model"
               .formatted(request.runId());
@@ -258,6 +259,15 @@ final class SiteAnswers {
         saved.sites(),
         request.rowsBySite(),
         true);
+  }
+
+  private boolean isModelFileDamaged(String runId, FinalMix result) {
+    try {
+      return !new RunFiles(site.disk(), runId).matchesModelFile(result);
+    } catch (UncheckedIOException unreadable) {
+      site.log().error("run {}: {}", runId, unreadable.getMessage());
+      return true;
+    }
   }
 
   private FinalMix releasable(FinalMix mean, RunDescription run) {

@@ -42,6 +42,8 @@ final class MemoryDisk implements SiteDisk {
   /** The number of causes for which writes fail now. */
   int blockers;
 
+  boolean areModelsUnreadable;
+
   /** The steps of DP-SGD in the ledger's lines, summed without the ledger's own code. */
   long chargedSteps;
 
@@ -162,6 +164,9 @@ final class MemoryDisk implements SiteDisk {
 
   @Override
   public Optional<float[]> readModel(String file) {
+    if (areModelsUnreadable) {
+      throw new UncheckedIOException("cannot read " + file, new IOException("Input/output error"));
+    }
     return Optional.ofNullable(models.get(file));
   }
 

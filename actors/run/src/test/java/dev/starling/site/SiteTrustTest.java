@@ -273,11 +273,13 @@ class SiteTrustTest {
     assertThat(submitter.fetch().holders()).containsExactly("a", "b", "c");
   }
 
-  @Test
-  void shouldServeTheModelAndWarnIfOnlyItsCopyForPredictionsIsDamaged() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldServeTheModelAndWarnIfOnlyItsCopyForPredictionsIsDamaged(boolean isUnreadable) {
     submit("abc", "");
     federation.finish(20);
     site("a").model()[0] = 0;
+    site("a").disk.areModelsUnreadable = isUnreadable;
 
     Answer.Outcome outcome = (Answer.Outcome) submitter.ask("a", FETCH);
 
