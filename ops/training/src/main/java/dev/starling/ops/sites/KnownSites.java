@@ -13,6 +13,7 @@ import dev.starling.site.Answer.KnownSite;
 import dev.starling.site.Question;
 import dev.starling.site.SiteGauges;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -89,17 +91,33 @@ public final class KnownSites implements AutoCloseable {
       throw new NodeException(
           "no site answers: " + SitesText.fault(fresh.values().iterator().next()).text(), null);
     }
-    // A site that has moved is also listed at its old address for a while.
-    Set<String> connected =
-        found.values().stream()
-            .filter(KnownSite::isConnected)
-            .map(KnownSite::name)
-            .collect(Collectors.toSet());
-    found.values().removeIf(site -> !site.isConnected() && connected.contains(site.name()));
     byAddress.clear();
-    byAddress.putAll(found);
+    withoutWrongAddresses(found.values(), fresh)
+        .forEach(site -> byAddress.put(site.address(), site));
     answers.clear();
     answers.putAll(fresh);
+  }
+
+  /**
+   * Removes the other addresses of a site that has answered, or is connected, at one address. A
+   * site that has moved is listed at its old address for a while, and any site can list a wrong
+   * one.
+   *
+   * @param answers by address
+   */
+  static List<KnownSite> withoutWrongAddresses(
+      Collection<KnownSite> listed, Map<String, Answer> answers) {
+    Predicate<KnownSite> hasAnswered = site -> answers.get(site.address()) instanceof Answer.Status;
+    return preferring(preferring(listed, hasAnswered), KnownSite::isConnected);
+  }
+
+  private static List<KnownSite> preferring(
+      Collection<KnownSite> listed, Predicate<KnownSite> isPreferred) {
+    Set<String> names =
+        listed.stream().filter(isPreferred).map(KnownSite::name).collect(Collectors.toSet());
+    return listed.stream()
+        .filter(site -> isPreferred.test(site) || !names.contains(site.name()))
+        .toList();
   }
 
   /** Returns all sites, also those to which no other is connected now. */
