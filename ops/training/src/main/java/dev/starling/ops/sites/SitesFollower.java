@@ -36,7 +36,7 @@ final class SitesFollower {
   /** After the last site that works has ended, the time in which the others may still answer. */
   private static final long GRACE_NS = 10_000_000_000L;
 
-  /** The least time for which a site that says it works delays a confirmed model. */
+  /** The least time to wait for a site that says it works, once the run seems to be over. */
   private static final long LATE_SITE_NS =
       TimeUnit.SECONDS.toNanos(SiteRequest.DEFAULT_WAIT_SECONDS);
 
@@ -72,6 +72,7 @@ final class SitesFollower {
     private boolean isStopping;
     private boolean hasStopped;
     private long answeredNs;
+    private boolean hasAnswered;
     private Latest latest = new Latest(new Answer.Failure(SiteFault.NONE), List.of(), 0);
 
     private Followed(KnownSite site) {
@@ -116,7 +117,7 @@ final class SitesFollower {
   SortedMap<String, Latest> follow(BooleanSupplier isStopRequested) {
     long workedNs = SystemNanoClock.INSTANCE.nanoTime();
     long startNs = workedNs;
-    long unconfirmedNs = workedNs;
+    long inProgressNs = workedNs;
     shownNs = workedNs;
     while (true) {
       if (isStopRequested.getAsBoolean()) {
@@ -127,23 +128,36 @@ final class SitesFollower {
       long nowNs = SystemNanoClock.INSTANCE.nanoTime();
       findJoiners();
       findMoved();
-      unconfirmedNs = hasConfirmedModel ? unconfirmedNs : nowNs;
+      boolean seemsOver =
+          hasConfirmedModel || isStopRequested.getAsBoolean() || hasOneStraggler(credible());
+      inProgressNs = seemsOver ? inProgressNs : nowNs;
       // A site's baseline may take as long as the training did.
       boolean isWorking =
-          isAnyWorking() && nowNs - unconfirmedNs < Math.max(LATE_SITE_NS, unconfirmedNs - startNs);
+          isAnyWorking() && nowNs - inProgressNs < Math.max(LATE_SITE_NS, inProgressNs - startNs);
       if (isWorking) {
         workedNs = nowNs;
         showProgress(nowNs);
       }
       boolean hasOutcome = !answers(Answer.Outcome.class).isEmpty();
       long patienceNs = hasOutcome || isStopRequested.getAsBoolean() ? GRACE_NS : waitNs;
-      boolean haveAllAnswered =
-          sites.values().stream().noneMatch(site -> SitesText.fault(site.latest.answer).isNone());
+      boolean haveAllAnswered = sites.values().stream().allMatch(site -> site.hasAnswered);
       if (!isWorking && haveAllAnswered && (areAllSettled() || nowNs - workedNs >= patienceNs)) {
         return latest();
       }
       new SleepingMillisIdleStrategy(POLL_MS).idle();
     }
+  }
+
+  /**
+   * Returns whether a site has sent a model, and at most one says that it is still in the run. That
+   * one may be lying, and must not withhold an unconfirmed model forever.
+   */
+  static boolean hasOneStraggler(Collection<Latest> sites) {
+    return sites.stream().filter(latest -> latest.answer instanceof Answer.Running).count() <= 1
+        && sites.stream()
+            .anyMatch(
+                latest ->
+                    latest.answer instanceof Answer.Outcome outcome && outcome.mean().isReleased());
   }
 
   private SortedMap<String, Latest> latest() {
@@ -209,6 +223,7 @@ final class SitesFollower {
   }
 
   private void take(Followed site, Answer answer) {
+    site.hasAnswered = true;
     Latest before = site.latest;
     boolean isSilent = SitesText.fault(answer).hasKind(SiteFault.UNREACHABLE);
     if (isSilent != site.isSilent() && !before.view.isEmpty()) {

@@ -155,7 +155,8 @@ final class SitesResults {
     if (!isCertified) {
       unverified.add("without certificates, nothing proves a site's name or its vote");
     }
-    if (chosen.mean().sites().size() <= 2) {
+    // A leader can add names to a mean.
+    if (chosen.mean().sites().stream().filter(this::isListedByAllHolders).count() <= 2) {
       unverified.add(
           "with two sites or fewer in the mean, no third has checked the quorum or the vote");
     }
@@ -174,6 +175,12 @@ final class SitesResults {
     }
     return new SiteReportJson.Provenance(
         SiteRequest.digest(chosen.mean().theta()), choice.holders(), unverified);
+  }
+
+  private boolean isListedByAllHolders(String site) {
+    return choice.holders().stream()
+        .map(holder -> outcomes.get(holder).sites())
+        .allMatch(view -> view.stream().anyMatch(part -> part.site().equals(site)));
   }
 
   private void writeModel(Answer.Outcome outcome, RunDirectory directory) {

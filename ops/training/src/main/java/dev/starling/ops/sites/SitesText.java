@@ -32,7 +32,7 @@ final class SitesText {
 
   /** Returns why an answer is not the one that was hoped for. */
   static SiteFault fault(Answer answer) {
-    if (answer instanceof Answer.Failure failure) {
+    if (answer instanceof Answer.Failure failure && !failure.fault().isNone()) {
       return failure.fault();
     }
     if (answer instanceof Answer.AwaitingApproval) {
