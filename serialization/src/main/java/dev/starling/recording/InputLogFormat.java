@@ -7,6 +7,7 @@ package dev.starling.recording;
  *   entries  byte kind, then the fields of that kind; times are nanoseconds as long
  *   input    START, STEP, TICK, STOP: time          SENT: time, byte offer
  *            AWAIT: time, long updates made, nanoseconds elapsed
+ *            STALL: time, nanoseconds left out of that time
  *            PEERS: time, int words, words          FRAME: time, frame
  *            PLAN: time, int update length; local pushes, remote pushes and rate as double;
  *            int neighbours, each as int
@@ -23,7 +24,10 @@ package dev.starling.recording;
  */
 final class InputLogFormat {
   /** The bytes "SIL" and the format version, which must change whenever the layout does. */
-  static final int MAGIC = 0x53494C03;
+  static final int MAGIC = 0x53494C04;
+
+  /** Version 3, which differs only in having no {@link #STALL}. */
+  static final int MAGIC_WITHOUT_STALLS = 0x53494C03;
 
   static final byte START = 1;
   static final byte STEP = 2;
@@ -34,6 +38,7 @@ final class InputLogFormat {
   static final byte STOP = 7;
   static final byte AWAIT = 8;
   static final byte PLAN = 9;
+  static final byte STALL = 10;
   static final byte PUSH = 16;
   static final byte WAKE = 17;
   static final byte RECORD = 18;
@@ -55,6 +60,7 @@ final class InputLogFormat {
       case STOP -> "stop";
       case AWAIT -> "wait for a model";
       case PLAN -> "plan of the node";
+      case STALL -> "stall of the lane";
       case PUSH -> "push";
       case WAKE -> "wake";
       case RECORD -> "measure";

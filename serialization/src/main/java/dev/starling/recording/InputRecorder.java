@@ -84,6 +84,12 @@ public final class InputRecorder implements InputLog {
   }
 
   @Override
+  public void onStall(long stalledNs, long nowNs) {
+    input(InputLogFormat.STALL, nowNs);
+    putLong(stalledNs);
+  }
+
+  @Override
   public void onStop(long nowNs) {
     input(InputLogFormat.STOP, nowNs);
   }

@@ -79,10 +79,13 @@ public final class InputReplay {
     if (magic >>> Byte.SIZE != InputLogFormat.MAGIC >>> Byte.SIZE) {
       throw new IllegalArgumentException("not a recording of a learner's inputs");
     }
-    if (magic != InputLogFormat.MAGIC) {
+    if (magic != InputLogFormat.MAGIC && magic != InputLogFormat.MAGIC_WITHOUT_STALLS) {
       throw new IllegalArgumentException(
-          "the recording has format %d, and this Starling reads format %d: use the version that wrote it"
-              .formatted(magic & 0xff, InputLogFormat.MAGIC & 0xff));
+          "the recording has format %d, and this Starling reads formats %d and %d: use the version that wrote it"
+              .formatted(
+                  magic & 0xff,
+                  InputLogFormat.MAGIC_WITHOUT_STALLS & 0xff,
+                  InputLogFormat.MAGIC & 0xff));
     }
   }
 
@@ -136,6 +139,7 @@ public final class InputReplay {
       case InputLogFormat.SENT -> learner.onPushSent(readOffer(), nowNs, comparing);
       case InputLogFormat.PEERS -> learner.onPeersChanged(readPeers(), nowNs, comparing);
       case InputLogFormat.PLAN -> learner.onPlan(readPlan(), nowNs, comparing);
+      case InputLogFormat.STALL -> learner.onStall(in.readLong());
       case InputLogFormat.STOP -> learner.stop(nowNs);
       default -> throw new IOException("input " + inputs + " is of the unknown kind " + kind);
     }

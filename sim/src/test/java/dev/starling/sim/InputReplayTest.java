@@ -123,9 +123,12 @@ class InputReplayTest {
         .hasMessageContaining("not a recording of a learner's inputs");
     byte[] recording = record(RUN, NETWORK, 1);
     byte[] later = recording.clone();
-    later[3] = 4;
+    later[3] = 5;
     assertThatThrownBy(() -> replay(RUN, later))
-        .hasMessageContaining("has format 4, and this Starling reads format 3");
+        .hasMessageContaining("has format 5, and this Starling reads formats 3 and 4");
+    byte[] earlier = recording.clone();
+    earlier[3] = 3;
+    assertThat(replay(RUN, earlier)).isEqualTo(replay(RUN, recording));
     assertThatThrownBy(() -> replay(SmallRuns.paced(11, 6, 100), recording))
         .hasMessage(
             "the recording of learner 2 has 5 versions and 650 parameters, the run 6 and 650");

@@ -182,6 +182,16 @@ public final class Learner implements LearnerView, AutoCloseable {
     updates.startBy(nowNs - elapsedNs);
   }
 
+  /** Advances a time-based schedule by time that the host has left out of its clock. */
+  public void onStall(long stalledNs) {
+    updates.skip(stalledNs);
+  }
+
+  /** Returns the time since the run began, which a time-based schedule follows. */
+  public long elapsedNs(long nowNs) {
+    return updates.elapsedNs(nowNs);
+  }
+
   /**
    * Restarts a learner that has no readable saved state. Its clocks start once it has received
    * complete models, whose mean replaces its own; see {@link FirstModels}. If none arrives within

@@ -102,6 +102,11 @@ final class UpdateProcess implements AutoCloseable {
     return nowNs - startedNs;
   }
 
+  /** Adds to the time since the run began. */
+  void skip(long durationNs) {
+    startedNs -= durationNs;
+  }
+
   /** Moves the run's start time back to {@code startedAtNs}, if that is earlier. */
   void startBy(long startedAtNs) {
     startedNs = Math.min(startedNs, startedAtNs);

@@ -42,6 +42,9 @@ public interface InputLog {
   /** Records a new plan of the node's controller. */
   void onPlan(GossipPlan plan, long nowNs);
 
+  /** Records time that the host has left out of its clock, which virtual time never does. */
+  default void onStall(long stalledNs, long nowNs) {}
+
   /** Records that the learner is stopped. */
   void onStop(long nowNs);
 

@@ -101,6 +101,9 @@ final class DutyCycle {
     laneClock.beginCycle(busy);
     // The thread may have slept since the last cycle.
     log.spend(idleness(run), laneClock.cycleStartNs());
+    if (run != null) {
+      run.countStalls();
+    }
     int work = run == null ? plane.runDriver(lane) + receiver.poll() : gossip(run);
     work += runOne(tasks.poll()) + runOne(slices.poll());
     busy = work > 0;

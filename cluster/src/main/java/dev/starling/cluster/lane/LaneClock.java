@@ -32,6 +32,7 @@ final class LaneClock implements NanoClock {
   private long nowNs;
   private long cycleNs;
   private long countedNs;
+  private long stalledNs;
 
   LaneClock(NanoClock machine) {
     this.machine = machine;
@@ -58,7 +59,13 @@ final class LaneClock implements NanoClock {
     cycleNs = machineNs - lastNs;
     countedNs = counted(cycleNs, wasBusy);
     nowNs += countedNs;
+    stalledNs += leavesStallsOut ? cycleNs - countedNs : 0;
     lastNs = machineNs;
+  }
+
+  /** Returns the machine time that this clock has left out so far; it never falls. */
+  long stalledNs() {
+    return stalledNs;
   }
 
   /** Returns the start of this cycle in machine time. */

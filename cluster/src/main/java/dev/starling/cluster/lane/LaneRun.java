@@ -44,6 +44,8 @@ import org.agrona.concurrent.NanoClock;
  * the lane's thread.
  */
 public final class LaneRun implements FrameRun, AutoCloseable {
+  private static final double NS_PER_MILLISECOND = 1e6;
+
   /** More than one round of ticks produces, so that mixing keeps up with sending. */
   private static final int MAX_PUSHES_PER_POLL = 8;
 
@@ -66,6 +68,10 @@ public final class LaneRun implements FrameRun, AutoCloseable {
 
   private boolean begun;
   private long startNs;
+
+  /** The part of {@link LaneClock#stalledNs} that is in the run's elapsed time, or precedes it. */
+  private long countedStallNs;
+
   private long machineStartNs;
   private long machineStopNs;
   private double busyShareAtStop = Double.NaN;
@@ -243,6 +249,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
       nextGridIndex = grid.firstIndexFrom(machineStartNs);
       long nowNs = laneClock.nanoTime();
       startNs = nowNs - (machineStartNs - grid.timeNs(0));
+      countedStallNs = laneClock.stalledNs();
       slots.forEach(slot -> slot.begin(known, nowNs));
       checkpoints.begin();
     }
@@ -295,6 +302,21 @@ public final class LaneRun implements FrameRun, AutoCloseable {
    */
   long sinceStartNs(long nowNs) {
     return begun ? nowNs - startNs : 0;
+  }
+
+  /**
+   * Adds the lane's stalls to the elapsed time of a run with a time limit, about once per
+   * thousandth of that limit. The run ends by the machine's time, so on a busy core a schedule by
+   * the lane's time would end at a high learning rate.
+   */
+  void countStalls() {
+    double limitSeconds = prepared.description().limits().seconds();
+    long stalledNs = laneClock.stalledNs() - countedStallNs;
+    if (begun && !stopped && limitSeconds > 0 && stalledNs >= limitSeconds * NS_PER_MILLISECOND) {
+      countedStallNs += stalledNs;
+      startNs -= stalledNs;
+      slots.forEach(slot -> slot.onStall(stalledNs));
+    }
   }
 
   LaneControl control() {

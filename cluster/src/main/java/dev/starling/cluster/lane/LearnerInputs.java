@@ -100,6 +100,13 @@ final class LearnerInputs {
     learner.onPlan(plan, nowNs, effects);
   }
 
+  void onStall(long stalledNs, long nowNs) {
+    if (log != null) {
+      log.onStall(stalledNs, nowNs);
+    }
+    learner.onStall(stalledNs);
+  }
+
   void stop(long nowNs) {
     if (log != null) {
       log.onStop(nowNs);

@@ -288,6 +288,13 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     noteModel(awaited);
   }
 
+  /** See {@link Learner#onStall}. */
+  void onStall(long stalledNs) {
+    if (!isClosed && !isAbsent && presence.isRunning()) {
+      inputs.onStall(stalledNs, laneClock.nanoTime());
+    }
+  }
+
   void onWake(Wake kind, long deadlineNs, long nowNs) {
     if (kind == Wake.STEP) {
       queueStep();

@@ -7,6 +7,7 @@ import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.NanoClock;
 import org.junit.jupiter.api.Test;
 
 class DutyCycleTest {
@@ -37,6 +38,27 @@ class DutyCycleTest {
         received = lane.totals().get(LaneCounter.FRAMES_RECEIVED);
       }
       assertThat(quietNs).as("after frames have come").hasValue(0);
+    }
+  }
+
+  @Test
+  void shouldKeepTheScheduleOfATimedRunOnTheMachinesTimeThroughStalls() {
+    int pauses = 5;
+    RunDescription timed =
+        LaneRig.describe(2, SLOW, 100).withLimits(new RunDescription.Limits(0, 10, 0, 0));
+    try (FuzzedLane lane = new FuzzedLane(timed)) {
+      NanoClock laneClock = lane.leaveStallsOut();
+      long startNs = laneClock.nanoTime();
+      lane.learnerSlot();
+      DutyCycle duty = lane.newDutyCycle();
+
+      for (int pause = 0; pause < pauses; pause++) {
+        lane.pass(PAUSE_NS);
+        lane.cycle(duty);
+      }
+
+      assertThat(laneClock.nanoTime() - startNs).isLessThan(PAUSE_NS);
+      assertThat(lane.learner(0).elapsedNs(laneClock.nanoTime())).isEqualTo(pauses * PAUSE_NS);
     }
   }
 

@@ -186,6 +186,12 @@ final class FuzzedLane implements AutoCloseable {
     }
   }
 
+  /** Gives the learners the clock of free-running learners, and returns it. */
+  NanoClock leaveStallsOut() {
+    laneClock.reset(true);
+    return laneClock;
+  }
+
   /** Lets time pass. */
   void pass(long ns) {
     nowNs += ns;
