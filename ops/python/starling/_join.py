@@ -158,8 +158,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
             backward pass. Autograd is not told, and the gradient is slightly off. Pass all optimizers to prevent that.
 
     Checks:
-        A warning tells if the optimizer or the loop undoes the moves. About once a second, the member follows 16
-            weights through the two steps after a move, and it warns after eight undone moves in a row.
+        A warning tells if the optimizer or the loop undoes the moves. Every 0.5 to 8 s, the member follows 16 weights
+            through the two steps after a move, and it warns after eight undone moves in a row.
         A warning tells if the weights keep changing for about 2 s without a step. On a GPU, this check sees only
             in-place operations on the parameters, and none on their `.data`.
         A warning tells if weights that were loaded after `join` are averaged away, replaced, or overwritten by the

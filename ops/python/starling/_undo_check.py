@@ -9,7 +9,8 @@ from typing import Any, Mapping, Sequence
 from ._log import LOG
 from ._parameters import STOPPED_AFTER_STEPS, Parameters
 
-PERIOD_SECONDS = 1.0
+# A fault of the setup is there from the start. So the time between probes grows by a tenth each, up to 16 periods.
+PERIOD_SECONDS = 0.5
 # Each tensor begins at a multiple of this number, so a probe lies within one tensor.
 PROBE_VALUES = 16
 # With a single weight, the noise of the gradients can look like one undone move, but not like so many in a row.
@@ -21,7 +22,7 @@ GOLDEN_RATIO = 0.6180339887
 
 
 class UndoCheck:
-    """Follows a few weights through two steps, beginning with a move, about once a second.
+    """Follows a few weights through two steps, beginning with a move, every few seconds.
 
     Let w₀, w₁ and w₂ be the weights before the moves of three consecutive steps, and m₀ and m₁ the moves between
     them. Moves that stay bend the trajectory: w₂ − 2w₁ + w₀ is m₁ − m₀ plus the change of the optimizer's update.
@@ -33,6 +34,7 @@ class UndoCheck:
         self._parameters = parameters
         self._tensors, self._offsets = tensors, offsets
         self._due_time = self._phase = 0.0
+        self._periods = 1.0
         self._position = self._undone = self._other_steps = 0
         self._optimizer: int | None = None
         self._weights: list[list[float]] = []
@@ -65,11 +67,12 @@ class UndoCheck:
         if not self._undone:
             if now < self._due_time:
                 return False
+            self._periods = min(1.1 * self._periods, 16)
             self._phase = (self._phase + GOLDEN_RATIO) % 1
             self._position = (offset + int(self._phase * count)) // PROBE_VALUES * PROBE_VALUES
         elif not offset - PROBE_VALUES < self._position < offset + count:
             return False
-        self._due_time, self._optimizer, self.is_probing = now + PERIOD_SECONDS, optimizer, True
+        self._due_time, self._optimizer, self.is_probing = now + self._periods * PERIOD_SECONDS, optimizer, True
         self._weights, self._moves, self._other_steps = [self._read()], [[0.0] * PROBE_VALUES], 0
         return True
 
