@@ -206,6 +206,14 @@ final class MemberExchange implements AutoCloseable {
     return (partners >> slot & 1) != 0;
   }
 
+  /**
+   * A member that waits for the consensus never applies its half of a drift correction. The other
+   * half alone would grow until it undoes the steps of those that still train.
+   */
+  private boolean isFinishing(int slot) {
+    return peers.at(slot) != null && peers.at(slot).state().phase() == Phase.FINISHING;
+  }
+
   private int sliceRoom() {
     return Math.min(shared.shape().window(), MachineExchange.MAX_SLICE);
   }
@@ -340,7 +348,7 @@ final class MemberExchange implements AutoCloseable {
         learner.onExchanged(fragment.index(), frame.allVersions());
       } else if (!mirror.add(start + frame.offset(), frame.parameters())) {
         learner.counters().increment(LearnerCounter.PUSHES_PARTIAL);
-      } else if (drift != null) {
+      } else if (drift != null && !isFinishing(frame.source())) {
         drift.onMove(
             start + frame.offset(), frame, delegates.moveFactor(learner.id(), frame.source()));
       }

@@ -409,10 +409,16 @@ final class MemberLifecycle {
       return;
     }
     Optional<Mean> mean = consensus.poll(comparable, health.isDiverged(), nowNs);
+    if (health.isDiverged() && consensus.offered().size() > 0 && consensus.source().isPresent()) {
+      // Peers may copy the mean from this member now, and must not take it for the diverged model.
+      shared.add(HeaderWord.RESETS, 1);
+      precedence.onReplaced(consensus.source().orElseThrow(), view);
+      health.onCopied();
+    }
     if (mean.isPresent()) {
       end.onConsensus(mean.get(), consensus.isFirst(view), stepsAtFinish, view);
       if (mean.get().size() > 0) {
-        consensus.source().ifPresent(peer -> onMeanCopied(peer, view));
+        consensus.source().ifPresent(peer -> precedence.onCopied(peer, view, false));
       }
       // A trainer that timed out and asked again is served by the same consensus.
       finishSeen = shared.get(HeaderWord.FINISH);
@@ -421,16 +427,6 @@ final class MemberLifecycle {
       idleAtSteps = stepsAtFinish;
       shared.set(HeaderWord.CONSENSUS_SIZE, mean.get().size());
       shared.set(HeaderWord.FINISHED, finishSeen);
-    }
-  }
-
-  private void onMeanCopied(Peer source, GroupView view) {
-    if (health.isDiverged()) {
-      shared.add(HeaderWord.RESETS, 1);
-      precedence.onReplaced(source, view);
-      health.onCopied();
-    } else {
-      precedence.onCopied(source, view, false);
     }
   }
 

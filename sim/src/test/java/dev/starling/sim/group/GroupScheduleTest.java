@@ -51,6 +51,18 @@ class GroupScheduleTest {
     check(GroupSchedule.of(1_295));
   }
 
+  /** In this schedule, diverged members once held a mean and refused to pass it on. */
+  @Test
+  void shouldKeepItsPromisesWhenDivergedMembersTakeTheMeanOfAnotherCheckpoint() {
+    check(821);
+  }
+
+  /** In this schedule, the drift correction once made the last trainer's model oscillate. */
+  @Test
+  void shouldKeepItsPromisesWhenOneMemberTrainsAmongFinishedOnesOfEqualWeight() {
+    check(859);
+  }
+
   private static void checkSchedules(int schedules) {
     if (ONLY != null) {
       check(ONLY);
