@@ -117,6 +117,37 @@ class StartScriptTest {
   }
 
   @Test
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void shouldWriteTheArchiveFromTheListOfAStartThatWasKilledAndRemoveItsFiles() throws Exception {
+    // This Java lists no classes, and writes its list as the archive.
+    Files.writeString(
+        folder.resolve("java/bin/java"),
+        """
+        #!/bin/sh
+        for each; do
+          case $each in
+            -XX:SharedClassListFile=*) list=${each#*=} ;;
+            -XX:SharedArchiveFile=*) [ -z "$list" ] || cp "$list" "${each#*=}" ;;
+          esac
+        done
+        echo "$@"
+        """);
+    String archives =
+        start(Map.of(), "member")
+            .replaceAll("(?s).*? -XX:DumpLoadedClassList=(.*?)\\.node\\..*", "$1");
+    awaitCache(List::isEmpty);
+    Files.writeString(Path.of(archives + ".node.killed"), "cluster/group/PeerFinder\nhalf a li");
+    for (String leftover : List.of(".start.killed", ".node.killed.jsa", ".driver.killed")) {
+      Files.createFile(Path.of(archives + leftover));
+    }
+
+    start(Map.of(), "member");
+
+    awaitCache(List.of(archives + ".node")::equals);
+    assertThat(Path.of(archives + ".node")).hasContent("cluster/group/PeerFinder");
+  }
+
+  @Test
   void shouldStartAMemberWithoutACacheFolder() throws Exception {
     assertThat(start(Map.of("XDG_CACHE_HOME", folder + "/java/release"), "member"))
         .hasLineCount(1)
