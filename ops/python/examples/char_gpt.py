@@ -19,6 +19,7 @@ import starling
 
 CONTEXT = 32
 BATCH_SIZE = 8
+LEARNING_RATE = 0.01
 
 
 class Layer(nn.Module):
@@ -105,24 +106,25 @@ def main() -> None:
     parser.add_argument("--members", type=int, help="members to wait for before the first step")
     parser.add_argument("--steps", type=int, default=1500, help="mean number of steps per member")
     parser.add_argument("--text", type=Path, help="text file to train on")
+    parser.add_argument("--save", type=Path, help="file for the final weights")
     options = parser.parse_args()
     torch.set_num_threads(1)
     text = Text(options.text)
     model = Gpt(text.vocabulary, width=48)
     optimizer = create_optimizer(model)
-    generator = torch.Generator()
-    generator.seed()  # Each member draws other batches.
 
     with starling.join(model, optimizer, group="char-gpt", nodes=options.nodes, bind=options.bind,
-                       min_members=options.members) as gossip:
-        steps = 0
+                       min_members=options.members, adam_correction=True) as gossip:
+        generator = torch.Generator().manual_seed(gossip.seed())  # Each member draws other batches.
         while (progress := gossip.progress()) < options.steps:
-            loss = train_step(model, optimizer, text.sample(generator), 0.01, progress / options.steps)
+            loss = train_step(model, optimizer, text.sample(generator), LEARNING_RATE, progress / options.steps)
             gossip.report_loss(loss)
-            steps += 1
-            if steps % 100 == 0:
-                print(f"step {steps}: loss {loss.item():.3f}, members {gossip.size}", flush=True)
+            mean_loss = gossip.mean("loss", loss)
+            if gossip.every(100) and gossip.is_saver:
+                print(f"step {progress:.0f}: loss {mean_loss:.3f}, members {gossip.size}", flush=True)
         members = gossip.finish()
+        if options.save and gossip.is_saver:
+            torch.save(model.state_dict(), options.save)
     print(f"validation loss {text.validation_loss(model):.4f}, mean of {members} models")
 
 

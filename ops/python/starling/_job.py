@@ -25,6 +25,8 @@ class Worker:
     local_rank: int
     variables: Mapping[str, str]
     restarts: int = 0
+    # The failures in a row since a process of this member last joined its group.
+    failed_starts: int = 0
     exit_code: int | None = None
     # Whether the last failure came before the final mean, and only the end of training has prevented a restart.
     has_missed_end: bool = False
@@ -113,6 +115,7 @@ class Job:
         worker.exit_code = code if code >= 0 else 128 - code
         if code != 0 and not self._stop_signal:
             worker.has_missed_end = not status.has_finished
+            worker.failed_starts = 0 if status.has_joined else worker.failed_starts
             self._on_failure(worker, code, now)
             self._folder.write(worker.local_rank, Status(status.group, status.size, has_ended=status.has_ended))
 
@@ -130,7 +133,8 @@ class Job:
         elif worker.restarts == self._max_restarts:
             self._give_up(worker, f"{ending}, and has no restart left (--max-restarts {self._max_restarts})", False)
         else:
-            backoff_seconds = min(2 ** worker.restarts, MAX_BACKOFF_SECONDS)
+            backoff_seconds = min(2 ** worker.failed_starts, MAX_BACKOFF_SECONDS)
+            worker.failed_starts += 1
             worker.restarts += 1
             worker.start_at = now + backoff_seconds
             _tell(f"{ending}; restart {worker.restarts} of {self._max_restarts} in {backoff_seconds} s")

@@ -22,6 +22,7 @@ class Status:
     group: str = ""
     # The size of that group.
     size: int = 0
+    has_joined: bool = False
     # It has taken the final mean, and made no step since.
     has_finished: bool = False
     # The script has been told to save that mean.
@@ -83,7 +84,7 @@ class MemberRecord:
 
     def note_join(self, size: int) -> None:
         MemberRecord.has_joined_before = True
-        self.update(size=size)
+        self.update(size=size, has_joined=True)
 
     def note_leave(self, has_finished: bool) -> None:
         """After an error, the script might have trained on, so its job may restart it."""

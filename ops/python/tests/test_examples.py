@@ -42,3 +42,12 @@ def test_the_comparison_runs_every_method_and_large_batch_equals_ddp(example):
     assert max(losses.values()) < 3.5, losses
     # Both are rounded to four decimals, and sum the gradients in another order.
     assert losses["large-batch"] == pytest.approx(losses["ddp"], abs=0.001)
+
+
+def test_the_restart_benchmark_compares_equal_tokens_after_the_same_kill(example):
+    output = example("restart.py", "killed", "ddp", "--members", "2", "--kills", "1", "--steps", "60", "--width", "16",
+                     "--checkpoint-steps", "10")
+    killed, ddp = map(json.loads, re.findall(r"(?m)^\{.*", output))
+    assert killed["kills"] == ddp["kills"] == 1 and max(killed["loss"], ddp["loss"]) < 3.6
+    # A step of both processes reads 512 tokens.
+    assert abs(killed["tokens"] - ddp["tokens"]) <= 256 and "DDP reached that loss in" in output

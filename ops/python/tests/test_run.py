@@ -73,6 +73,17 @@ def test_a_member_that_keeps_failing_gives_the_exit_code_after_longer_and_longer
     assert "in 1 s" in errors and "in 2 s" in errors and "no restart left" in errors
 
 
+def test_a_member_that_had_joined_is_restarted_after_the_shortest_pause(tmp_path):
+    job = Job([], {"STARLING_JOB_FOLDER": str(tmp_path)}, [{}], max_restarts=9, stop_seconds=1)
+    pauses = []
+    for has_joined in (True, True, False, False, True):
+        if has_joined:
+            JobFolder(str(tmp_path)).write(0, Status(has_joined=True))
+        job._on_exit(job._workers[0], -9, now=0)
+        pauses.append(job._workers[0].start_at)
+    assert pauses == [1, 1, 2, 4, 1]
+
+
 @pytest.mark.parametrize("exits, code", [([(0, 0), (1, 7)], 7), ([(1, -9), (0, 0)], 137)])
 def test_a_member_is_not_restarted_once_its_sibling_has_finished(capsys, exits, code):
     job = Job([], {}, [{}, {}], max_restarts=3, stop_seconds=1)
