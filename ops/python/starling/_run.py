@@ -3,11 +3,13 @@
 The script's `starling.join` takes its defaults from the options. The exit code is 0 if every member has ended with 0,
 else that of the first member that failed for good, or 128 plus the number of the signal that stopped the job.
 
-A member is restarted after 1, 2, 4 and at most 30 s, and takes the model and the progress of the running members. If
-all have died, it trains from its checkpoint or from the start, but not without a member of another machine if it had
-one. Training is over once a member has left after `finish`, or has ended with 0 while none is running. A failed member
-then neither trains nor saves again. If it died before the end, and a member on this machine for which `is_saver` was
-true ends with 0, it does not count as failed.
+A member is restarted after 1 s, or after 2, 4 and at most 30 s while it fails before it has joined. It takes the model
+and the progress of the running members. If all have died, it trains from its checkpoint or from the start, but not
+without a member of another machine if it had one.
+
+Training is over once a member has left after `finish`, or has ended with 0 while none is running. A failed member then
+neither trains nor saves again. If it died before the end, and a member on this machine for which `is_saver` was true
+ends with 0, it does not count as failed.
 
 SIGINT, SIGTERM, SIGHUP and SIGQUIT go to all members and end the restarts. A second Ctrl-C kills the members. SIGUSR1
 and SIGUSR2 are only passed on. Members have no standard input.
