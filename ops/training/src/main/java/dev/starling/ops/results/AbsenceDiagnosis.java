@@ -75,7 +75,7 @@ final class AbsenceDiagnosis {
             : new Problem(
                 what,
                 gone + " dropped out, and the run ended before they had restarted elsewhere",
-                "another run, which --from RUN_DIR starts from this model"));
+                "another run that starts from this model: pass this run's directory to --from"));
   }
 
   /**

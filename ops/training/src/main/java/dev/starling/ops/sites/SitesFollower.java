@@ -264,7 +264,9 @@ final class SitesFollower {
         known.all().stream()
             .filter(site -> site.name().equals(name))
             .forEach(site -> sites.put(name, new Followed(site)));
-        output.noteOnce("site " + name + " has joined the run");
+        if (sites.containsKey(name)) {
+          output.noteOnce("site " + name + " has joined the run");
+        }
       }
     }
   }
