@@ -1,6 +1,7 @@
 """A sample of PyTorch's weights."""
 from __future__ import annotations
 
+from statistics import median_low
 from typing import Sequence
 
 from torch import Tensor
@@ -9,7 +10,10 @@ from ._sample import Sample
 
 
 class TorchSample(Sample):
-    """Adds the version counters of all tensors to the fingerprint, and leaves out values that are on a GPU."""
+    """Adds the median version counter of the tensors to the fingerprint, and leaves out values that are on a GPU.
+
+    An optimizer writes most tensors. A forward pass may write a few, as that of an embedding with `max_norm` does.
+    """
 
     def __init__(self, tensors: Sequence[Tensor]) -> None:
         super().__init__([tensors[0].detach(), tensors[-1].detach()])
@@ -17,4 +21,5 @@ class TorchSample(Sample):
 
     def fingerprint(self) -> object:
         versions = [0 if tensor.is_inference() else tensor._version for tensor in self._tensors]
-        return versions, all(view.device.type == "cpu" for view in self._views) and super().fingerprint()
+        is_on_cpu = all(view.device.type == "cpu" for view in self._views)
+        return median_low(versions), is_on_cpu and super().fingerprint()

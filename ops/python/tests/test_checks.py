@@ -208,6 +208,16 @@ def test_changes_within_a_step_or_a_pause_or_after_finish_and_idle_nan_weights_a
     assert warnings_in(caplog) == ""
 
 
+def test_an_evaluation_whose_forward_pass_writes_a_tensor_is_not_reported(fake, caplog):
+    model = nn.Sequential(nn.Embedding(4, 4, max_norm=1), nn.Linear(4, 2))
+    member, _ = fake(model, torch.optim.SGD(model.parameters(), 0.01))
+    for _ in range(20):
+        with torch.no_grad():
+            model(torch.arange(4))
+        member._work_in_background()
+    assert warnings_in(caplog) == ""
+
+
 def test_a_paused_member_keeps_its_background_thread_from_the_model_as_a_cuda_graph_needs(fake, monkeypatch):
     member, node = fake(square())
     calls = []
