@@ -27,6 +27,26 @@ def forget_gradients(optimizers: Sequence[Any]) -> None:
                 state["step"] *= 0  # Adam's bias correction must begin again too.
 
 
+class Resets:
+    """Keeps the gradients of diverged weights from the healthy model that has replaced them."""
+
+    def __init__(self) -> None:
+        self.count = 0
+        # The optimizers that have not stepped since. Their backward pass may have begun with the diverged weights.
+        self.behind: set[int] = set()
+
+    def before_step(self, count: int, optimizers: Sequence[Any], stepping: int | None) -> bool:
+        """Takes the node's count of resets, and returns whether it has changed."""
+        is_new, self.count = count != self.count, count
+        if is_new:
+            self.behind = set(range(len(optimizers)))
+            forget_gradients(optimizers)
+        elif stepping is not None and stepping in self.behind:
+            forget_gradients([optimizers[stepping]])
+        self.behind -= {stepping}
+        return is_new
+
+
 class _LoadHook:
     """A hook of `load_state_dict`."""
 

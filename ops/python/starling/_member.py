@@ -13,7 +13,7 @@ from typing import IO, Any, Iterator, Mapping, Sequence, SupportsFloat
 from . import _fingerprint
 from . import _shared_file as header
 from ._adam_correction import gain
-from ._divergence import forget_gradients, watch_loads
+from ._divergence import Resets, watch_loads
 from ._errors import StarlingError
 from ._intervals import Intervals
 from ._job_record import MemberRecord
@@ -62,7 +62,8 @@ class Member:
         self._queues: Queues | None = None
         self._set_header(Header(memoryview(bytearray(header.HEADER_BYTES))))
         self._reports_learning_rate = bool(options.get("equal_weight"))
-        self._steps = self._pause_depth = self._resets = 0
+        self._steps = self._pause_depth = 0
+        self._resets = Resets()
         self._record, self._metrics = record, Metrics()
         self._optimizers: Sequence[Any] = []
         self._notices: Notices | None = None
@@ -332,9 +333,9 @@ class Member:
     @contextlib.contextmanager
     def step(self) -> Iterator[None]:
         """Wraps one in-place update of a model that joined without an optimizer. Compute the gradient before."""
-        resets = self._resets
+        resets = self._resets.count
         self._before_step(None)
-        was_reset = resets != self._resets
+        was_reset = resets != self._resets.count
         before = None
         if was_reset or not self._steps:
             before = self._read(self._mixed_length if was_reset else FINGERPRINT_VALUES)
@@ -463,17 +464,15 @@ class Member:
         self._queues.begin_step(optimizer)
         mixed = time.perf_counter()
         self._hook_seconds += mixed - start
-        if self._must_wait() or self._header.unordered[header.RESETS] != self._resets:
+        if self._must_wait() or self._header.unordered[header.RESETS] != self._resets.count or self._resets.behind:
             while self._must_wait():
                 time.sleep(SLEEP_SECONDS)
                 self._serve(optimizer)
             self._wait_seconds += time.perf_counter() - mixed
-            self._recover_from_reset()
+            self._recover_from_reset(optimizer)
 
-    def _recover_from_reset(self) -> None:
-        if (resets := self._words[header.RESETS]) != self._resets:
-            self._resets = resets
-            forget_gradients(self._optimizers)
+    def _recover_from_reset(self, optimizer: int | None) -> None:
+        if self._resets.before_step(self._words[header.RESETS], self._optimizers, optimizer):
             LOG.warning("starling: the model of this member, %s, had diverged, and was replaced by a healthy member's "
                         "at its step %d. The optimizer's moments begin anew. If the weights were changed on purpose, "
                         "change them inside gossip.paused()", self.address, self._steps)

@@ -124,7 +124,8 @@ class Queues:
 
     def _serve(self, action: Callable[..., None], *arguments: Any) -> None:
         with self._lock:
-            self.refuse_reentry("step()")
+            if self._is_serving:
+                self.refuse_reentry("step()")
             try:
                 self._is_serving = True
                 # The node would take the wait for a GPU's queued kernels for a cost of gossip, and gossip less.
@@ -132,7 +133,7 @@ class Queues:
                 start_ns = time.perf_counter_ns()
                 action(*arguments)
                 self._serving_ns += time.perf_counter_ns() - start_ns
-                self._words[header.SERVING_NS] = self._serving_ns
+                self._unordered[header.SERVING_NS] = self._serving_ns  # It announces no other data.
             finally:
                 self._is_serving = False
 
@@ -151,7 +152,7 @@ class Queues:
             self._load_check.after_mixing()
 
     def _fill_outbox(self) -> None:
-        steps = self._words[header.STEPS]
+        steps = self._unordered[header.STEPS]  # Only this process writes it.
         for end, offset, values, _ in self._outbox.fragments(self._outbox_done, self._words[header.OUTBOX_POSTED]):
             if values:
                 self._parameters.read(offset, values)

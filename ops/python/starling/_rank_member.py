@@ -5,7 +5,7 @@ import contextlib
 import threading
 from typing import Any, Callable, Iterator, Mapping, NamedTuple, Sequence, SupportsFloat, TypeVar
 
-from ._divergence import forget_gradients
+from ._divergence import Resets
 from ._errors import StarlingError
 from ._intervals import Intervals
 from ._member import MEMBERS, Member, number_of, saved_progress
@@ -44,7 +44,8 @@ class RankMember(Member):
         self._thread = threading.current_thread()
         self._member: Member | None = None
         self._optimizers = []
-        self._pause_depth = self._resets = 0
+        self._pause_depth = 0
+        self._resets = Resets()
         self._has_left = False
         self._leave_reason = "after leave()"
 
@@ -194,7 +195,7 @@ class RankMember(Member):
     def _before_step(self, optimizer: int | None) -> None:
         def mix() -> int:
             self._leader._before_step(optimizer)
-            return self._leader._resets
+            return self._leader._resets.count
 
         if self._has_left:
             return
@@ -204,9 +205,7 @@ class RankMember(Member):
         resets = self._shared.together("a step", mix)
         if is_following:
             self._shared.apply_due_moves(optimizer)
-            if resets != self._resets:
-                self._resets = resets
-                forget_gradients(self._optimizers)
+            self._resets.before_step(resets, self._optimizers, optimizer)
 
     def _after_step(self, counts: bool, optimizer: Any, optimizer_steps: int) -> None:
         if self._has_left:

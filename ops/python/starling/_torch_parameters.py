@@ -70,7 +70,7 @@ class TorchParameters:
     def open_for(self, optimizer: int | None) -> None:
         self._stepping = optimizer
         self.state_copies.refresh(self._vector)
-        for owners in list(filter(self._may_change, self._pending)):
+        for owners in list(filter(self._may_change, self._pending)) if self._pending else ():
             for offset, move in self._pending.pop(owners).take():
                 self._add(offset, move)
 
@@ -90,7 +90,7 @@ class TorchParameters:
 
     def add(self, offset: int, values: memoryview) -> None:
         floats = torch.frombuffer(values, dtype=torch.float32)
-        if len(self._owners) == 1 and self._may_change(self._owners[0]):
+        if len(self._owners) == 1 and (not self._owners[0] or self._may_change(self._owners[0])):
             self._add(offset, floats)
             return
         for index, start, part in _parts(self._owner_bounds, offset, floats):
@@ -106,9 +106,7 @@ class TorchParameters:
                 self.state_copies.assign(start, part, self._vector)
                 self._vector.assign(start, part)
             else:
-                current = torch.empty_like(part)
-                self._read_mixed(start, current)
-                self._pending[self._owners[index]].add(start, part - current)
+                self._assign_later(self._pending[self._owners[index]], start, part)
         changed = [self._copied[index].entry for index, start, part in _parts(self._copied_bounds, offset, floats)
                    if self._copied[index].receive(start - self._copied_bounds[index], part, self._has_joined)]
         if self._has_joined:
@@ -126,6 +124,18 @@ class TorchParameters:
     def sample(self) -> Sample:
         tensors = [entry.memory for entry in self._selection.trained or self._mixed]
         return TorchSample([tensor for tensor in tensors if tensor.numel()] or tensors)
+
+    def _assign_later(self, pending: PendingMoves, offset: int, values: Tensor) -> None:
+        """Lets an assignment wait as a move. Diverged weights are overwritten at once, because no move repairs NaN."""
+        current = torch.empty_like(values)
+        self._read_mixed(offset, current)
+        move = values - current
+        if move.abs().max() <= 2 * values.abs().max():
+            pending.add(offset, move)
+            return
+        pending.add_to(offset, waiting := torch.zeros_like(values))
+        self.state_copies.assign(offset, values - waiting, self._vector)
+        self._vector.assign_untracked(offset, values - waiting)
 
     def _report_buffers(self, replaced: Sequence[Entry]) -> None:
         """Warns once. BatchNorm's count of batches differs between all members, and belongs to its statistics."""

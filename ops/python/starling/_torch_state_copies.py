@@ -89,7 +89,7 @@ class StateCopies:
         for number, optimizer in enumerate(self._optimizers):
             for attribute, key, parameter, value in _values_by_parameter(optimizer):
                 index = self._indices.get(id(parameter))
-                if index is None or value is parameter or key in STATISTICS or not _is_dense_float(value):
+                if index is None or value is parameter or not _is_dense_float(value):
                     continue
                 copy, weights = plain(value).detach(), self._entries[index].memory
                 fits = copy.shape == weights.shape or copy.shape == (weights.numel(),) and copy.is_contiguous()
@@ -114,19 +114,21 @@ def _is_dense_float(value: Any) -> bool:
 
 
 def _values_by_parameter(optimizer: Any) -> Iterator[tuple[str, Any, Any, Any]]:
-    """Yields the attribute, key, parameter and value of all that an optimizer keeps for a parameter.
+    """Yields the attribute, key, parameter and value of what an optimizer keeps for a parameter, except statistics.
 
     It may be in a dict by parameter, such as `state`, or in lists in the parameters' order, as in Apex.
     """
-    parameters = list(_leaves(optimizer.param_groups))
+    parameters = [each for group in optimizer.param_groups for each in group["params"]]
     for attribute, held in vars(optimizer).items():
-        if isinstance(held, Mapping):
+        if isinstance(held, (dict, Mapping)):  # The check for the abstract class is slow.
             for parameter, state in held.items():
-                for key, value in state.items() if isinstance(state, Mapping) else [(None, state)]:
-                    yield attribute, key, parameter, value
-        elif isinstance(held, (list, tuple)) and len(values := list(_leaves(held))) == len(parameters):
-            for parameter, value in zip(parameters, values):
-                yield attribute, None, parameter, value
+                for key, value in state.items() if isinstance(state, (dict, Mapping)) else [(None, state)]:
+                    if key not in STATISTICS:
+                        yield attribute, key, parameter, value
+        elif isinstance(held, (list, tuple)) and held is not optimizer.param_groups:
+            if len(values := list(_leaves(held))) == len(parameters):
+                for parameter, value in zip(parameters, values):
+                    yield attribute, None, parameter, value
 
 
 def _leaves(held: Any) -> Iterator[Any]:

@@ -2,14 +2,43 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from typing import Iterator, Sequence
+from typing import Iterator, NamedTuple, Sequence
 
 import torch
 from torch import Tensor
 
 from ._parameters import boxes, overlapping
-from ._torch_rounding import DROPPED_BITS, round_stochastically
+from ._torch_rounding import DROPPED_BITS, StochasticAdder
 from ._torch_selection import Entry, dense_strides
+
+MAX_PLANS = 256
+
+
+class Run(NamedTuple):
+    """Pieces of one type on one device, cut to a fragment, which one call can serve."""
+
+    sources: list[Tensor]
+    targets: list[Tensor]
+    sizes: list[int]
+    # The run's part of the fragment's values, or None for all of them.
+    span: slice | None
+    # Whether the pieces are float32 on the CPU, like the values.
+    is_native: bool
+
+    def part_of(self, values: Tensor) -> Tensor:
+        if self.span is None:
+            return values
+        return values[self.span] if self.sources[0].ndim == 1 else values[self.span].view(self.sources[0].shape)
+
+
+class Plan(NamedTuple):
+    """How to serve one fragment. The node asks for the same fragments again and again, so plans are cached."""
+
+    tensors: slice
+    addresses: list[int]
+    replaceable: range
+    runs: list[Run]
+    variances: list[Tensor]
 
 
 class TorchVector:
@@ -19,8 +48,8 @@ class TorchVector:
     views are cached, and rebuilt once a tensor has other memory, as after `model.to(...)`. They share their tensor's
     version counter, so autograd raises an error if a write falls between a forward pass and its backward pass.
 
-    A run is a sequence of pieces of one type on one device, which one call can serve. A tensor whose memory has gaps,
-    or no longer has the order that it had at `join`, has no flat view and is a run of its own.
+    A tensor whose memory has gaps, or no longer has the order that it had at `join`, has no flat view. Each of its
+    boxes is a run of its own.
     """
 
     def __init__(self, entries: Sequence[Entry], bounds: Sequence[int],
@@ -35,23 +64,32 @@ class TorchVector:
         has_wrappers = any(tensor is not entry.tensor for tensor, entry in zip(self._tensors, entries))
         self._first_replaceable = 0 if has_wrappers else self._first_buffer
         self._is_tracked = True
-        self._turn = 0
+        self._adder = StochasticAdder()
         self._build()
 
     def parallel(self, first: int, entries: Sequence[Entry]) -> TorchVector:
         """Returns a vector of other tensors, with the offsets and the order of this vector's from index `first` on."""
         end = first + len(entries)
         vector = TorchVector(entries, self._bounds[first:end + 1], self._orders[first:end])
-        vector._turn = self._turn
+        vector._adder = StochasticAdder(self._adder.turn)
         return vector
 
     def set_tracked(self, is_tracked: bool) -> None:
         """Sets whether writes advance the tensors' version counters, by which autograd notices them."""
         if is_tracked != self._is_tracked:
             self._is_tracked = is_tracked
-            self._addresses: list[int] = []  # The next fragment rebuilds the views, while no other thread reads them.
+            self._is_stale = True  # The next fragment rebuilds the views, while no other thread reads them.
+
+    def assign_untracked(self, offset: int, values: Tensor) -> None:
+        """Assigns without making a pending backward pass fail."""
+        was_tracked = self._is_tracked
+        self.set_tracked(False)
+        self.assign(offset, values)
+        self.set_tracked(was_tracked)
 
     def _build(self) -> None:
+        self._is_stale = True
+        self._plans: dict[tuple[int, int], Plan] = {}
         self._tensors = [entry.memory for entry in self._entries]
         self._views: list[Tensor] = []
         # Padding is read from zeros and written to scratch memory, so reads and writes have their own pieces.
@@ -76,9 +114,9 @@ class TorchVector:
         self._addresses = [tensor.data_ptr() for tensor in self._tensors]
         self._probes = list({view.device: view.new_empty(1) for view in self._views
                              if view.device.type != "cpu"}.values())
-        self._sizes = [piece.numel() for piece in self._sources]
         self._piece_bounds.append(self._bounds[-1])
         self._run_starts.append(len(self._sources))
+        self._is_stale = False
 
     def _append(self, offset: int, source: Tensor, target: Tensor) -> None:
         last = self._sources[-1] if self._sources else None
@@ -95,64 +133,69 @@ class TorchVector:
             probe.cpu()
 
     def read(self, offset: int, values: Tensor) -> None:
-        self._revalidate(offset, offset + values.numel())
-        for pieces, _, part, is_native in self._runs(self._sources, offset, values):
+        for run in self._plan(offset, values.numel()).runs:
+            pieces, part = run.sources, run.part_of(values)
             if len(pieces) == 1:
                 part.copy_(pieces[0])
-            elif is_native:
+            elif run.is_native:
                 torch.cat(pieces, out=part)
             else:
                 part.copy_(torch.cat(pieces))
 
     def add(self, offset: int, values: Tensor) -> None:
         """Adds in float32 or wider, so that a narrower tensor is rounded once, and without bias."""
-        tensors = self._revalidate(offset, offset + values.numel())
-        for pieces, sizes, part, is_native in self._runs(self._targets, offset, values):
-            if not is_native and pieces[0].dtype in DROPPED_BITS:
-                self._turn += 1
-                _add_to_narrow(pieces, sizes, part, self._turn)
+        plan = self._plan(offset, values.numel())
+        for run in plan.runs:
+            pieces, part = run.targets, run.part_of(values)
+            if not run.is_native and pieces[0].dtype in DROPPED_BITS:
+                self._adder.add(pieces, run.sizes, part)
             elif len(pieces) == 1:
-                pieces[0].add_(part if is_native else part.to(pieces[0].device))
-            elif is_native:
-                # The unsafe split is faster because autograd does not track its views, which are only read.
-                torch._foreach_add_(pieces, part.unsafe_split_with_sizes(sizes))
+                pieces[0].add_(part if run.is_native else part.to(pieces[0].device))
             else:
-                torch._foreach_add_(pieces, part.to(pieces[0]).unsafe_split_with_sizes(sizes))
-        self._clamp_variances(tensors)
+                # The unsafe split is faster because autograd does not track its views, which are only read.
+                moves = (part if run.is_native else part.to(pieces[0])).unsafe_split_with_sizes(run.sizes)
+                torch._foreach_add_(pieces, moves)
+        for variance in plan.variances:
+            variance.clamp_(min=0)  # The error of a quantized or late move can exceed a small variance.
 
     def assign(self, offset: int, values: Tensor) -> None:
-        tensors = self._revalidate(offset, offset + values.numel())
-        for pieces, sizes, part, _ in self._runs(self._targets, offset, values):
-            for piece, new in zip(pieces, part.split_with_sizes(sizes) if len(pieces) > 1 else [part]):
+        plan = self._plan(offset, values.numel())
+        for run in plan.runs:
+            part = run.part_of(values)
+            for piece, new in zip(run.targets, part.split_with_sizes(run.sizes) if len(run.sizes) > 1 else [part]):
                 piece.copy_(new)
-        self._clamp_variances(tensors)
+        for variance in plan.variances:
+            variance.clamp_(min=0)
 
-    def _clamp_variances(self, tensors: range) -> None:
-        """The error of a quantized or late move can exceed a small variance."""
-        for index in range(max(tensors.start, self._first_buffer), tensors.stop):
-            if self._entries[index].key == "running_var":
-                self._views[index].clamp_(min=0)
-
-    def _revalidate(self, start: int, end: int) -> range:
-        """Returns the indices of a fragment's tensors, whose views are then up to date.
+    def _plan(self, offset: int, length: int) -> Plan:
+        """Returns a plan whose views are up to date.
 
         A view keeps its memory alive, so other memory of the tensor cannot have the view's address.
         """
-        tensors = overlapping(self._bounds, start, end)
-        for index in range(max(tensors.start, self._first_replaceable), tensors.stop):
-            self._tensors[index] = self._entries[index].memory
-        span = slice(tensors.start, tensors.stop)
-        if list(map(Tensor.data_ptr, self._tensors[span])) != self._addresses[span]:
+        if self._is_stale:
             self._build()
-        return tensors
+        plan = self._plans.get((offset, length)) or self._make_plan(offset, length)
+        for index in plan.replaceable:
+            self._tensors[index] = self._entries[index].memory
+        if list(map(Tensor.data_ptr, self._tensors[plan.tensors])) == plan.addresses:
+            return plan
+        self._build()
+        return self._make_plan(offset, length)
 
-    def _runs(self, pieces: list[Tensor], offset: int,
-              values: Tensor) -> Iterator[tuple[list[Tensor], list[int], Tensor, bool]]:
-        """Yields the pieces of each run in a fragment, cut to the fragment, their sizes, and their part of `values`.
+    def _make_plan(self, offset: int, length: int) -> Plan:
+        if len(self._plans) == MAX_PLANS:
+            self._plans.clear()
+        indices = overlapping(self._bounds, offset, offset + length)
+        tensors = slice(indices.start, indices.stop)
+        variances = [self._views[index] for index in range(max(indices.start, self._first_buffer), indices.stop)
+                     if self._entries[index].key == "running_var"]
+        replaceable = range(max(indices.start, self._first_replaceable), indices.stop)
+        runs = list(self._runs(offset, length))
+        plan = self._plans[offset, length] = Plan(tensors, self._addresses[tensors], replaceable, runs, variances)
+        return plan
 
-        The last item says whether the run is native: float32 on the CPU, like `values`.
-        """
-        bounds, length = self._piece_bounds, values.numel()
+    def _runs(self, offset: int, length: int) -> Iterator[Run]:
+        bounds = self._piece_bounds
         indices = overlapping(bounds, offset, offset + length)
         first = indices.start
         while first < indices.stop:
@@ -160,34 +203,26 @@ class TorchVector:
             stop = min(indices.stop, self._run_starts[next_run])
             is_flat, is_native = self._run_kinds[next_run - 1]
             start, end = max(offset, bounds[first]), min(offset + length, bounds[stop])
-            run, sizes = pieces[first:stop], self._sizes[first:stop]
-            if not is_flat:
-                position = start - offset
-                for box in boxes(run[0], start - bounds[first], end - bounds[first]):
-                    yield [box], [box.numel()], values[position:position + box.numel()].view(box.shape), is_native
-                    position += box.numel()
+            if is_flat:
+                sources, targets = (_cut(pieces[first:stop], start - bounds[first], bounds[stop] - end)
+                                    for pieces in (self._sources, self._targets))
+                span = None if end - start == length else slice(start - offset, end - offset)
+                yield Run(sources, targets, list(map(Tensor.numel, sources)), span, is_native)
             else:
-                if cut := bounds[stop] - end:
-                    run[-1] = run[-1][:-cut]
-                    sizes[-1] -= cut
-                if cut := start - bounds[first]:
-                    run[0] = run[0][cut:]
-                    sizes[0] -= cut
-                yield run, sizes, values if end - start == length else values[start - offset:end - offset], is_native
+                position = start - offset
+                for box in boxes(self._sources[first], start - bounds[first], end - bounds[first]):
+                    yield Run([box], [box], [box.numel()], slice(position, position + box.numel()), is_native)
+                    position += box.numel()
             first = stop
 
 
-def _add_to_narrow(pieces: list[Tensor], sizes: list[int], move: Tensor, turn: int) -> None:
-    """Converts the whole run at once, which is faster than piece by piece."""
-    narrow = torch.cat(pieces) if len(pieces) > 1 else pieces[0]
-    exact = narrow.float().contiguous().add_(move.to(narrow.device))
-    round_stochastically(exact, narrow.dtype, turn)
-    if len(pieces) == 1:
-        narrow.copy_(exact)
-    elif hasattr(torch, "_foreach_copy_"):
-        torch._foreach_copy_(pieces, exact.unsafe_split_with_sizes(sizes))
-    else:
-        torch.split_with_sizes_copy(narrow.copy_(exact), sizes, out=pieces)
+def _cut(pieces: list[Tensor], head: int, tail: int) -> list[Tensor]:
+    """Drops so many values from the first piece and from the last."""
+    if tail:
+        pieces[-1] = pieces[-1][:-tail]
+    if head:
+        pieces[0] = pieces[0][head:]
+    return pieces
 
 
 def _memory_order(tensor: Tensor) -> list[int]:

@@ -89,6 +89,17 @@ def test_a_move_of_zero_keeps_every_16_bit_value(fake, dtype):
     np.testing.assert_array_equal(node.read(member), values.float())
 
 
+@pytest.mark.parametrize("dtype", [torch.float32, torch.bfloat16])
+def test_a_fragment_that_was_first_served_in_inference_mode_is_served_again_outside(fake, dtype):
+    model = nn.ParameterList(torch.zeros(16, dtype=dtype) for _ in range(2))
+    member, node = fake(model)
+    for mode in (torch.inference_mode, torch.enable_grad):
+        node.add(8, np.ones(16))
+        with mode(), member.step():
+            pass
+    assert torch.cat(list(model)).tolist() == [0] * 8 + [2] * 16 + [0] * 8
+
+
 class Wrapped(torch.Tensor):
     """A tensor without memory of its own, like the weights that torchao trains."""
 

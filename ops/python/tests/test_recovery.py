@@ -49,6 +49,26 @@ def test_after_a_reset_no_gradient_of_the_diverged_weights_reaches_the_model(fak
     assert 0 < model.weight.min() and model.weight.max() < 1
 
 
+@pytest.mark.parametrize("diverged", [math.nan, math.inf, 1e30])
+def test_a_reset_also_repairs_the_weights_of_an_optimizer_whose_backward_pass_is_pending(fake, diverged):
+    generator, critic = model = nn.Sequential(nn.Linear(2, 2), nn.Linear(2, 2))
+    optimizers = [torch.optim.SGD(part.parameters(), 0.1, momentum=0.9) for part in model]
+    _, node = fake(model, optimizers)
+    node.add(0, np.full(node.length, 0.5))
+    optimizers[1].step()  # The generator's move now waits.
+    generator.weight.data.fill_(diverged)
+    sample = generator(torch.ones(2, requires_grad=True))
+    replace_with_ones(node)
+    optimizers[1].step()
+    critic(sample).square().sum().backward()
+    optimizers[0].step()
+    assert {value for each in model.parameters() for value in each.flatten().tolist()} == {1}
+    model.zero_grad()
+    model(torch.ones(2)).sum().backward()
+    optimizers[0].step()
+    assert generator.bias.tolist() == pytest.approx([0.8, 0.8])
+
+
 def test_after_a_reset_the_update_of_an_array_is_dropped_once(fake):
     weights = np.full(3, math.nan)
     member, node = fake(weights)
