@@ -154,6 +154,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
             five steps of the critic are five. The member warns once if that differs from the last optimizer's count.
         Each call changes only its own optimizer's tensors, and those of an optimizer that has sat out the last 128
             optimizer steps. `finish` and `leave` apply the moves that still wait.
+        A reset overwrites diverged weights at once, whichever optimizer steps.
         If some parameter is in none of the given optimizers, a step may change it between a forward pass and its
             backward pass. Autograd is not told, and the gradient is slightly off. Pass all optimizers to prevent that.
 
@@ -161,7 +162,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         A warning tells if the optimizer or the loop undoes the moves. Every 0.5 to 8 s, the member follows 16 weights
             through the two steps after a move, and it warns after eight undone moves in a row.
         A warning tells if the weights keep changing for about 2 s without a step. On a GPU, this check sees only
-            in-place operations on the parameters, and none on their `.data`.
+            in-place operations on most of the parameters, and none on their `.data`.
         A warning tells if weights that were loaded after `join` are averaged away, replaced, or overwritten by the
             next step. It follows the first and the last trained tensor after `load_state_dict` and `paused`.
         A warning tells if `join` replaces weights that come with `state` or a trained optimizer, or that have all been

@@ -1,6 +1,8 @@
 """Logs what the header tells about the group."""
 from __future__ import annotations
 
+import statistics
+
 from ._log import LOG
 
 DEFAULT_STALENESS_TARGET = 2
@@ -18,7 +20,8 @@ class Notices:
         self._group, self._size = group, max(size, 1)
         self._target = float(staleness_target or DEFAULT_STALENESS_TARGET)
         self._period: tuple[float, int] | None = None
-        self._staleness_sum, self._samples, self._steps = 0.0, 0, 0
+        self._samples: list[float] = []
+        self._steps = 0
         self._has_told_staleness = self._has_told_twins = False
 
     def on_position(self, rank: int, size: int) -> None:
@@ -37,19 +40,23 @@ class Notices:
                         "torch.manual_seed(gossip.seed())", twins)
 
     def on_staleness(self, staleness: float, steps: int, now: float) -> None:
-        """Counts only samples that follow a step, because a member that evaluates is stale without harm."""
+        """Counts only samples that follow a step, because a member that evaluates is stale without harm.
+
+        Judges by the median: until its first exchange, a newcomer seems to lack all of its peers' steps.
+        """
         if steps == self._steps or self._has_told_staleness:
             return
         self._period = began, first_steps = self._period or (now, steps)
-        self._steps, self._staleness_sum, self._samples = steps, self._staleness_sum + staleness, self._samples + 1
+        self._steps = steps
+        self._samples.append(staleness)
         if now - began >= PERIOD_SECONDS and steps - first_steps >= PERIOD_STEPS:
-            mean = self._staleness_sum / self._samples
-            self._period, self._staleness_sum, self._samples = None, 0.0, 0
-            if mean > STALENESS_FACTOR * self._target:
+            typical = statistics.median(self._samples)
+            self._period, self._samples = None, []
+            if typical > STALENESS_FACTOR * self._target:
                 self._has_told_staleness = True
                 LOG.warning("starling: this model lacks %.0f steps of a peer on average, although staleness_target is "
                             "%g. The link or the processor limits the gossip, or the peers are much faster. Make the "
-                            "steps longer by gradient accumulation, or raise staleness_target", mean, self._target)
+                            "steps longer by gradient accumulation, or raise staleness_target", typical, self._target)
 
 
 class FinishWait:

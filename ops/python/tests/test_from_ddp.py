@@ -119,6 +119,13 @@ def test_a_staleness_far_above_the_target_is_reported_once_while_the_member_trai
     assert len(caplog.messages) == warnings
 
 
+def test_the_staleness_just_after_a_join_raises_no_alarm(caplog):
+    notices = Notices("g", 2, None)
+    for now in range(60):
+        notices.on_staleness(2 + 1000 * 0.1 ** now, now * 5, now)
+    assert caplog.messages == []
+
+
 def test_the_loop_of_the_manual_logs_and_saves_at_its_intervals_and_at_the_end(fake, capsys):
     page = (Path(__file__).resolve().parents[3] / "docs" / "from-ddp.md").read_text(encoding="utf-8")
     model, saved = torch.nn.Linear(1, 1), []
@@ -134,7 +141,7 @@ def test_the_loop_of_the_manual_logs_and_saves_at_its_intervals_and_at_the_end(f
         return torch.ones(1)
 
     exec(re.search(r"(?s)```python\n(.*?)```", page)[1], {
-        "starling": types.SimpleNamespace(join=join), "torch": torch, "model": model, "steps": 240,
+        "starling": types.SimpleNamespace(join=join), "torch": torch, "model": model, "steps": 240, "saved": {},
         "optimizer": torch.optim.Adam(model.parameters()), "learning_rate": lambda step: 0.01,
         "next_batch": next_batch, "save": lambda state: saved.append(state["gossip"]["progress"])})
     assert saved == [100.5, 201, 240] and capsys.readouterr().out.count("loss") == 24
