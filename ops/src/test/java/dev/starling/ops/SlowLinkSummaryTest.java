@@ -39,7 +39,7 @@ class SlowLinkSummaryTest {
 
     assertThat(text)
         .containsPattern("staleness +[0-9.]+ SGD steps \\(bound 20")
-        .containsPattern("learners waited .* for fresher models \\(--max-staleness 20\\)")
+        .containsPattern("learners waited .* for fresher models \\(--max-staleness 20.0\\)")
         .doesNotContain("set the staleness", "set by the link");
     assertThat(summary().staleness().steps()).isBetween(10.0, 22.0);
   }
