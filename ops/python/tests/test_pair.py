@@ -14,6 +14,9 @@ from support import TIMEOUT_SECONDS, Trainer, differing, until
 import starling
 from starling import _shared_file as header
 
+# HeaderWord.RECENT_CHANGE, which only the node uses.
+RECENT_CHANGE = 54
+
 
 class Pair:
     def __init__(self, cleanup):
@@ -117,7 +120,8 @@ def test_weights_swapped_in_during_a_pause_are_neither_mixed_nor_sent(pair):
 
 @pytest.mark.parametrize("value", [math.nan, 1e6])
 def test_a_bad_weight_does_not_reach_the_other_member_and_its_member_trains_on(pair, caplog, value):
-    pair.step_until_seen(pair.first.step, pair.second.step)
+    # Jumps are noticed only after a window of ordinary steps, which the earlier tests keep interrupting.
+    until(lambda: pair.members[1]._doubles[RECENT_CHANGE] > 0, pair.first.step, pair.second.step)
     pair.exchange()
     resets = [member.stats()["resets"] for member in pair.members]
     pair.second.model.matrix.data[0, 0] = value

@@ -106,6 +106,10 @@ final class ModelPrecedence {
    */
   void onCopied(Peer donor, GroupView view, boolean isNew) {
     long checkpointAge = donor.state().checkpointAge();
+    if (shared.getDouble(HeaderWord.RECENT_CHANGE) == 0) {
+      // Each copy restarts the first window of the jump detector, which is blind until it ends.
+      shared.setDouble(HeaderWord.RECENT_CHANGE, donor.heartbeat().trainer().recentChange());
+    }
     if (isNew || isOfOtherCheckpoint(donor)) {
       double mean = trainersOf(donor, view).mapToLong(Peer::progress).average().orElseThrow();
       long steps = shared.get(HeaderWord.STEPS);
