@@ -157,6 +157,19 @@ class ExchangeControllerTest {
   }
 
   @Test
+  void shouldNotTakePollingInPeriodsWithoutModelsForTheCostOfAModel() {
+    ExchangeController controller =
+        placed(ControlSettings.ofExchange(true, 1000, UNBOUNDED), PARAMETERS, 1, 2);
+    for (int period = 0; period < 120; period++) {
+      measured.addWork(UPDATES_PER_SECOND, SECOND, 10 * SECOND / UPDATES_PER_SECOND, SECOND);
+      measured.addModels(period < 100 ? 10 : 0);
+      controller.decide(measured, SECOND);
+    }
+
+    assertThat(controller.choice().plan().updateLength()).isEqualTo(40);
+  }
+
+  @Test
   void shouldNotBuyFresherModelsWithMoreThanTheCheapShare() {
     ExchangeController controller =
         placed(ControlSettings.ofExchange(true, 1000, UNBOUNDED), PARAMETERS, 2, 1);
