@@ -8,7 +8,7 @@ from ._log import LOG
 DEFAULT_STALENESS_TARGET = 2
 # Large groups and large models exceed the target by less than this factor without any shortage.
 STALENESS_FACTOR = 4
-# Staleness is judged over a period of at least this time and this many steps.
+# Staleness is evaluated over a period of at least this time and this many steps.
 PERIOD_SECONDS, PERIOD_STEPS = 10.0, 32
 FIRST_WAIT_SECONDS = 10.0
 
@@ -42,7 +42,7 @@ class Notices:
     def on_staleness(self, staleness: float, steps: int, now: float) -> None:
         """Counts only samples that follow a step, because a member that evaluates is stale without harm.
 
-        Judges by the median: until its first exchange, a newcomer seems to lack all of its peers' steps.
+        Uses the median: until its first exchange, a newcomer seems to lack all of its peers' steps.
         """
         if steps == self._steps or self._has_told_staleness:
             return

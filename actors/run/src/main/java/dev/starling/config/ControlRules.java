@@ -112,7 +112,7 @@ final class ControlRules {
       if (settings.get(BEHAVIOUR) <= 5) {
         return current.withFormerRules();
       }
-      // Such a run is judged by its final model, and no further steps make up for staleness.
+      // A run of automatic length takes no further steps that would make up for staleness.
       boolean isBoundedForLength =
           maxStalenessSteps > 0
               && settings.unlessAuto(MAX_STALENESS).isEmpty()
