@@ -52,6 +52,17 @@ class SlowLinkSummaryTest {
   }
 
   @Test
+  void shouldNotBlameTheLinkForAMachineWhoseCrashWentUndetected() {
+    String text =
+        simulate(
+            "--set machines.latency=0s --set churn.detection=3.5s",
+            "--set",
+            "churn.events=0.3s crash 2");
+
+    assertThat(text).contains("a lost node delayed the exchange").doesNotContain("the link");
+  }
+
+  @Test
   void shouldDescribePushesAsBefore() throws IOException {
     assertThat(simulate(SLOW + " --algorithm gossip"))
         .contains("learners waited; adapted to")
@@ -59,12 +70,13 @@ class SlowLinkSummaryTest {
     assertThat(Files.readString(folder.resolve("summary.json"))).doesNotContain("exchanged");
   }
 
-  private String simulate(String options) {
+  private String simulate(String options, String... more) {
     String command =
         "simulate --data digits --model mlp:64 --learners 4 --seconds 4 --seed 1 --no-bounds"
             + " --set machines.count=4 --set output.report=false "
             + options;
     List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
+    arguments.addAll(List.of(more));
     arguments.addAll(List.of("--out", folder.toString()));
     Capture run = Capture.of(arguments.toArray(String[]::new));
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);

@@ -123,10 +123,7 @@ public enum LaneCounter implements Counter {
   LEARNER_NS,
   /** Time for which the clocks have run, summed over lanes. */
   LANE_NS,
-  /**
-   * The part of that time in which a lane was ready to run but had no core; added when the clocks
-   * stop.
-   */
+  /** The part of that time in which a lane was ready to run but had no core. */
   CORE_WAIT_NS,
   /** Checkpoints taken and queued for writing. */
   CHECKPOINTS,

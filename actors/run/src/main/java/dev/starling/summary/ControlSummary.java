@@ -19,7 +19,8 @@ import dev.starling.run.RunDescription;
  * @param linkBudget mean bytes per second that a node allowed itself, or under an exchange sent;
  *     null if no link was full
  * @param bottleneck what was scarcest for most steps: {@code bandwidth}, {@code latency}, {@code
- *     cpu} (the cost of gossip), {@code cores} (see {@link #lackedCores}) or {@code none}
+ *     cpu} (the cost of gossip), {@code cores} (see {@link #lackedCores}), {@code peers} (see
+ *     {@link #lackedPeers}) or {@code none}
  * @param exchanged true if machines exchanged in pairs; null if learners pushed between them, and
  *     on a single machine
  * @param maxStaleness the bound of {@code gossip.max-staleness}, in SGD steps; null without one
@@ -45,6 +46,16 @@ public record ControlSummary(
 
   /** Returns null if no controller was active. */
   public static ControlSummary of(CounterTotals totals, int configuredSteps) {
+    return of(totals, configuredSteps, 0);
+  }
+
+  /**
+   * Returns null if no controller was active.
+   *
+   * @param undetectedShare share of the run in which a node was lost but not yet known to be
+   */
+  public static ControlSummary of(
+      CounterTotals totals, int configuredSteps, double undetectedShare) {
     double updates = (double) totals.get(LaneCounter.CONTROLLED_UPDATES);
     if (updates == 0) {
       return null;
@@ -59,15 +70,17 @@ public record ControlSummary(
         1 + (double) totals.get(LaneCounter.PUSHES_FANNED_OUT) / Math.max(1, remote),
         totals.get(LaneCounter.LINK_BYTES),
         budgeted == 0 ? null : (double) totals.get(LaneCounter.BUDGETED_BYTES) / budgeted,
-        bottleneck(totals),
+        bottleneck(totals, undetectedShare),
         null,
         null,
         coreWaitShare(totals) > 0 ? coreWaitShare(totals) : null);
   }
 
   /** Returns the summary with the run's own settings; null if no controller was active. */
-  static ControlSummary of(CounterTotals totals, RunDescription run) {
-    ControlSummary counted = of(totals, run.steps().perUpdate());
+  static ControlSummary of(RunMeasurements measured) {
+    CounterTotals totals = measured.totals();
+    RunDescription run = measured.run();
+    ControlSummary counted = of(totals, run.steps().perUpdate(), UndetectedLoss.shareOf(measured));
     ControlSettings settings = run.gossip().control();
     if (counted == null || !settings.exchanges()) {
       return counted;
@@ -99,6 +112,19 @@ public record ControlSummary(
     return bottleneck.equals("cores");
   }
 
+  /**
+   * Returns whether models were late mainly because a node had been lost. Until the loss is
+   * detected, a controller sees only that its requests go unanswered.
+   */
+  public boolean lackedPeers() {
+    return bottleneck.equals("peers");
+  }
+
+  /** Returns whether the link's bandwidth or latency made the models late. */
+  public boolean wasLimitedByLink() {
+    return bottleneck.equals("bandwidth") || bottleneck.equals("latency");
+  }
+
   /** Returns whether machines exchanged in pairs. */
   public boolean usedExchange() {
     return Boolean.TRUE.equals(exchanged);
@@ -106,22 +132,28 @@ public record ControlSummary(
 
   /** Returns whether the link, and neither the target nor a bound, set the staleness. */
   public boolean leftStalenessToLink() {
-    boolean isLinkBound = bottleneck.equals("bandwidth") || bottleneck.equals("latency");
-    return usedExchange() && isLinkBound && !madeLearnersWait();
+    return usedExchange() && wasLimitedByLink() && !madeLearnersWait();
   }
 
-  private static String bottleneck(CounterTotals totals) {
+  private static String bottleneck(CounterTotals totals, double undetectedShare) {
     long bandwidth = totals.get(LaneCounter.UPDATES_BANDWIDTH_BOUND);
     long latency = totals.get(LaneCounter.UPDATES_LATENCY_BOUND);
     long cpu = totals.get(LaneCounter.UPDATES_CPU_BOUND);
-    if (2 * (bandwidth + latency + cpu) < totals.get(LaneCounter.CONTROLLED_UPDATES)) {
-      return "none";
+    long updates = totals.get(LaneCounter.CONTROLLED_UPDATES);
+    boolean isOverloaded = coreWaitShare(totals) >= OVERLOADED_SHARE;
+    if (2 * (bandwidth + latency + cpu) < updates) {
+      // Waiting keeps the staleness at its target, so that a controller names no bottleneck.
+      boolean haveWaited = totals.get(LaneCounter.CONTROLLED_SLOWED) >= NOTICEABLE_SHARE * updates;
+      return haveWaited && isOverloaded ? "cores" : "none";
     }
     if (cpu > Math.max(bandwidth, latency)) {
       return "cpu";
     }
-    if (coreWaitShare(totals) >= OVERLOADED_SHARE) {
+    if (isOverloaded) {
       return "cores";
+    }
+    if (2 * undetectedShare * updates > bandwidth + latency) {
+      return "peers";
     }
     return bandwidth >= latency ? "bandwidth" : "latency";
   }

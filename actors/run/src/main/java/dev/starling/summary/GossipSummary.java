@@ -64,7 +64,7 @@ public record GossipSummary(
     RunLaw law = RunLaw.of(run);
     CounterTotals totals = measured.totals();
     MeasuredWindow window = measured.window();
-    ControlSummary control = ControlSummary.of(totals, run);
+    ControlSummary control = ControlSummary.of(measured);
     boolean hasConfiguredRate = run.gossip().isFixedRate() && !run.gossip().isByUpdates();
     return new GossipSummary(
         measured.gossipRate(),

@@ -33,6 +33,11 @@ public record NodeDeparture(
     int fromCheckpoint,
     int fromPush) {
 
+  /** Returns the run time of a lost node's last message; NaN if unknown, or if it was not lost. */
+  public double lastHeardSeconds() {
+    return isLost() ? atSeconds - decisionSeconds - detectionSeconds : Double.NaN;
+  }
+
   /** Describes the departure in one line, without the recovery. */
   public String goneText() {
     String lived =
@@ -53,7 +58,7 @@ public record NodeDeparture(
 
   /** Describes the departure and the current state of the recovery in one line. */
   public String text() {
-    if (!isLost()) {
+    if (!isLost() || learners == 0) {
       return how();
     }
     String recovered =

@@ -110,16 +110,16 @@ public record RunSummary(
   }
 
   /**
-   * Returns whether the staleness is best told in SGD steps, because a link, busy cores or a bound
-   * in steps limited the exchange between machines, whose updates then grow with the staleness, or
-   * because primal gossip chose the length of an update.
+   * Returns whether the staleness is best told in SGD steps, because a link, busy cores, a lost
+   * node or a bound in steps limited the exchange between machines, whose updates then grow with
+   * the staleness, or because primal gossip chose the length of an update.
    */
   @JsonIgnore
   public boolean isStalenessInSteps() {
     ControlSummary control = gossip == null ? null : gossip.control();
     return control != null
         && (control.leftStalenessToLink()
-            || (control.usedExchange() && control.lackedCores())
+            || (control.usedExchange() && (control.lackedCores() || control.lackedPeers()))
             || control.maxStaleness() != null
             || (run != null && AlgorithmSettings.PRIMAL_GOSSIP.equals(run.algorithm())))
         && staleness != null

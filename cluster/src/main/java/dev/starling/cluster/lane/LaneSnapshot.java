@@ -49,7 +49,11 @@ public record LaneSnapshot(
   }
 
   static LaneSnapshot of(LaneRun run, LaneLog log) {
-    CounterTotals totals = log.copyTotals().add(LaneCounter.LANE_NS, run.elapsedNs());
+    // Any report may be a node's last, so the wait must cover the same time as the total.
+    CounterTotals totals =
+        log.copyTotals()
+            .add(LaneCounter.LANE_NS, run.elapsedNs())
+            .add(LaneCounter.CORE_WAIT_NS, log.coreWaitNs());
     double busyShare = run.busyShare();
     List<LearnerActivity> activities = new ArrayList<>(run.learnerSlots().size());
     List<LearnerUpdates> updates = new ArrayList<>(run.learnerSlots().size());

@@ -7,6 +7,7 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Timeline;
 import dev.starling.timeline.Track;
+import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -19,10 +20,12 @@ public final class LaneLog {
   private static final long HIGHEST_LATENESS_NS = 60_000_000_000L;
 
   private final Track track;
+  private final LongSupplier threadCoreWaitNs;
   private CounterTotals totals = CounterTotals.none();
   private boolean timing;
   private long spentUntilNs;
   private long coreWaitAtStartNs;
+  private long coreWaitAtStopNs;
   private final Histogram updateLateness = new Histogram(1_000, HIGHEST_LATENESS_NS, 2);
   private final Histogram tickLateness = new Histogram(1_000, HIGHEST_LATENESS_NS, 2);
 
@@ -33,7 +36,18 @@ public final class LaneLog {
 
   /** Creates a log that also records each activity on {@code track}. */
   public LaneLog(Track track) {
+    this(track, CoreWait::ofThisThreadNs);
+  }
+
+  /**
+   * Creates a log with its own source of scheduler statistics.
+   *
+   * @param threadCoreWaitNs returns the total time for which the lane's thread has waited for a
+   *     core
+   */
+  public LaneLog(Track track, LongSupplier threadCoreWaitNs) {
     this.track = track;
+    this.threadCoreWaitNs = threadCoreWaitNs;
   }
 
   /** Returns the lane's track of the timeline. */
@@ -48,7 +62,7 @@ public final class LaneLog {
   /** Starts time accounting: from now on, all time is attributed to some counter. */
   public void startTimes(long nowNs) {
     timing = true;
-    coreWaitAtStartNs = CoreWait.ofThisThreadNs();
+    coreWaitAtStartNs = threadCoreWaitNs.getAsLong();
     spentUntilNs = nowNs;
     track.start(nowNs);
   }
@@ -56,11 +70,16 @@ public final class LaneLog {
   /** Attributes the remaining time to {@code kind}, and stops time accounting. */
   public void stopTimes(LaneCounter kind, long nowNs) {
     spend(kind, nowNs);
-    if (timing) {
-      add(LaneCounter.CORE_WAIT_NS, Math.max(0, CoreWait.ofThisThreadNs() - coreWaitAtStartNs));
-    }
+    coreWaitAtStopNs = coreWaitNs();
     timing = false;
     track.flush();
+  }
+
+  /** Returns how long the lane has waited for a core while its time was accounted. */
+  public long coreWaitNs() {
+    return timing
+        ? Math.max(0, threadCoreWaitNs.getAsLong() - coreWaitAtStartNs)
+        : coreWaitAtStopNs;
   }
 
   /**
@@ -125,6 +144,7 @@ public final class LaneLog {
     track.flush();
     totals = CounterTotals.none();
     timing = false;
+    coreWaitAtStopNs = 0;
     updateLateness.reset();
     tickLateness.reset();
   }

@@ -63,6 +63,24 @@ class DutyCycleTest {
   }
 
   @Test
+  void shouldReportTheWaitForACoreWhileTheClocksRunAndNoMoreAfterThem() {
+    try (FuzzedLane lane = new FuzzedLane(LaneRig.describe(2, SLOW, 100))) {
+      lane.waitForACore(PAUSE_NS);
+      lane.learnerSlot();
+      lane.pass(PAUSE_NS);
+      lane.waitForACore(PAUSE_NS);
+
+      assertThat(lane.reported().get(LaneCounter.LANE_NS)).isEqualTo(2 * PAUSE_NS);
+      assertThat(lane.reported().get(LaneCounter.CORE_WAIT_NS)).isEqualTo(PAUSE_NS);
+
+      lane.stopClocks();
+      lane.waitForACore(PAUSE_NS);
+
+      assertThat(lane.reported().get(LaneCounter.CORE_WAIT_NS)).isEqualTo(PAUSE_NS);
+    }
+  }
+
+  @Test
   void shouldCountTheTimeInWhichItLooksAndFindsNothing() {
     try (FuzzedLane lane = new FuzzedLane(LaneRig.describe(2, SLOW, 100))) {
       lane.learnerSlot();

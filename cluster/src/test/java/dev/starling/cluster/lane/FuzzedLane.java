@@ -54,7 +54,8 @@ final class FuzzedLane implements AutoCloseable {
   private final EmbeddedDriver driver;
 
   private final DataPlane plane;
-  private final LaneLog log = new LaneLog();
+  private long coreWaitNs;
+  private final LaneLog log = new LaneLog(new LaneLog().track(), () -> coreWaitNs);
   private final PreparedRun prepared;
   private final Directory directory = new Directory();
   private final List<LearnerSlot> slots = new ArrayList<>();
@@ -195,6 +196,21 @@ final class FuzzedLane implements AutoCloseable {
   /** Lets time pass. */
   void pass(long ns) {
     nowNs += ns;
+  }
+
+  /** Lets time pass in which the lane's thread has no core. */
+  void waitForACore(long ns) {
+    pass(ns);
+    coreWaitNs += ns;
+  }
+
+  void stopClocks() {
+    run.stopClocks();
+  }
+
+  /** Returns the counts that the lane would report now. */
+  CounterTotals reported() {
+    return LaneSnapshot.of(run, log).totals();
   }
 
   /** All that the lane and its learners have counted since they were placed. */

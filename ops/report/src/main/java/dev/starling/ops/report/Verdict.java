@@ -73,6 +73,9 @@ record Verdict(Outcome outcome, String headline, String detail) {
     if (gossip != null && gossip.control() != null && gossip.control().lackedCores()) {
       return "Busy cores delayed the gossip between machines.";
     }
+    if (gossip != null && gossip.control() != null && gossip.control().lackedPeers()) {
+      return "A lost node delayed the gossip between machines until its loss was detected.";
+    }
     if (gossip != null && gossip.control() != null && gossip.control().leftStalenessToLink()) {
       return "The link between machines set the staleness; --max-staleness bounds it.";
     }

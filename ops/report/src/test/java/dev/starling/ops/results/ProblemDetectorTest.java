@@ -212,6 +212,9 @@ class ProblemDetectorTest {
     assertThat(onlyOf(judge(stale("cores"), PETS)).cause())
         .startsWith("busy cores")
         .doesNotContain("link");
+    assertThat(onlyOf(judge(stale("peers"), PETS)).cause())
+        .startsWith("the loss of a node")
+        .doesNotContain("link");
   }
 
   @Test

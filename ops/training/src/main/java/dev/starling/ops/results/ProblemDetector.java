@@ -303,6 +303,9 @@ public final class ProblemDetector {
     if (control != null && control.lackedCores()) {
       cause = "busy cores allowed " + cause;
       remedy = "fewer other processes or --lanes on the nodes' machines, or more --updates";
+    } else if (control != null && control.lackedPeers()) {
+      cause = "the loss of a node left " + cause;
+      remedy = "another run, or more --updates";
     } else if (control != null && control.leftStalenessToLink()) {
       cause = "the link between machines carried " + cause;
       remedy = "more --updates, or fresher models with --max-staleness";

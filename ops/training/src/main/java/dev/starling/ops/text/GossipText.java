@@ -110,8 +110,8 @@ final class GossipText {
     if (control.madeLearnersWait()) {
       lines.add(
           "",
-          "learners waited for %s in %s %% of their steps, for fresher models (--max-staleness %s)",
-          control.lackedCores() ? "other machines" : "the link",
+          "learners waited%s in %s %% of their steps, for fresher models (--max-staleness %s)",
+          control.wasLimitedByLink() ? " for the link" : "",
           NumberFormats.percent(control.slowedShare()),
           figure(control.maxStaleness()));
     } else if (control.leftStalenessToLink() && control.maxStaleness() == null) {
@@ -129,11 +129,13 @@ final class GossipText {
                   : " (" + figure(control.linkBudget() * MBIT_PER_BYTE) + " Mbit/s used)")
               + effect;
       case "cores" -> "busy cores delayed the exchange";
+      case "peers" -> "a lost node delayed the exchange until its loss was detected";
       case "latency" -> "the link's latency" + effect;
       case "cpu" ->
           NumberFormats.fixed(control.stepsPerUpdate(), 1)
               + " steps per update saved CPU time on gossip";
-      default -> control.madeLearnersWait() ? "the link" + effect : "the link kept up";
+      default ->
+          control.madeLearnersWait() ? "waiting held the staleness target" : "the link kept up";
     };
   }
 
@@ -154,6 +156,7 @@ final class GossipText {
                       + figure(control.linkBudget() * MBIT_PER_BYTE)
                       + " Mbit/s";
           case "cores" -> "; adapted to delays on busy cores";
+          case "peers" -> "; adapted to a lost node until its loss was detected";
           case "latency" -> "; adapted to the latency of pushes";
           case "cpu" -> "; adapted to save CPU time on gossip";
           default -> "; the network needed no adaptation";
