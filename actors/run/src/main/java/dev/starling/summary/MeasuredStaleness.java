@@ -11,8 +11,9 @@ import dev.starling.run.RunLaw;
  * @param se standard error of the mean, by batch means
  * @param worstHolder time average of the maximum over holders
  * @param law the analytical prediction for the achieved rates; null if it does not apply
- * @param lawIsBound whether the prediction is only an upper bound, because the learners' rates
- *     differ; null without a prediction
+ * @param lawIsBound whether the learners' rates differ, so that the prediction is approximate.
+ *     Despite the name it is no bound: that would need the lowest gossip rate instead of the mean,
+ *     and pushes without delay. Null without a prediction
  * @param target the configured target; null without one
  * @param coverage share of the pairs whose holder has ever heard of the origin, 0 to 1
  * @param windowSeconds length of the measurement
@@ -46,7 +47,7 @@ public record MeasuredStaleness(
   /** With fewer updates per learner in the window, staleness is flagged as {@code tooShort}. */
   private static final double ENOUGH_UPDATES = 500;
 
-  /** Above this ratio of the fastest to the slowest learner, the prediction is an upper bound. */
+  /** Above this ratio of the fastest to the slowest learner, the prediction is approximate. */
   private static final double EVEN_RATES = 1.05;
 
   private static final double NS_PER_SECOND = 1e9;

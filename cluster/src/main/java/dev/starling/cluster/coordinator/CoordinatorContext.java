@@ -6,6 +6,7 @@ import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.Timers;
+import dev.starling.summary.NumberFormats;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -33,10 +34,10 @@ record CoordinatorContext(
   void logDeparture(String runId, RunNode node, Membership.Absence absence, int learners) {
     log.atLevel(absence.cause().equals("lost") ? Level.WARN : Level.INFO)
         .log(
-            "run {}: node {} {}, {} learners affected",
+            "run {}: node {} {}{}",
             runId,
             whois(node),
             absence.cause(),
-            learners);
+            learners == 0 ? "" : ", " + NumberFormats.learners(learners) + " affected");
   }
 }

@@ -9,6 +9,7 @@ import dev.starling.summary.RunSummary;
 import dev.starling.summary.UnlistedEvents;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Formats a run's membership events: departures, arrivals, recoveries and outages. Stateless. */
 final class MembershipText {
@@ -32,6 +33,35 @@ final class MembershipText {
     }
   }
 
+  /**
+   * Returns the number of nodes that took part. A node that restarted under its name counts once.
+   */
+  static String nodes(RunSummary summary) {
+    List<NodeArrival> arrivals = summary.arrivals() == null ? List.of() : summary.arrivals();
+    int atEnd = summary.run().nodes();
+    long gone =
+        Stream.ofNullable(summary.departures())
+            .flatMap(List::stream)
+            .filter(departure -> arrivals.stream().noneMatch(come -> isReturn(come, departure)))
+            .map(NodeDeparture::node)
+            .distinct()
+            .count();
+    if (summary.unlisted() != null && summary.unlisted().departures() > 0) {
+      // The lists are incomplete, so the total is unknown.
+      return "changing nodes (" + atEnd + " at the end)";
+    }
+    if (gone == 0) {
+      return atEnd + (atEnd == 1 ? " node" : " nodes");
+    }
+    return (atEnd + gone) + " nodes (" + atEnd + " at the end)";
+  }
+
+  private static boolean isReturn(NodeArrival come, NodeDeparture gone) {
+    return come.node().equals(gone.node())
+        && (Double.isNaN(gone.atSeconds())
+            || come.atSeconds() + come.beginSeconds() >= gone.atSeconds());
+  }
+
   private static void departure(NodeDeparture gone, SummaryLines lines) {
     if (gone.cause().equals("failed")) {
       lines.add("departed", "node %s failed and left the run", gone.node());
@@ -43,29 +73,34 @@ final class MembershipText {
     }
     lines.add(
         "departed",
-        "node %s was lost: detected after %s s, removed after %s s more (at %s s), its %s %s",
+        "node %s was lost: detected after %s s, removed after %s s more (at %s s), %s",
         gone.node(),
         seconds(gone.detectionSeconds()),
         seconds(gone.decisionSeconds()),
         seconds(gone.atSeconds()),
-        NumberFormats.learners(gone.learners()),
-        recovery(gone.recoverySeconds()));
-    lines.add(
-        "",
-        "%s of them from a checkpoint, %s from pushes of peers",
-        NumberFormats.count(gone.fromCheckpoint()),
-        NumberFormats.count(gone.fromPush()));
+        recovery(gone));
+    if (gone.fromCheckpoint() + gone.fromPush() > 0) {
+      lines.add(
+          "",
+          "%s recovered from a checkpoint, %s from pushes of peers",
+          NumberFormats.count(gone.fromCheckpoint()),
+          NumberFormats.count(gone.fromPush()));
+    }
   }
 
   private static void arrival(NodeArrival come, SummaryLines lines) {
     lines.add(
         "joined",
-        "node %s at %s s, started training %s s later; %s moved there%s",
+        "node %s at %s s, started training %s s later%s",
         come.node(),
         seconds(come.atSeconds()),
         seconds(come.beginSeconds()),
-        NumberFormats.learners(come.learners()),
-        come.learners() == 0 ? "" : " within " + seconds(come.takeoverSeconds()) + " s");
+        // Moves after the next departure are not counted, so 0 does not mean that none came.
+        come.learners() == 0
+            ? ""
+            : "; %s moved there within %s s"
+                .formatted(
+                    NumberFormats.learners(come.learners()), seconds(come.takeoverSeconds())));
   }
 
   private static void outage(NodeOutages each, SummaryLines lines) {
@@ -86,10 +121,15 @@ final class MembershipText {
         NumberFormats.count(more.outages()));
   }
 
-  private static String recovery(double seconds) {
-    return Double.isNaN(seconds)
-        ? "have not all recovered"
-        : "recovered " + seconds(seconds) + " s later";
+  private static String recovery(NodeDeparture gone) {
+    if (gone.learners() == 0) {
+      return "it had no learners";
+    }
+    String learners = "its " + NumberFormats.learners(gone.learners());
+    if (Double.isNaN(gone.recoverySeconds())) {
+      return learners + (gone.learners() == 1 ? " did not recover" : " did not all recover");
+    }
+    return learners + " recovered " + seconds(gone.recoverySeconds()) + " s later";
   }
 
   private static void returns(ReturnsSummary returns, SummaryLines lines) {
@@ -110,13 +150,15 @@ final class MembershipText {
             ? ""
             : "; " + NumberFormats.count(returns.missing()) + " not recovered");
     if (returns.worstAccuracyChange() != null) {
-      double points = 100 * returns.worstAccuracyChange();
-      lines.add(
-          "",
-          "accuracy on return was %s the last value before",
-          points < 0
-              ? "at worst " + NumberFormats.fixed(-points, 1) + " points below"
-              : "at least " + NumberFormats.fixed(points, 1) + " points above");
+      long lostTenths = Math.round(-1000 * returns.worstAccuracyChange());
+      if (lostTenths > 0) {
+        lines.add(
+            "",
+            "a learner returned with up to %s points less accuracy than at its previous evaluation",
+            NumberFormats.fixed(lostTenths / 10.0, 1));
+      } else {
+        lines.add("", "no learner returned with less accuracy than at its previous evaluation");
+      }
     }
   }
 

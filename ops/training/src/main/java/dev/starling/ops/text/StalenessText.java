@@ -109,12 +109,11 @@ final class StalenessText {
     String law =
         staleness.law() == null
             ? ""
-            : "%s %s"
-                .formatted(
-                    Boolean.TRUE.equals(staleness.lawIsBound())
-                        ? "predicted upper bound"
-                        : "predicted",
-                    NumberFormats.fixed(staleness.law(), 3));
+            : "predicted "
+                + NumberFormats.fixed(staleness.law(), 3)
+                + (Boolean.TRUE.equals(staleness.lawIsBound())
+                    ? " for equal speeds and no delay"
+                    : "");
     String target =
         staleness.target() == null ? "" : "target " + NumberFormats.compact(staleness.target());
     String both = law.isEmpty() || target.isEmpty() ? law + target : law + ", " + target;

@@ -99,7 +99,7 @@ public final class SummaryText {
   /** Returns the run statistics other than {@link #staleness} and {@link #membershipEvents}. */
   public static List<Line> lifecycle(RunSummary summary) {
     SummaryText table = new SummaryText();
-    table.run(summary.run());
+    table.run(summary);
     if (summary.consensus() != null) {
       table.consensus(summary.consensus());
     }
@@ -136,7 +136,8 @@ public final class SummaryText {
     return table.lines.all();
   }
 
-  private void run(RunIdentity run) {
+  private void run(RunSummary summary) {
+    RunIdentity run = summary.run();
     add(
         "run",
         "%s: %s%s",
@@ -147,10 +148,9 @@ public final class SummaryText {
         algorithm(run));
     add(
         "",
-        "trained for %s s on %d %s, stop reason: %s",
+        "trained for %s s on %s, stop reason: %s",
         NumberFormats.fixed(run.seconds(), 1),
-        run.nodes(),
-        run.nodes() == 1 ? "node" : "nodes",
+        MembershipText.nodes(summary),
         run.exit());
   }
 

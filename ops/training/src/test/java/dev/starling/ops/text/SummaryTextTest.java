@@ -14,6 +14,7 @@ import dev.starling.summary.GossipSummary;
 import dev.starling.summary.LaneShares;
 import dev.starling.summary.MeasuredStaleness;
 import dev.starling.summary.NodeArrival;
+import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import dev.starling.summary.ReturnedLearner;
@@ -157,7 +158,7 @@ class SummaryTextTest {
             """
             joined      node d at 20.0 s, started training 1.5 s later; 2 learners moved there within 14.5 s
             returned    2 returns of lost or migrated learners, within 1.3 s each (2 from a peer's push); 1 not recovered
-                        accuracy on return was at worst 1.5 points below the last value before
+                        a learner returned with up to 1.5 points less accuracy than at its previous evaluation
             outages     node c: 1 of its media driver, 1.2 s in all
             not listed  2 departures, 1 arrivals, outages of 0 nodes
             """);
@@ -165,7 +166,7 @@ class SummaryTextTest {
         .endsWith(
             """
             returned    1 return of lost or migrated learners, within 1.3 s each (1 from a peer's push)
-                        accuracy on return was at least 1.0 points above the last value before
+                        no learner returned with less accuracy than at its previous evaluation
             """);
   }
 
@@ -174,6 +175,58 @@ class SummaryTextTest {
     RunSummary run =
         summary(false).toBuilder().returns(ReturnsSummary.of(List.of(), 0, 12)).build();
     assertThat(text(run)).endsWith("returned    none of 12 learners that were lost or migrated\n");
+  }
+
+  @Test
+  void shouldNotReportAChangeOfAccuracyThatRoundsToZero() {
+    for (double after : new double[] {0.82, 0.8199}) {
+      ReturnsSummary returns = ReturnsSummary.of(List.of(returned(3, after)), 0, 0);
+
+      assertThat(text(summary(false).toBuilder().returns(returns).build()))
+          .contains("no learner returned with less accuracy")
+          .doesNotContain("points");
+    }
+  }
+
+  @Test
+  void shouldCountEveryNodeThatTookPartOnce() {
+    NodeArrival back = new NodeArrival("a", 8, 1, 0, Double.NaN);
+
+    assertThat(text(List.of(left("a", 5), left("b", 6)), null))
+        .contains("on 3 nodes (1 at the end),");
+    assertThat(text(List.of(left("a", 5)), List.of(back))).contains("on 1 node,");
+    assertThat(text(List.of(left("a", 5), left("a", 12)), List.of(back)))
+        .contains("on 2 nodes (1 at the end),");
+  }
+
+  @Test
+  void shouldNotCountLearnersWhereNoneWereInvolved() {
+    NodeDeparture idle = new NodeDeparture("b", "lost", 6, 2, 1, Double.NaN, 0, 0, 0, 0);
+
+    assertThat(
+            text(List.of(left("a", 5), idle), List.of(new NodeArrival("a", 8, 1, 0, Double.NaN))))
+        .endsWith(
+            """
+            departed    node a left gracefully
+            departed    node b was lost: detected after 2.0 s, removed after 1.0 s more (at 6.0 s), it had no learners
+            joined      node a at 8.0 s, started training 1.0 s later
+            """);
+  }
+
+  @Test
+  void shouldNameTheAssumptionOfAPredictionForUnequalLearners() {
+    MeasuredStaleness unequal =
+        new MeasuredStaleness(
+            1.4, null, 1.0, 5.0, 14.0, 3.3, 1.0, true, 1.0, 1.0, 23.2, 1.0, null, null, null, null,
+            null);
+
+    assertThat(text(summary(true).toBuilder().staleness(unequal).build()))
+        .contains("1.400 updates (predicted 1.000 for equal speeds and no delay, target 1.00)");
+  }
+
+  private static NodeDeparture left(String node, double atSeconds) {
+    return new NodeDeparture(
+        node, "left", atSeconds, Double.NaN, Double.NaN, Double.NaN, 0, 0, 0, 0);
   }
 
   private static ReturnedLearner returned(int learner, double accuracyAfter) {
@@ -229,6 +282,10 @@ class SummaryTextTest {
         .contains(
             "lanes       2: steps 40.0 %, receiving 25.0 %, sending 20.0 %, evaluation 5.0 %,"
                 + " idle 10.0 %");
+  }
+
+  private static String text(List<NodeDeparture> departures, List<NodeArrival> arrivals) {
+    return text(summary(false).toBuilder().departures(departures).arrivals(arrivals).build());
   }
 
   private static String text(RunSummary summary) {
