@@ -7,6 +7,7 @@ import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.DnsCache;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.process.StandardOutput;
 import dev.starling.ops.terminal.Console;
 import dev.starling.platform.Platform;
 import dev.starling.platform.UnsupportedPlatformException;
@@ -77,7 +78,12 @@ public final class Starling implements Runnable {
     FullHeap heap = FullHeap.watched();
     try {
       Signals.bringTo(interruption);
-      code = run(args, Console.of(out, err, CommandLine.Help.Ansi.AUTO::enabled), interruption);
+      code =
+          run(
+              args,
+              Console.of(
+                  out, err, CommandLine.Help.Ansi.AUTO::enabled, StandardOutput.takesErrors()),
+              interruption);
     } catch (Throwable fault) {
       code = OneLineErrors.report(fault, new PrintWriter(err, true, StandardCharsets.UTF_8), false);
     } finally {

@@ -94,7 +94,7 @@ public final class ResultFiles {
       text.print(SummaryText.of(summary, evaluator.model(), request.verbose()));
     }
     outcome.hashes().ifPresent(hashes -> text.println("hashes      " + hashes.text()));
-    if (request.json() || !console.hasColours()) {
+    if (request.json() || console.needsCopyOfWarnings()) {
       ProblemText.lines(summary).forEach(line -> console.people().println("starling: " + line));
     }
   }

@@ -156,7 +156,11 @@ public final class RunEvaluator {
     }
     RunSummary summary = builder.build();
     Optional<Problem> absence =
-        AbsenceDiagnosis.of(run, outcome.measured().test(), outcome.measured().host());
+        AbsenceDiagnosis.of(
+            run,
+            outcome.measured().test(),
+            outcome.measured().host(),
+            outcome.measured().seconds());
     return summary.toBuilder()
         .problems(
             ProblemDetector.detect(

@@ -11,15 +11,17 @@ import java.util.function.BooleanSupplier;
  * @param people the stream for progress and diagnostics
  * @param width the terminal width of {@code people} in columns; 0 if it is not a terminal
  * @param hasColours whether {@code result} supports ANSI colours
+ * @param isOneFile whether both streams go to the same terminal, file or pipe
  */
-public record Console(PrintStream result, PrintStream people, int width, boolean hasColours) {
+public record Console(
+    PrintStream result, PrintStream people, int width, boolean hasColours, boolean isOneFile) {
   private static final String WIDTH_PROPERTY = "starling.terminal.width";
   private static final String RED = "\u001b[31m";
   private static final String DEFAULT_COLOUR = "\u001b[39m";
 
   /** Creates a console without colours. */
   public Console(PrintStream result, PrintStream people, int width) {
-    this(result, people, width, false);
+    this(result, people, width, false, false);
   }
 
   /**
@@ -27,13 +29,19 @@ public record Console(PrintStream result, PrintStream people, int width, boolean
    *
    * @param allowsColours false for a file, a pipe, or a user who turned colours off
    */
-  public static Console of(PrintStream out, PrintStream err, BooleanSupplier allowsColours) {
+  public static Console of(
+      PrintStream out, PrintStream err, BooleanSupplier allowsColours, boolean isOneFile) {
     int width = Math.max(0, Integer.getInteger(WIDTH_PROPERTY, 0));
-    return new Console(out, err, width, width > 0 && allowsColours.getAsBoolean());
+    return new Console(out, err, width, width > 0 && allowsColours.getAsBoolean(), isOneFile);
   }
 
   public boolean isTerminal() {
     return width > 0;
+  }
+
+  /** Returns whether a warning in {@code result} needs a copy in {@code people} to be seen. */
+  public boolean needsCopyOfWarnings() {
+    return !hasColours && !isOneFile;
   }
 
   /** Returns problem messages in red, if colours are enabled. */

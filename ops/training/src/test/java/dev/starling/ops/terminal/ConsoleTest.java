@@ -13,6 +13,14 @@ class ConsoleTest {
   }
 
   @Test
+  void shouldCopyWarningsOnlyIfTheStreamsGoToDifferentFiles() {
+    assertThat(Console.of(System.out, System.err, () -> false, true).needsCopyOfWarnings())
+        .isFalse();
+    assertThat(Console.of(System.out, System.err, () -> false, false).needsCopyOfWarnings())
+        .isTrue();
+  }
+
+  @Test
   void shouldWriteNoColoursWhereThereIsNoTerminal() {
     assertThat(new Console(System.out, System.err, 0).alarming("problem  x\n"))
         .isEqualTo("problem  x\n");
