@@ -46,6 +46,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.ILoggerFactory;
@@ -318,6 +319,7 @@ public final class ClusterClient implements AutoCloseable {
       try {
         theta = readModel(result.runId(), learner, result.nodes().get(home));
       } catch (NodeException gone) {
+        rethrowIfInterrupted(gone);
         silent.put(home, gone);
       }
       if (theta.length > 0) {
@@ -340,6 +342,7 @@ public final class ClusterClient implements AutoCloseable {
         try {
           parts.add(readLinks(run.id(), gathering.next(), node));
         } catch (NodeException gone) {
+          rethrowIfInterrupted(gone);
           responding.remove(node);
         }
       }
@@ -354,17 +357,38 @@ public final class ClusterClient implements AutoCloseable {
     return gathering.table();
   }
 
+  /** An interrupted wait says nothing about the node. */
+  private static void rethrowIfInterrupted(NodeException fault) {
+    if (fault.getCause() instanceof InterruptedException) {
+      throw fault;
+    }
+  }
+
   private LinkPart readLinks(String runId, long from, ActorRef<ReporterMessage> node) {
     LinksRead read = ask(node, replyTo -> new ReporterMessage.ReadLinks(runId, from, replyTo));
     return read.part();
   }
 
   private float[] readModel(String runId, int learner, ActorRef<ReporterMessage> node) {
+    return joinParts(
+        from -> ask(node, replyTo -> new ReporterMessage.ReadModel(runId, learner, from, replyTo)));
+  }
+
+  /**
+   * Returns a whole model, or an empty one if the node does not have it up to the last part.
+   *
+   * @param parts fetches the part that starts at an index
+   */
+  static float[] joinParts(IntFunction<ModelPart> parts) {
     float[] theta = {};
     ModelPart part;
     do {
       int from = theta.length;
-      part = ask(node, replyTo -> new ReporterMessage.ReadModel(runId, learner, from, replyTo));
+      part = parts.apply(from);
+      if (part.from() != from) {
+        // The node has restarted or begun another run, and answers that the learner is absent.
+        return new float[0];
+      }
       theta = Arrays.copyOf(theta, from + part.values().length);
       System.arraycopy(part.values(), 0, theta, from, part.values().length);
     } while (!part.isLast());

@@ -1,6 +1,7 @@
 package dev.starling.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.client.ClusterClient;
@@ -146,6 +147,14 @@ class RunOverNodesTest {
 
       assertThat(models).hasSizeBetween(1, LEARNERS - 1);
       assertThat(client.readLinks(description, result).links()).isPositive();
+
+      Thread.currentThread().interrupt();
+      try {
+        assertThatThrownBy(() -> client.readLinks(description, result))
+            .hasCauseInstanceOf(InterruptedException.class);
+      } finally {
+        assertThat(Thread.interrupted()).isTrue();
+      }
     }
   }
 

@@ -9,6 +9,7 @@ import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.ProcessMemory;
 import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.results.AbsenceDiagnosis;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
@@ -117,6 +118,7 @@ final class FollowedRun implements AutoCloseable {
     RunResult scored = result;
     if (run.isStaged()) {
       place.readModels(result, models);
+      models.requireWholeReplica(uncollected(models, result));
       scored = new StagedScores(assembly, directory).in(result);
     }
     rows.accept(lastRow(scored));
@@ -134,15 +136,22 @@ final class FollowedRun implements AutoCloseable {
               all ->
                   finished.accept(Outcome.of(run, all.in(result), links).with(all.predictions())));
     }
-    BitSet missing = models.missing(run.learners());
+    BitSet missing = uncollected(models, result);
     if (!missing.isEmpty()) {
       console
           .people()
           .println(
               "starling: no model was collected from learners "
                   + missing
-                  + ": they were offline when training stopped, or have left their nodes since");
+                  + ": their nodes have stopped or begun another run since training ended");
     }
+  }
+
+  /** Leaves out the learners that were absent at the end, which the summary reports. */
+  private BitSet uncollected(LearnerModels models, RunResult result) {
+    BitSet missing = models.missing(run.learners());
+    missing.andNot(AbsenceDiagnosis.absent(run.learners(), run.stages(), result.test()));
+    return missing;
   }
 
   /** Returns empty after a failure, which must not cost the run its other results. */

@@ -1,5 +1,6 @@
 package dev.starling.ops.training;
 
+import dev.starling.cluster.NodeException;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LearnerScore;
 import dev.starling.rundir.RunDirectory;
@@ -50,12 +51,33 @@ final class LearnerModels {
     kept.set(learner);
   }
 
-  /** Returns the learners without a saved model, which held none when training stopped. */
+  /** Returns the learners without a saved model. */
   BitSet missing(int learners) {
     BitSet missing = new BitSet();
     missing.set(0, learners);
     missing.andNot(kept);
     return missing;
+  }
+
+  /**
+   * Fails if the saved stages make up no model, because other stages could not be collected.
+   *
+   * @param uncollected the learners that had a model when training stopped, but did not deliver it
+   */
+  void requireWholeReplica(BitSet uncollected) {
+    boolean hasReplica =
+        kept.stream().anyMatch(learner -> learner % stages == 0 && isWhole(learner));
+    if (!hasReplica && !kept.isEmpty() && !uncollected.isEmpty()) {
+      throw new NodeException(
+          "no replica of the model is complete: the nodes of learners "
+              + uncollected
+              + " did not deliver their stages after training had ended",
+          null);
+    }
+  }
+
+  private boolean isWhole(int firstStage) {
+    return kept.nextClearBit(firstStage) >= firstStage + stages;
   }
 
   /**
@@ -91,7 +113,7 @@ final class LearnerModels {
   private BitSet joined() {
     BitSet whole = new BitSet();
     for (int first = 0; first < kept.length(); first += stages) {
-      if (kept.nextClearBit(first) >= first + stages) {
+      if (isWhole(first)) {
         directory.joinStages(first, stages);
         whole.set(first);
       }

@@ -1,6 +1,8 @@
 package dev.starling.ops.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.measure.LearnerScore;
 import dev.starling.rundir.RunDirectory;
@@ -49,6 +51,19 @@ class LearnerModelsTest {
     models.finish(List.of(score(0, 0.9), score(1, 0.5), score(2, 0.1)), true);
     assertThat(NpyFile.read(directory.model())).containsExactly(3);
     assertThat(models.missing(3)).hasToString("{1}");
+  }
+
+  @Test
+  void shouldFailIfUncollectedStagesLeaveNoWholeReplica(@TempDir Path runs) {
+    LearnerModels models = new LearnerModels(RunDirectory.create(runs.resolve("run")), 2);
+    models.keep(1, new float[] {1});
+    models.keep(2, new float[] {2});
+
+    assertThatThrownBy(() -> models.requireWholeReplica(models.missing(4)))
+        .hasMessageContainingAll("no replica", "{0, 3}");
+
+    models.keep(3, new float[] {3});
+    assertThatNoException().isThrownBy(() -> models.requireWholeReplica(models.missing(4)));
   }
 
   private static LearnerScore score(int learner, double accuracy) {
