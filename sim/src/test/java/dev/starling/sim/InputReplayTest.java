@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.config.RunConfig;
 import dev.starling.gossiprate.ControlSettings;
+import dev.starling.learning.Learner;
 import dev.starling.recording.InputRecorder;
 import dev.starling.recording.InputReplay;
 import dev.starling.run.Latency;
@@ -17,6 +18,7 @@ import java.nio.channels.Channels;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +91,24 @@ class InputReplayTest {
   }
 
   @Test
+  void shouldRepeatAStallThatAdvancedTheSchedule() {
+    RunDescription timed =
+        RunConfig.load(
+                Optional.empty(),
+                List.of(
+                    "run.seed=1",
+                    "data.source=digits",
+                    "run.model=softmax",
+                    "run.learners=5",
+                    "run.updates=0",
+                    "run.seconds=1"))
+            .describe("test");
+
+    assertThat(replay(timed, recordAfterAStall(timed, true)).isEqual()).isTrue();
+    assertThat(replay(timed, recordAfterAStall(timed, false)).isEqual()).isFalse();
+  }
+
+  @Test
   void shouldFindTheFirstEffectThatDiffers() {
     byte[] recording = record(RUN, NETWORK, 5);
     InputReplay.Result result = replay(SmallRuns.paced(12, 5, 0x7FFF), recording);
@@ -138,7 +158,29 @@ class InputReplayTest {
     return record(run, VirtualOptions.DEFAULT.withNetwork(network), seconds);
   }
 
+  private static byte[] recordAfterAStall(RunDescription run, boolean isRecorded) {
+    long stalledNs = BowlCluster.SECOND / 2;
+    return record(
+        run,
+        VirtualOptions.DEFAULT,
+        1,
+        (learner, recorder) -> {
+          if (isRecorded) {
+            recorder.onStall(stalledNs, 0);
+          }
+          learner.onStall(stalledNs);
+        });
+  }
+
   private static byte[] record(RunDescription run, VirtualOptions options, int seconds) {
+    return record(run, options, seconds, (learner, recorder) -> {});
+  }
+
+  private static byte[] record(
+      RunDescription run,
+      VirtualOptions options,
+      int seconds,
+      BiConsumer<Learner, InputRecorder> afterStart) {
     RunAssembly assembly = RunAssembly.open(run);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (Workspace workspace = assembly.newWorkspace();
@@ -154,6 +196,7 @@ class InputReplayTest {
           new InputRecorder(Channels.newChannel(bytes), cluster.learner(RECORDED), 0);
       cluster.record(RECORDED, recorder);
       cluster.start();
+      afterStart.accept(cluster.learner(RECORDED), recorder);
       cluster.runUntil(seconds * BowlCluster.SECOND);
       cluster.stop();
       recorder.onEnd(cluster.learner(RECORDED));
