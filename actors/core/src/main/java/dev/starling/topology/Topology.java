@@ -40,8 +40,8 @@ public interface Topology {
   }
 
   /**
-   * Returns whether the graph is complete and unweighted. The exact analytical prediction of
-   * staleness holds only on such a graph.
+   * Returns whether the graph is complete and unweighted. The log n law of staleness holds only on
+   * such a graph.
    */
   boolean isComplete();
 

@@ -15,7 +15,8 @@
  *
  * <p>On a directed graph, i may push to j if and only if j reads i. {@link
  * dev.starling.topology.SpectralGap} computes how fast repeated averaging reaches consensus, and
- * {@link dev.starling.topology.CecaRound} computes the exact average using a second vector. The
- * package is pure and seeded, and depends on nothing in Starling but its random streams.
+ * {@link dev.starling.topology.CecaRound} computes the exact average using a second vector. {@link
+ * dev.starling.topology.GraphStaleness} predicts the staleness of asynchronous gossip. The package
+ * is pure and seeded, and depends on nothing in Starling but its random streams.
  */
 package dev.starling.topology;

@@ -85,6 +85,13 @@ public final class Origins {
     return isComplete() ? Objects.checkIndex(column, count) : sample[column];
   }
 
+  /** Returns the tracked learners, by column. */
+  public int[] toArray() {
+    int[] tracked = new int[count];
+    Arrays.setAll(tracked, this::learnerAt);
+    return tracked;
+  }
+
   /** Returns the column of {@code learner}, or −1 if it is not tracked. */
   public int columnOf(int learner) {
     if (isComplete()) {
