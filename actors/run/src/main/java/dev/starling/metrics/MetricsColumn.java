@@ -127,7 +127,7 @@ public enum MetricsColumn {
   STALENESS_LAW(
       "stalenessLaw",
       "updates",
-      "analytical prediction r H(n-1) / lambda for the achieved rates",
+      "prediction for the achieved rates; r H(n-1) / lambda on the complete graph",
       Kind.INTERVAL,
       staleness(RunProgress::stalenessLaw)),
   STALENESS_RECENT(

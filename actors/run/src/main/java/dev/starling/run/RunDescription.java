@@ -130,6 +130,11 @@ public record RunDescription(
     return stages > 1;
   }
 
+  /** Returns whether the run keeps the rules of behaviour version 5, as a stored run does. */
+  boolean hasFormerBehaviour() {
+    return steps.updates().hasFormerMoves();
+  }
+
   /** Returns the mini-batches that each learner trains on; 0 if the updates have no limit. */
   public long stepsPerLearner() {
     return Math.multiplyExact(limits.updates(), steps.perUpdate());

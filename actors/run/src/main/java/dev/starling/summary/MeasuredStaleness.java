@@ -92,7 +92,7 @@ public record MeasuredStaleness(
             ? controlled
             : law.staleness(
                 measured.updateRate() / measured.totals().updateLength(), measured.gossipRate()),
-        ratesDiffer && !isControlled,
+        ratesDiffer && !isControlled && law.isComplete(),
         run.gossip().hasTarget() ? run.gossip().stalenessTarget() : null,
         exact.coverage(),
         exact.windowNs() / NS_PER_SECOND,
@@ -101,7 +101,7 @@ public record MeasuredStaleness(
         exact.neverHeard(),
         InformationAge.of(
             exact.age(),
-            isControlled ? Double.NaN : law.staleness(1, measured.gossipRate()),
+            isControlled ? Double.NaN : law.ageSeconds(measured.gossipRate()),
             run.measuring().gridSeconds()),
         LaggingLearner.of(measured.last().stalest()),
         exact.meanVersions() * run.steps().perUpdate());

@@ -28,6 +28,7 @@ final class NodeAccumulator {
   private final String node;
   private final PreparedRun run;
   private final MeasuringStart<?> start;
+  private final RunLaw law;
   private long startNs;
   private RunOutages outages;
   private SilentLinkDetector links;
@@ -39,6 +40,7 @@ final class NodeAccumulator {
     this.node = node;
     this.run = run;
     this.start = start;
+    law = RunLaw.of(run.description());
   }
 
   /**
@@ -123,7 +125,7 @@ final class NodeAccumulator {
     }
     double gossipRate = mixed / (elapsedSeconds * learners);
     long measuredNs = atNs - run.grid().timeNs(0);
-    if (measuredNs / NANOS > RunLaw.of(run.description()).burnInSeconds(gossipRate)) {
+    if (measuredNs / NANOS > law.burnInSeconds(gossipRate)) {
       double intervalNs = run.description().measuring().gridSeconds() * NANOS;
       start.propose((long) (measuredNs / intervalNs) + 1);
     }

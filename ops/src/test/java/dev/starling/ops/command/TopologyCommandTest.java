@@ -29,7 +29,7 @@ class TopologyCommandTest {
   @Test
   void shouldTellHowAGraphMixes() {
     assertThat(Capture.of("topology", "torus").out())
-        .isEqualTo(
+        .startsWith(
             """
             graph       torus, 16 learners
             neighbours  4 each
@@ -43,6 +43,22 @@ class TopologyCommandTest {
             "0 to 1 each per synchronous round, 2 to 3 when asynchronous", "after 5 rounds\n");
     assertThat(Capture.of("topology", "ceca", "--learners", "7").out())
         .contains("edges       directed;", "after 3 rounds, with two vectors per learner");
+  }
+
+  /** A ring has the staleness r·n/(2λ). */
+  @Test
+  void shouldGiveTheGossipRateThatATargetNeeds() throws IOException {
+    String line = "topology ring --learners 12 --staleness-target 2 --update-rate 20";
+
+    assertThat(Capture.of(line.split(" ")).out())
+        .endsWith(
+            """
+            staleness   6.00·r/λ updates at update rate r and gossip rate λ (exact)
+            gossip rate λ = 60.0 per second for a mean staleness of 2.00 at r = 20.0 per second
+            """);
+    JsonNode root =
+        new ObjectMapper().readTree(Capture.of((line + " --format json").split(" ")).out());
+    assertThat(root.at("/staleness/requiredGossipRate").asDouble()).isCloseTo(60, within(1e-9));
   }
 
   @Test
@@ -72,6 +88,7 @@ class TopologyCommandTest {
         "grid:3 --learners 16 | n must be a multiple of 3 rows, not 16; nearest are 15 and 18",
         "torsu | there is no topology 'torsu' (did you mean torus?); choose complete",
         "ring --learners 0 | a topology needs at least 1 learner, was 0",
+        "ring --staleness-target 0 | --staleness-target must be a finite number above 0, was 0.0",
         "ring --out ring.gif | --out must end in .svg or .png, was ring.gif",
         "ring --learners 300 --out ring.svg | a plot shows at most 256 learners, not 300"
       })

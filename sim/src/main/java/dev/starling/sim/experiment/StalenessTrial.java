@@ -35,9 +35,15 @@ record StalenessTrial(StalenessExperiment experiment) implements Trial {
 
   @Override
   public TrialResult theory(long seed) {
+    // Only on the complete graph does one origin stand for all.
+    int origins = experiment.isComplete() ? 1 : experiment.trackedOrigins();
     StalenessOutcome outcome =
         StalenessEngine.run(
-            experiment.withSeed(seed).withTrackedOrigins(1).withAges(false).withWindow(INSTANT));
+            experiment
+                .withSeed(seed)
+                .withTrackedOrigins(origins)
+                .withAges(false)
+                .withWindow(INSTANT));
     List<Double> theory = figures(outcome.theory());
     return new TrialResult(
         outcome.theoryKind(), List.of(), theory.stream().map(each -> Double.NaN).toList(), theory);
@@ -52,7 +58,8 @@ record StalenessTrial(StalenessExperiment experiment) implements Trial {
     int n = experiment.learners();
     double rate = experiment.gossip().rate().second();
     double frequency = rate / (1 + rate * experiment.gossip().shift());
-    MeasuringWindow window = experiment.resolvedWindow();
+    // The times of another graph would take too long to derive for an estimate.
+    MeasuringWindow window = experiment.withTopology("complete").resolvedWindow();
     double pushes = n * frequency * (window.burnIn() + window.duration());
     // A larger matrix causes more cache misses per push; a measurement costs one push per row.
     double looks = n * window.duration() / window.interval();

@@ -39,6 +39,10 @@ public record MeasuringWindow(double burnIn, double duration, double interval) {
     return new MeasuringWindow(DERIVED, duration, DERIVED);
   }
 
+  boolean hasDerivedTimes() {
+    return Double.isNaN(burnIn) || Double.isNaN(interval);
+  }
+
   /** Returns a copy with the derived times computed from the mean age, in time units. */
   MeasuringWindow resolved(double meanAge) {
     return new MeasuringWindow(

@@ -40,10 +40,9 @@ public final class StalenessEngine {
   public StalenessEngine(StalenessExperiment experiment) {
     this.experiment = experiment;
     window = experiment.resolvedWindow();
-    int learners = experiment.learners();
     long seed = experiment.seed();
-    double[] updateRates = experiment.updates().rate().draw(learners, seed, "update-rates");
-    double[] gossipRates = experiment.gossip().rate().draw(learners, seed, "gossip-rates");
+    double[] updateRates = experiment.updateRates();
+    double[] gossipRates = experiment.gossipRates();
     Origins origins = experiment.origins();
     theory = StalenessTheory.of(experiment, origins, updateRates, gossipRates);
     versions = new VersionMatrix(origins, experiment.ages());

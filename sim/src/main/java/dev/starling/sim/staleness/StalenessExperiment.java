@@ -1,6 +1,7 @@
 package dev.starling.sim.staleness;
 
 import dev.starling.run.NamedTopology;
+import dev.starling.topology.EdgeRates;
 import dev.starling.topology.Topology;
 import dev.starling.version.Origins;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -74,14 +75,34 @@ public record StalenessExperiment(
 
   /** Returns the window with its derived times computed. */
   public MeasuringWindow resolvedWindow() {
-    return window.resolved(StalenessTheory.ageScale(this));
+    if (!window.hasDerivedTimes()) {
+      return window;
+    }
+    double age = StalenessTheory.ageScale(this);
+    if (Double.isNaN(age)) {
+      throw new IllegalArgumentException(
+          "topology %s has more than %d edges, so burn-in and interval cannot be derived; set both"
+              .formatted(topology, EdgeRates.MAX_EDGES));
+    }
+    return window.resolved(age);
+  }
+
+  /** Returns μ by learner. */
+  double[] updateRates() {
+    return updates.rate().draw(learners, seed, "update-rates");
+  }
+
+  /** Returns λ by learner. */
+  double[] gossipRates() {
+    return gossip.rate().draw(learners, seed, "gossip-rates");
   }
 
   Topology graph() {
     return NamedTopology.open(topology, learners, seed);
   }
 
-  boolean isComplete() {
+  /** Returns whether the topology is the one named {@code complete}. */
+  public boolean isComplete() {
     return topology.equals(COMPLETE);
   }
 
@@ -103,9 +124,12 @@ public record StalenessExperiment(
           "scheme own-model only reaches direct neighbours, so it needs the complete graph, not "
               + topology);
     }
-    if (Double.isNaN(window.burnIn()) || Double.isNaN(window.interval())) {
+    if (window.hasDerivedTimes() && !StalenessTheory.hasGraphTheory(scheme, gossip, hopDelay)) {
       throw new IllegalArgumentException(
-          "on topology " + topology + " burn-in and interval cannot be derived; set both");
+          "on topology "
+              + topology
+              + " burn-in and interval are derived only for push, pull and exchange at Poisson"
+              + " times and without delay; set both");
     }
   }
 

@@ -1,10 +1,13 @@
 package dev.starling.sim.staleness;
 
 import dev.starling.gossiprate.StalenessLaw;
+import dev.starling.topology.EdgeRates;
+import dev.starling.topology.GraphStaleness;
 import dev.starling.version.Origins;
+import java.util.function.IntToDoubleFunction;
 
 /**
- * The closed-form predictions that apply to an experiment. An origin's staleness is proportional to
+ * The predictions that apply to an experiment. An origin's staleness is proportional to
  * its update rate, so with unequal rates the means use the rates of the tracked origins.
  *
  * @param kind whether the predictions are exact, estimates or bounds
@@ -33,7 +36,7 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
       return new StalenessTheory(Kind.EXACT, StalenessFigures.ALONE);
     }
     if (!experiment.isComplete()) {
-      return none();
+      return onGraph(experiment, origins, updateRates, gossipRates);
     }
     double updateRate = 0;
     double ownModelMean = 0;
@@ -54,12 +57,18 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
 
   /**
    * Returns the predicted mean age, or an upper estimate, from which the burn-in and the sampling
-   * interval are derived.
+   * interval are derived. NaN for a graph without a prediction.
    */
   static double ageScale(StalenessExperiment experiment) {
     int learners = experiment.learners();
     if (learners == 1) {
       return 1;
+    }
+    if (!experiment.isComplete()) {
+      return onGraph(
+              experiment, experiment.origins(), experiment.updateRates(), experiment.gossipRates())
+          .figures()
+          .ageMean();
     }
     double rate = leastGossipRate(experiment);
     if (experiment.scheme().movesOneOrigin()) {
@@ -69,6 +78,31 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
     return experiment.hopDelay() == 0
         ? age
         : Math.max(age, HopDelayLaw.ageEstimate(learners, rate, experiment.hopDelay()));
+  }
+
+  private static StalenessTheory onGraph(
+      StalenessExperiment experiment, Origins origins, double[] updateRates, double[] gossipRates) {
+    if (!hasGraphTheory(experiment.scheme(), experiment.gossip(), experiment.hopDelay())) {
+      return none();
+    }
+    EdgeRates.Direction direction =
+        switch (experiment.scheme()) {
+          case PULL -> EdgeRates.Direction.PULL;
+          case EXCHANGE -> EdgeRates.Direction.EXCHANGE;
+          default -> EdgeRates.Direction.PUSH;
+        };
+    IntToDoubleFunction updateRate = id -> experiment.updates().frequency(updateRates[id]);
+    return EdgeRates.of(experiment.graph(), direction, id -> gossipRates[id])
+        .map(rates -> GraphStaleness.of(rates, origins.toArray(), updateRate, experiment.seed()))
+        .map(graph -> means(graph.mean(), Double.NaN, Double.NaN, graph.age(), Double.NaN))
+        .map(figures -> new StalenessTheory(Kind.EXACT, figures))
+        .orElseGet(StalenessTheory::none);
+  }
+
+  /** Returns whether the assumptions of {@link GraphStaleness} hold. */
+  static boolean hasGraphTheory(Scheme scheme, RenewalLaw gossip, double hopDelay) {
+    boolean relaysAll = !scheme.isOpportunistic() && !scheme.movesOneOrigin();
+    return relaysAll && gossip.isPoisson() && hopDelay == 0;
   }
 
   private static StalenessTheory uniform(StalenessExperiment experiment, double updateRate) {

@@ -21,8 +21,8 @@ import java.util.Arrays;
  *   κ = λ·(2w·n/(n−1) − 2w²)    push with weight w, no updates; λ·n/(n−1) for exchange
  * </pre>
  *
- * and the moments of {@link QuadraticTheory}. A prediction is NaN unless its assumptions hold.
- * Immutable.
+ * and the moments of {@link QuadraticTheory}. On other graphs only the staleness is predicted. A
+ * prediction is NaN unless its assumptions hold. Immutable.
  */
 final class TrialTheory {
   private final RunDescription run;
@@ -45,6 +45,10 @@ final class TrialTheory {
     double[] figures = new double[LearnerFigure.values().length];
     Arrays.fill(figures, Double.NaN);
     if (!hasTheory()) {
+      return figures;
+    }
+    if (!run.topology().equals("complete")) {
+      set(figures, LearnerFigure.STALENESS, stalenessOnGraph());
       return figures;
     }
     boolean push = run.gossip().protocol().equals("push");
@@ -78,6 +82,15 @@ final class TrialTheory {
       quadratic(figures, lambda);
     }
     return figures;
+  }
+
+  /** Returns NaN under a staleness target, where feedback between neighbours sets the rate. */
+  private double stalenessOnGraph() {
+    if (!run.gossip().isFixedRate() || options.machines().count() > 0) {
+      return Double.NaN;
+    }
+    double mixRate = run.gossip().rate() * arriving * (run.gossip().isExchange() ? 2 : 1);
+    return RunLaw.of(run).staleness(meanUpdateRate(), mixRate);
   }
 
   private void quadratic(double[] figures, double lambda) {
@@ -137,7 +150,6 @@ final class TrialTheory {
 
   private boolean hasTheory() {
     return run.learners() > 1
-        && run.topology().equals("complete")
         && run.clock().isPaced()
         && run.gossip().mixing() instanceof GossipMixingRule.Uniform
         && options.churn().equals(ChurnOptions.NONE)

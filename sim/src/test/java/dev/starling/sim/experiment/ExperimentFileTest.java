@@ -43,8 +43,8 @@ class ExperimentFileTest {
         "sweep { update-rate = 2 * } | :4: Expecting close brace",
         "sweep { update-rate = \"2 *\" } | :4: update-rate = 2 *: \"2 *\" is not a number",
         "sweep { scheme = shout } | :4: scheme = shout: there is no scheme \"shout\"",
-        "sweep { topology = star } | :4: topology = star:",
-        "sweep { topology = ring } | :4: topology = ring: on topology ring burn-in",
+        "sweep { topology = mesh } | :4: topology = mesh:",
+        "sweep { topology = ring, hop-delay = 1 } | :4: topology = ring: on topology ring burn-in",
         "sweep { scheme = freshest, hop-delay = 1 } | :4: hop-delay = 1: scheme freshest",
         "sweep { gossip-shift = -1 } | :4: gossip-shift = -1: must be at least 0",
       })

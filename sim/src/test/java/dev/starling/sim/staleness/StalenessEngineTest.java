@@ -2,6 +2,7 @@ package dev.starling.sim.staleness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Tag;
@@ -164,8 +165,9 @@ class StalenessEngineTest {
     SeedSweep sweep =
         sweep(experiment(n, lambda, 1).with().topology("ring").window(window).build());
     assertAgrees(sweep, StalenessFigures::mean, ringAge(n, lambda));
-    assertThat(sweep.outcomes().get(0).theoryKind()).isEqualTo(StalenessTheory.Kind.NONE);
-    assertThat(sweep.theory(StalenessFigures::mean)).isNaN();
+    assertThat(sweep.outcomes().get(0).theoryKind()).isEqualTo(StalenessTheory.Kind.EXACT);
+    assertThat(sweep.theory(StalenessFigures::mean))
+        .isCloseTo(ringAge(n, lambda), withinPercentage(1));
   }
 
   /**

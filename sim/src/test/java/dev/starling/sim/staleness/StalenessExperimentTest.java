@@ -42,7 +42,7 @@ class StalenessExperimentTest {
         "scheme last-updater",
         "hop delay");
     assertRefused(
-        () -> PUSH.with().topology("ring").window(MeasuringWindow.ofDuration(1)).build(),
+        () -> PUSH.withWindow(MeasuringWindow.ofDuration(1)).withHopDelay(1).withTopology("ring"),
         "topology ring",
         "set both");
     assertRefused(

@@ -7,6 +7,7 @@ import dev.starling.ops.report.GraphPlot;
 import dev.starling.ops.report.Plot;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
+import dev.starling.ops.text.StalenessForecast;
 import dev.starling.ops.text.TopologyText;
 import dev.starling.run.NamedTopology;
 import dev.starling.run.RunDescription;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Given a graph, shows its degrees, whether it is directed, how fast repeated"
           + " averaging converges to the mean, and after how many rounds the mean is exact."
+          + " Predicts the staleness of push gossip, and the gossip rate that a target needs."
           + " Train on it with 'starling train --topology GRAPH'.",
       ""
     },
@@ -45,6 +47,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  starling topology",
       "  starling topology torus --learners 36 --out torus.svg",
+      "  starling topology ring --learners 12 --staleness-target 2 --update-rate 20",
       "  starling topology edges:friends.csv --learners 12 --format json"
     })
 public final class TopologyCommand implements Callable<Integer> {
@@ -67,6 +70,20 @@ public final class TopologyCommand implements Callable<Integer> {
       paramLabel = "N",
       description = "Seed for random graphs. Default: as for 'starling train'")
   private Long seed;
+
+  @Option(
+      names = "--staleness-target",
+      paramLabel = "S",
+      description = "Wanted mean staleness over all pairs, in updates. Default: ${DEFAULT-VALUE}",
+      defaultValue = "1")
+  private double stalenessTarget;
+
+  @Option(
+      names = "--update-rate",
+      paramLabel = "R",
+      description = "Updates per second of each learner. Default: ${DEFAULT-VALUE}",
+      defaultValue = "1")
+  private double updateRate;
 
   @Option(
       names = "--exact",
@@ -101,6 +118,8 @@ public final class TopologyCommand implements Callable<Integer> {
       console.result().print(TopologyText.list(Topologies.forms()));
       return ExitCode.OK.number();
     }
+    requirePositive("--staleness-target", stalenessTarget);
+    requirePositive("--update-rate", updateRate);
     RunDescription run = RunConfig.load(Optional.empty(), List.of()).describe("topology");
     int size = learners == null ? run.learners() : learners;
     long drawnBy = seed == null ? run.seed() : seed;
@@ -110,14 +129,22 @@ public final class TopologyCommand implements Callable<Integer> {
     }
     Optional<Plot> plot = Optional.ofNullable(out).map(file -> plot(topology));
     GraphFacts facts = GraphFacts.of(topology);
+    Optional<StalenessForecast> forecast =
+        StalenessForecast.of(topology, drawnBy, stalenessTarget, updateRate);
     console
         .result()
         .print(
             format == OutputFormat.JSON
-                ? TopologyText.json(name, size, facts) + "\n"
-                : TopologyText.of(name, size, facts));
+                ? TopologyText.json(name, size, facts, forecast) + "\n"
+                : TopologyText.of(name, size, facts, forecast));
     plot.ifPresent(this::write);
     return ExitCode.OK.number();
+  }
+
+  private static void requirePositive(String option, double value) {
+    if (!(value > 0) || Double.isInfinite(value)) {
+      throw new IllegalArgumentException(option + " must be a finite number above 0, was " + value);
+    }
   }
 
   private Plot plot(Topology topology) {

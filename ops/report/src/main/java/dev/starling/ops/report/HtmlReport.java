@@ -292,7 +292,7 @@ public final class HtmlReport {
     paragraph(
         "The staleness of an origin at a holder is the number of the origin's updates that the"
             + " holder has not mixed yet. With n learners that update at rate r and push at rate λ,"
-            + " its mean is r·H(n−1)/λ, so λ must grow as log n to hold it.");
+            + " its mean on the complete graph is r·H(n−1)/λ, so λ must grow as log n to hold it.");
     if (summary.isStalenessInSteps()) {
       paragraph(
           "An update grows where gossip would cost too much CPU time or bandwidth. The plots count"

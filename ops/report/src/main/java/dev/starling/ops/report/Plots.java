@@ -166,7 +166,7 @@ public final class Plots {
     return plot(
         chart,
         "staleness-" + name(axis),
-        "Number of a peer's updates that a learner has not yet mixed: the exact value, the learners' local estimate from received pushes, and the prediction r·H(n−1)/λ for the achieved rates.");
+        "Number of a peer's updates that a learner has not yet mixed: the exact value, the learners' local estimate from received pushes, and the prediction for the achieved rates.");
   }
 
   /** Plots the achieved gossip rate with the rate that the staleness target requires. */

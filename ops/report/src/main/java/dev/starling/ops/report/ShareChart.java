@@ -71,7 +71,7 @@ final class ShareChart {
                 + " ms in transit"
                 + (age.law() == null
                     ? "."
-                    : ", where H(n−1)/λ predicts " + NumberFormats.precise(age.law()) + " ms.")));
+                    : ", where the prediction is " + NumberFormats.precise(age.law()) + " ms.")));
   }
 
   private static XYChart chart(String xTitle, double xMin, double xMax, double highest) {

@@ -3,10 +3,12 @@ package dev.starling.ops.text;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.summary.NumberFormats;
-import dev.starling.topology.GraphFacts;
+import dev.starling.topology.EdgeRates;
 import dev.starling.topology.GraphFacts.Span;
+import dev.starling.topology.GraphFacts;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Formats the properties of a topology as text or JSON. Stateless. */
 public final class TopologyText {
@@ -29,7 +31,8 @@ public final class TopologyText {
   }
 
   /** Returns the description as newline-terminated lines. */
-  public static String of(String name, int learners, GraphFacts facts) {
+  public static String of(
+      String name, int learners, GraphFacts facts, Optional<StalenessForecast> forecast) {
     SummaryLines lines = new SummaryLines();
     lines.add("graph", "%s, %s", name, NumberFormats.learners(learners));
     boolean isPlain = facts.period() == 1 && facts.reads().equals(facts.peers());
@@ -53,7 +56,29 @@ public final class TopologyText {
     if (facts.exactAfter() == 0) {
       lines.add("spread", "%s", spread(facts));
     }
+    if (forecast.isPresent()) {
+      addStaleness(forecast.get(), lines);
+    } else if (learners > 1) {
+      lines.add(
+          "staleness", "not predicted above %s edges", NumberFormats.count(EdgeRates.MAX_EDGES));
+    }
     return lines.text(true);
+  }
+
+  private static void addStaleness(StalenessForecast forecast, SummaryLines lines) {
+    lines.add(
+        "staleness",
+        "%s·r/λ updates at update rate r and gossip rate λ (%s)",
+        NumberFormats.precise(forecast.atEqualRates()),
+        forecast.relativeError() == 0
+            ? "exact"
+            : "sampled, ± " + NumberFormats.percent(forecast.relativeError()) + " %");
+    lines.add(
+        "gossip rate",
+        "λ = %s per second for a mean staleness of %s at r = %s per second",
+        NumberFormats.precise(forecast.requiredGossipRate()),
+        NumberFormats.compact(forecast.target()),
+        NumberFormats.compact(forecast.updateRate()));
   }
 
   private static String span(Span span) {
@@ -101,7 +126,8 @@ public final class TopologyText {
   }
 
   /** Returns one JSON object, omitting values that are unknown or do not apply. */
-  public static String json(String name, int learners, GraphFacts facts) {
+  public static String json(
+      String name, int learners, GraphFacts facts, Optional<StalenessForecast> forecast) {
     ObjectNode root = new ObjectMapper().createObjectNode();
     root.put("topology", name);
     root.put("learners", learners);
@@ -121,6 +147,14 @@ public final class TopologyText {
       root.put("rho", facts.rho());
       root.put("spectralGap", 1 - facts.rho());
     }
+    forecast.ifPresent(
+        each ->
+            root.putObject("staleness")
+                .put("atEqualRates", each.atEqualRates())
+                .put("relativeError", each.relativeError())
+                .put("target", each.target())
+                .put("updateRate", each.updateRate())
+                .put("requiredGossipRate", each.requiredGossipRate()));
     return root.toString();
   }
 
