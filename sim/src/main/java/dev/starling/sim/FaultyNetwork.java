@@ -344,7 +344,8 @@ final class FaultyNetwork implements AutoCloseable {
     capture(sending.first, sending, index);
     capture(sending.second, sending, index);
     double bytes = cut.bytes(sending.message, index);
-    linkTurns.set(source.id(), nowNs + (long) Math.ceil(bytes * NANOS / options.bytesPerSecond()));
+    double bytesPerSecond = options.bytesPerSecondOf(source.id(), slots.length);
+    linkTurns.set(source.id(), nowNs + (long) Math.ceil(bytes * NANOS / bytesPerSecond));
   }
 
   /** Checks each frame again, because the source keeps training while its push is being sent. */

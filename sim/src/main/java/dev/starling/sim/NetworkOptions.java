@@ -13,6 +13,7 @@ import java.util.List;
  * @param latency distribution of a push's latency
  * @param bytesPerSecond bandwidth of each learner's link, shared round-robin among its messages; 0
  *     for no limit. A learner skips a push while its previous one is still being sent
+ * @param bandwidthFactors factors of that bandwidth; learner i of n has entry ⌊i·entries/n⌋
  * @param loss probability that a whole push is lost
  * @param frameLoss probability that a frame is lost, which leaves a partial push
  * @param duplication probability that a push arrives twice, each copy with its own latency
@@ -25,6 +26,7 @@ public record NetworkOptions(
     int frameParameters,
     Latency latency,
     double bytesPerSecond,
+    List<Double> bandwidthFactors,
     double loss,
     double frameLoss,
     double duplication,
@@ -34,7 +36,7 @@ public record NetworkOptions(
     implements NetworkOptionsBuilder.With {
   /** A network that delivers every push instantly and unfragmented. */
   public static final NetworkOptions PERFECT =
-      new NetworkOptions(0, Latency.NONE, 0, 0, 0, 0, 0, 0, List.of());
+      new NetworkOptions(0, Latency.NONE, 0, List.of(1.0), 0, 0, 0, 0, 0, List.of());
 
   public NetworkOptions {
     Keys.NETWORK_FRAME.require(frameParameters);
@@ -42,6 +44,8 @@ public record NetworkOptions(
       throw new IllegalArgumentException("network.latency must be given");
     }
     Keys.NETWORK_BANDWIDTH.require(bytesPerSecond);
+    bandwidthFactors = List.copyOf(bandwidthFactors);
+    Keys.NETWORK_BANDWIDTH_FACTORS.require(bandwidthFactors);
     Keys.NETWORK_LOSS.require(loss);
     Keys.NETWORK_FRAME_LOSS.require(frameLoss);
     Keys.NETWORK_DUPLICATION.require(duplication);
@@ -57,6 +61,12 @@ public record NetworkOptions(
   /** Returns a copy that loses the given fractions of whole pushes and of single frames. */
   public NetworkOptions withLoss(double pushes, double frames) {
     return with().loss(pushes).frameLoss(frames).build();
+  }
+
+  /** Returns the bandwidth of one learner's link; 0 for no limit. */
+  double bytesPerSecondOf(int learner, int learners) {
+    int block = (int) ((long) learner * bandwidthFactors.size() / learners);
+    return bytesPerSecond * bandwidthFactors.get(block);
   }
 
   /** Returns whether pushes arrive instantly, so that they need not be copied. */

@@ -43,6 +43,7 @@ public final class VirtualOptionsReader {
                     config.get(Keys.NETWORK_FRAME),
                     latency,
                     config.get(Keys.NETWORK_BANDWIDTH),
+                    config.get(Keys.NETWORK_BANDWIDTH_FACTORS),
                     config.get(Keys.NETWORK_LOSS),
                     config.get(Keys.NETWORK_FRAME_LOSS),
                     config.get(Keys.NETWORK_DUPLICATION),

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
+import dev.starling.random.RandomStream;
 import dev.starling.run.Latency;
 import dev.starling.wire.FrameWriter;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +76,39 @@ class NetworkFaultsTest {
           .as("seed %d", SEED)
           .isCloseTo(4.0 / 3, Percentage.withPercentage(3));
     }
+  }
+
+  @Test
+  void shouldGiveEachBlockOfLearnersItsOwnBandwidth() {
+    // An M/D/1/1 line with a push of d seconds sends λ/(1 + λ·d): 2/9 at d = 4, and 2/3 at d = 1.
+    long bytes = 2L * FrameWriter.headerBytes() + 8 * Long.BYTES + 4 * Float.BYTES;
+    NetworkOptions network =
+        PERFECT.withBytesPerSecond((double) bytes).withBandwidthFactors(List.of(0.25, 1.0));
+    try (BowlCluster bowls = run(network, 1000)) {
+      for (int id = 0; id < 8; id++) {
+        assertThat(bowls.cluster.learner(id).counters().get(LearnerCounter.PUSHES_SENT) / 1000.0)
+            .as("learner %d, seed %d", id, SEED)
+            .isCloseTo(id < 4 ? 2.0 / 9 : 2.0 / 3, Percentage.withPercentage(6));
+      }
+    }
+  }
+
+  @Test
+  void shouldDrawALogNormalLatencyWithItsMedianAndMean() {
+    Latency latency = Latency.parse("network.latency", "lognormal:0.02,0.5");
+    RandomStream random = RandomStream.named(SEED, "test", 0);
+    long[] drawsNs = LongStream.generate(() -> latency.drawNs(random)).limit(20_000).toArray();
+    Arrays.sort(drawsNs);
+
+    assertThat(drawsNs[10_000] / 1e9)
+        .as("seed %d", SEED)
+        .isCloseTo(0.02, Percentage.withPercentage(2));
+    // The mean is median·e^(σ²/2).
+    assertThat(Arrays.stream(drawsNs).average().orElseThrow() / 1e9)
+        .as("seed %d", SEED)
+        .isCloseTo(0.02 * StrictMath.exp(0.125), Percentage.withPercentage(2));
+    assertThatThrownBy(() -> Latency.parse("network.latency", "lognormal:0,1"))
+        .hasMessageStartingWith("network.latency needs a median above 0");
   }
 
   @Test

@@ -85,6 +85,10 @@ final class IdleKeys {
           settings.idle(
               MAX_STALENESS, "it applies between machines, and machines.count is below 2"));
     }
+    String factors = Keys.NETWORK_BANDWIDTH_FACTORS.name();
+    if (isSet(factors, settings) && settings.get(Keys.NETWORK_BANDWIDTH) == 0) {
+      lines.add(settings.idle(factors, "network.bandwidth is 0, which means no limit"));
+    }
     if (isSet("churn.checkpoint", settings)
         && CHURN.stream().noneMatch(churn -> isSet(churn, settings))) {
       lines.add(

@@ -691,7 +691,7 @@ public final class Keys {
       text("faults.delay", "none")
           .help(
               "Delay that receivers add to a push, in seconds: none, fixed:0.01,"
-                  + " uniform:0.01,0.03 or exponential:0.02.",
+                  + " uniform:0.01,0.03, exponential:0.02 or lognormal:0.02,0.5.",
               "Each lane buffers up to 64 MiB; further frames are lost, and the summary"
                   + " warns. Real time only; simulations use network.latency.");
 
@@ -772,9 +772,10 @@ public final class Keys {
       text("network.latency", "none")
           .simulationOnly()
           .help(
-              "Latency of a push in seconds: none, fixed:0.01, uniform:0.01,0.03 or"
-                  + " exponential:0.02.",
-              "A random latency lets pushes overtake each other.");
+              "Latency of a push in seconds: none, fixed:0.01, uniform:0.01,0.03,"
+                  + " exponential:0.02 or lognormal:0.02,0.5.",
+              "The log-normal distribution takes its median and the standard deviation of its"
+                  + " logarithm. A random latency lets pushes overtake each other.");
 
   public static final Key<Double> NETWORK_BANDWIDTH =
       number("network.bandwidth", "0", "[0, inf)")
@@ -782,6 +783,13 @@ public final class Keys {
           .help(
               "Outbound bandwidth of each learner in bytes per second; 0 for no limit.",
               "A learner skips a push while it is still sending the previous one.");
+
+  public static final Key<List<Double>> NETWORK_BANDWIDTH_FACTORS =
+      numbers("network.bandwidth-factors", "[1]", "(0, inf)")
+          .simulationOnly()
+          .help(
+              "Factors of network.bandwidth, for equal blocks of learners.",
+              "[0.1, 1, 1, 1] gives a quarter of the learners a tenth of the bandwidth.");
 
   public static final Key<Integer> NETWORK_FRAME =
       integer("network.frame", "0", "[2, inf)")

@@ -9,14 +9,15 @@ import java.util.Locale;
  * <pre>  none                    0
  *   fixed:SECONDS           constant
  *   uniform:LOW,HIGH        uniform in [low, high)
- *   exponential:MEAN        Exp(1)·mean</pre>
+ *   exponential:MEAN        Exp(1)·mean
+ *   lognormal:MEDIAN,SIGMA  median·e^(σ·Z), with Z standard normal</pre>
  *
  * A random latency can reorder the pushes of one source. Immutable.
  *
- * @param lowSeconds smallest latency; 0 for the exponential distribution
- * @param spreadSeconds high − low if uniform, the mean if exponential, else 0
+ * @param baseSeconds the median if log-normal, else the smallest latency
+ * @param spread in seconds, high − low if uniform and the mean if exponential; σ if log-normal
  */
-public record Latency(Kind kind, double lowSeconds, double spreadSeconds) {
+public record Latency(Kind kind, double baseSeconds, double spread) {
   private static final double NANOS = 1e9;
 
   /** About 146 years, so that the sum of two times in nanoseconds fits a {@code long}. */
@@ -26,8 +27,8 @@ public record Latency(Kind kind, double lowSeconds, double spreadSeconds) {
   public static final Latency NONE = new Latency(Kind.FIXED, 0, 0);
 
   public Latency {
-    Check.within("latency", lowSeconds, 0, MOST_SECONDS);
-    Check.within("spread of the latency", spreadSeconds, 0, MOST_SECONDS);
+    Check.within("latency", baseSeconds, 0, MOST_SECONDS);
+    Check.within("spread of the latency", spread, 0, MOST_SECONDS);
   }
 
   public static Latency fixed(double seconds) {
@@ -58,6 +59,16 @@ public record Latency(Kind kind, double lowSeconds, double spreadSeconds) {
           String[] bounds = parts[1].split(",", 2);
           yield uniform(Double.parseDouble(bounds[0]), Double.parseDouble(bounds[1]));
         }
+        case "lognormal" -> {
+          String[] numbers = parts[1].split(",", 2);
+          double medianSeconds = Double.parseDouble(numbers[0]);
+          double sigma = Double.parseDouble(numbers[1]);
+          if (!(medianSeconds > 0 && sigma >= 0)) {
+            throw new IllegalArgumentException(
+                key + " needs a median above 0 and a sigma of at least 0, was '" + text + "'");
+          }
+          yield new Latency(Kind.LOG_NORMAL, medianSeconds, sigma);
+        }
         default -> throw refused(key, text, null);
       };
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException cause) {
@@ -67,16 +78,18 @@ public record Latency(Kind kind, double lowSeconds, double spreadSeconds) {
 
   /** Returns whether the latency is always 0. */
   public boolean isNone() {
-    return lowSeconds == 0 && spreadSeconds == 0;
+    return baseSeconds == 0 && spread == 0;
   }
 
   /** Draws the latency of one push. */
   public long drawNs(RandomStream random) {
     double seconds =
         switch (kind) {
-          case FIXED -> lowSeconds;
-          case UNIFORM -> lowSeconds + spreadSeconds * random.nextDouble();
-          case EXPONENTIAL -> spreadSeconds * random.nextExponential();
+          case FIXED -> baseSeconds;
+          case UNIFORM -> baseSeconds + spread * random.nextDouble();
+          case EXPONENTIAL -> spread * random.nextExponential();
+          case LOG_NORMAL ->
+              Math.min(MOST_SECONDS, baseSeconds * StrictMath.exp(spread * random.nextGaussian()));
         };
     return (long) (seconds * NANOS);
   }
@@ -84,7 +97,8 @@ public record Latency(Kind kind, double lowSeconds, double spreadSeconds) {
   private static IllegalArgumentException refused(String key, String text, RuntimeException cause) {
     return new IllegalArgumentException(
         key
-            + " must be none, fixed:SECONDS, uniform:LOW,HIGH or exponential:MEAN, was '"
+            + " must be none, fixed:SECONDS, uniform:LOW,HIGH, exponential:MEAN or"
+            + " lognormal:MEDIAN,SIGMA, was '"
             + text
             + "'",
         cause);
@@ -94,6 +108,7 @@ public record Latency(Kind kind, double lowSeconds, double spreadSeconds) {
   public enum Kind {
     FIXED,
     UNIFORM,
-    EXPONENTIAL
+    EXPONENTIAL,
+    LOG_NORMAL
   }
 }
