@@ -9,6 +9,7 @@ import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.ModelDistance;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
+import dev.starling.measure.ScoredModels;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.ReportAggregator;
 import dev.starling.model.Evaluation;
@@ -130,7 +131,9 @@ public final class VirtualRun {
 
   /** Adds a row, and returns the reason to end the run; null if it continues. */
   private RunEnd measure(boolean halted) {
-    statistics.add(NODE, scoring.score(), assembly.data().validation().size());
+    ScoredModels scored = scoring.score();
+    statistics.add(NODE, scored, assembly.data().validation().size());
+    listener.onScored(cluster, scored.scores());
     RunProgress progress = report(!meter.isClosed());
     meter.window().sample(progress.achieved());
     MetricsRow row = MetricsRow.of(progress, run, MetricsRow.Memory.NONE);

@@ -2,7 +2,9 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
+import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
+import java.util.List;
 
 /** Observes a simulation, on the thread that runs it. All callbacks do nothing by default. */
 public interface VirtualRunListener {
@@ -10,6 +12,9 @@ public interface VirtualRunListener {
 
   /** Called after the learners are created and before the clocks start; attach recorders here. */
   default void onPlaced(VirtualCluster cluster) {}
+
+  /** Called with the validation scores behind each metrics row; must only read. */
+  default void onScored(VirtualCluster cluster, List<LearnerScore> scores) {}
 
   /** Called with the stragglers just before each {@link #onRow}. */
   default void onLast(LastLearners last) {}

@@ -29,8 +29,8 @@ public enum LearnerFigure implements SweptFigure {
   WORST_ACCURACY("final test accuracy, worst learner (%)"),
   SECONDS("virtual time (s)"),
   STRAGGLER_SECONDS("virtual time with learner 0 ten times slower (s)"),
-  TARGET_SECONDS("virtual time until the worst learner reaches 80 % (s)"),
-  TARGET_MEGABYTES("traffic until the worst learner reaches 80 % (MB)"),
+  TARGET_SECONDS("virtual time until the worst learner reaches the target accuracy (s)"),
+  TARGET_MEGABYTES("traffic until the worst learner reaches the target accuracy (MB)"),
   STEP_SIZE("initial learning rate"),
   UPDATES("mean updates per learner"),
   /** The mean staleness in SGD steps, which longer updates do not change. */
@@ -42,7 +42,8 @@ public enum LearnerFigure implements SweptFigure {
   /** The bytes that left a machine, as a mean over the machines. */
   LINK_MEGABYTES("traffic on a machine's link (MB)"),
   /** The time that one learner needs for the worst learner's test loss, over the run's time. */
-  SPEED_UP("speed-up over one learner at equal test loss");
+  SPEED_UP("speed-up over one learner at equal test loss"),
+  MEAN_ACCURACY("final test accuracy, mean over the learners (%)");
 
   private final String title;
 
@@ -81,7 +82,7 @@ public enum LearnerFigure implements SweptFigure {
   @Override
   public String unit() {
     return switch (this) {
-      case WORST_ACCURACY -> "%";
+      case WORST_ACCURACY, MEAN_ACCURACY -> "%";
       case SETTLING, SILENCE -> "s";
       default -> "";
     };
@@ -97,12 +98,16 @@ public enum LearnerFigure implements SweptFigure {
 
   @Override
   public double maximum() {
-    return this == WORST_ACCURACY ? 100 : Double.POSITIVE_INFINITY;
+    return isAccuracy() ? 100 : Double.POSITIVE_INFINITY;
   }
 
   @Override
   public boolean isBetterLarge() {
-    return this == WORST_ACCURACY || this == SPEED_UP;
+    return isAccuracy() || this == SPEED_UP;
+  }
+
+  private boolean isAccuracy() {
+    return this == WORST_ACCURACY || this == MEAN_ACCURACY;
   }
 
   /**
@@ -139,7 +144,7 @@ public enum LearnerFigure implements SweptFigure {
 
   /** Returns whether the metric also exists for methods other than gossip. */
   boolean isOfEveryMethod() {
-    return this == MEAN_LOSS || this == WORST_LOSS || this == MEGABYTES;
+    return this == MEAN_LOSS || this == WORST_LOSS || this == MEGABYTES || isAccuracy();
   }
 
   /** Returns whether the figure is defined only for a simulation with machines. */

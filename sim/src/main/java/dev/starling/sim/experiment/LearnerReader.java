@@ -62,7 +62,10 @@ final class LearnerReader {
             overrides.add(key + "=" + text);
           }
         });
-    if (!texts.containsKey("measuring.evaluation")) {
+    boolean stopsEarly =
+        host.behaviourVersion() > 5
+            && (texts.containsKey(Keys.UNTIL.name()) || texts.containsKey(Keys.PATIENCE.name()));
+    if (!texts.containsKey("measuring.evaluation") && !stopsEarly) {
       // Periodic evaluation is not needed here.
       overrides.add("measuring.evaluation=1h");
     }
@@ -77,7 +80,8 @@ final class LearnerReader {
               stepSizes(),
               number(LearnerSweep.STEP_SIZE_FACTOR, learners, lambda, 0),
               condition(texts.getOrDefault("algorithm.name", "gossip")),
-              host.behaviourVersion());
+              host.behaviourVersion(),
+              number(LearnerSweep.TARGET_ACCURACY, learners, lambda, 0));
       LearnerTrial trial = new LearnerTrial(host, plan, texts);
       trial.check(seed);
       return trial;

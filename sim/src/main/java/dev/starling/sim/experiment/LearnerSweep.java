@@ -30,6 +30,7 @@ final class LearnerSweep implements SweepEngine {
   static final String STEP_SIZE_FACTOR = "trial.step-size-factor";
   static final String CONDITION = "trial.condition";
 
+  static final String TARGET_ACCURACY = "trial.target-accuracy";
   private static final String LEARNERS = "run.learners";
   private static final Map<String, String> OWN =
       Map.of(
@@ -39,7 +40,8 @@ final class LearnerSweep implements SweepEngine {
           STEP_SIZES, "candidate learning rates; the best on the validation set is used",
           STEP_SIZE_FACTOR,
               "factor by which the candidates are extended until the best is not at an edge",
-          CONDITION, "fault or load scenario; the learning rate is tuned without it");
+          CONDITION, "fault or load scenario; the learning rate is tuned without it",
+          TARGET_ACCURACY, "test accuracy that the worst learner must reach");
 
   private final TrialHost host;
 
@@ -54,7 +56,15 @@ final class LearnerSweep implements SweepEngine {
     // The learner count varies fastest, so that the points of a curve are adjacent.
     known.remove(LEARNERS);
     known.addAll(
-        List.of(METHOD, BURN_IN, REPEATS, STEP_SIZES, STEP_SIZE_FACTOR, CONDITION, LEARNERS));
+        List.of(
+            METHOD,
+            BURN_IN,
+            REPEATS,
+            STEP_SIZES,
+            STEP_SIZE_FACTOR,
+            CONDITION,
+            TARGET_ACCURACY,
+            LEARNERS));
     return known;
   }
 

@@ -1,15 +1,17 @@
 package dev.starling.sim.experiment;
 
 import dev.starling.baseline.BaselineProgress;
-import dev.starling.baseline.BaselineScore;
 import dev.starling.baseline.CentralisedSgd;
 import dev.starling.baseline.LocalOnlyBaseline;
 import dev.starling.baseline.ProgressListener;
+import dev.starling.model.Evaluation;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import dev.starling.sim.staleness.StalenessTheory;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 
@@ -81,13 +83,18 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
 
   @Override
   public TrialResult run(long seed) {
-    double[] measured =
+    TrialMeasurement measured =
         switch (plan.method()) {
           case GOSSIP -> host.run(plan, seed);
           case SYNCHRONOUS -> synchronous(seed);
-          case ISOLATED, CENTRALISED -> mean(seed);
+          case ISOLATED, CENTRALISED -> new TrialMeasurement(mean(seed), LearningCurve.NONE);
         };
-    return new TrialResult(StalenessTheory.Kind.EXACT, List.of(), boxed(measured), theories(seed));
+    return new TrialResult(
+        StalenessTheory.Kind.EXACT,
+        List.of(),
+        boxed(measured.figures()),
+        theories(seed),
+        measured.curve());
   }
 
   @Override
@@ -109,11 +116,12 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     return plan.repeats() * run.learners() * seconds * (pushes + BATCH_WORK * batches);
   }
 
-  private double[] synchronous(long seed) {
+  /** Has no curve, because the simulated traffic is not that of the ring all-reduce. */
+  private TrialMeasurement synchronous(long seed) {
     SynchronousAveraging averaging = new SynchronousAveraging(plan.config(seed).describe("trial"));
-    double[] measured = host.run(averaging.inRounds(plan), seed);
+    double[] measured = host.run(averaging.inRounds(plan), seed).figures();
     measured[LearnerFigure.MEGABYTES.ordinal()] = averaging.bytes() / 1e6;
-    return measured;
+    return new TrialMeasurement(measured, LearningCurve.NONE);
   }
 
   private double[] mean(long seed) {
@@ -142,32 +150,37 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     long updates = run.limits().updates();
     BaselineProgress progress = new BaselineProgress(Long.MAX_VALUE, UNHEARD);
     double seconds = updates / run.clock().updateRate();
-    double[] losses =
+    List<Evaluation> scores =
         plan.method() == TrialMethod.CENTRALISED
-            ? new double[] {loss(new CentralisedSgd(assembly, seconds).train(updates, progress))}
+            ? List.of(new CentralisedSgd(assembly, seconds).train(updates, progress).test())
             : isolated(assembly, updates, seconds, progress);
+    double[] losses = scores.stream().mapToDouble(Evaluation::loss).toArray();
+    DoubleSummaryStatistics percent =
+        scores.stream().mapToDouble(score -> 100 * score.accuracy()).summaryStatistics();
     double[] measured = new double[FIGURES];
     Arrays.fill(measured, Double.NaN);
     measured[LearnerFigure.MEAN_LOSS.ordinal()] = Arrays.stream(losses).average().orElseThrow();
     measured[LearnerFigure.WORST_LOSS.ordinal()] = Arrays.stream(losses).max().orElseThrow();
     measured[LearnerFigure.MEGABYTES.ordinal()] = 0;
+    if (plan.figures().contains(LearnerFigure.MEAN_ACCURACY)) {
+      measured[LearnerFigure.MEAN_ACCURACY.ordinal()] = percent.getAverage();
+    }
+    if (plan.figures().contains(LearnerFigure.WORST_ACCURACY)) {
+      measured[LearnerFigure.WORST_ACCURACY.ordinal()] = percent.getMin();
+    }
     return measured;
   }
 
-  private static double[] isolated(
+  private static List<Evaluation> isolated(
       RunAssembly assembly, long updates, double seconds, BaselineProgress progress) {
     LocalOnlyBaseline learners = new LocalOnlyBaseline(assembly, seconds);
-    double[] losses = new double[assembly.description().learners()];
+    List<Evaluation> scores = new ArrayList<>();
     try (Workspace workspace = assembly.newWorkspace()) {
-      for (int id = 0; id < losses.length; id++) {
-        losses[id] = loss(learners.train(id, updates, workspace, progress));
+      for (int id = 0; id < assembly.description().learners(); id++) {
+        scores.add(learners.train(id, updates, workspace, progress).test());
       }
     }
-    return losses;
-  }
-
-  private static double loss(BaselineScore score) {
-    return score.test().loss();
+    return scores;
   }
 
   private static List<Double> boxed(double[] values) {

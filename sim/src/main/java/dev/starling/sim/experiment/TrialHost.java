@@ -12,15 +12,10 @@ public interface TrialHost {
    */
   void check(TrialPlan plan);
 
-  /**
-   * Executes the plan's repeats for one seed, each with its own derived seed.
-   *
-   * @return the means over the repeats, indexed by {@link LearnerFigure} ordinal; NaN for metrics
-   *     that the plan does not request
-   */
-  double[] run(TrialPlan plan, long seed);
+  /** Executes the plan's repeats for one seed, each with its own derived seed. */
+  TrialMeasurement run(TrialPlan plan, long seed);
 
-  /** Returns the theoretical predictions, indexed like {@link #run}; NaN where there is none. */
+  /** Returns the theoretical predictions by {@link LearnerFigure} ordinal; NaN for none. */
   double[] theory(TrialPlan plan, long seed);
 
   /** Names the directory for the results of tuning, and loads those of an earlier start. */

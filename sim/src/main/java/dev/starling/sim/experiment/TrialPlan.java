@@ -22,6 +22,7 @@ import java.util.Set;
  * @param condition further overrides that are not applied while the learning rate is tuned; null if
  *     there is none. Without a condition or a factor, the rate is tuned anew in each run
  * @param behaviourVersion the version under which the experiment began, whose defaults it keeps
+ * @param targetAccuracy the test accuracy for the time to a target, in (0, 1]; 0 if not stated
  */
 public record TrialPlan(
     List<String> overrides,
@@ -32,7 +33,8 @@ public record TrialPlan(
     List<String> stepSizes,
     double stepSizeFactor,
     List<String> condition,
-    int behaviourVersion) {
+    int behaviourVersion,
+    double targetAccuracy) {
   /** Seed stride between repeats, large enough that runs of different seeds do not collide. */
   private static final long BETWEEN_REPEATS = 1_000_000;
 
@@ -63,6 +65,10 @@ public record TrialPlan(
     if (!(burnInSeconds >= 0) || Double.isInfinite(burnInSeconds)) {
       throw new IllegalArgumentException("trial.burn-in must be 0 or more, was " + burnInSeconds);
     }
+    if (!(targetAccuracy >= 0 && targetAccuracy <= 1)) {
+      throw new IllegalArgumentException(
+          "trial.target-accuracy must be a share in (0, 1], such as 0.85, was " + targetAccuracy);
+    }
     if (repeats < 1) {
       throw new IllegalArgumentException("trial.repeats must be at least 1, was " + repeats);
     }
@@ -73,12 +79,45 @@ public record TrialPlan(
     }
   }
 
+  /** Creates a plan that states no target accuracy. */
+  public TrialPlan(
+      List<String> overrides,
+      TrialMethod method,
+      double burnInSeconds,
+      int repeats,
+      Set<LearnerFigure> figures,
+      List<String> stepSizes,
+      double stepSizeFactor,
+      List<String> condition,
+      int behaviourVersion) {
+    this(
+        overrides,
+        method,
+        burnInSeconds,
+        repeats,
+        figures,
+        stepSizes,
+        stepSizeFactor,
+        condition,
+        behaviourVersion,
+        0);
+  }
+
   /** Returns a copy with one more override and no learning-rate search. */
   public TrialPlan with(String override) {
     List<String> all = new ArrayList<>(overrides);
     all.add(override);
     return new TrialPlan(
-        all, method, burnInSeconds, repeats, figures, List.of(), 0, condition, behaviourVersion);
+        all,
+        method,
+        burnInSeconds,
+        repeats,
+        figures,
+        List.of(),
+        0,
+        condition,
+        behaviourVersion,
+        targetAccuracy);
   }
 
   /** Returns a copy with more overrides, which take precedence over those of the condition. */
@@ -94,7 +133,8 @@ public record TrialPlan(
         stepSizes,
         stepSizeFactor,
         all,
-        behaviourVersion);
+        behaviourVersion,
+        targetAccuracy);
   }
 
   /** Returns whether the learning rate is tuned once, without the condition, and then reused. */
@@ -114,7 +154,8 @@ public record TrialPlan(
         stepSizes,
         stepSizeFactor,
         none,
-        behaviourVersion);
+        behaviourVersion,
+        targetAccuracy);
   }
 
   /** Returns a copy that measures nothing. */
@@ -128,7 +169,8 @@ public record TrialPlan(
         stepSizes,
         stepSizeFactor,
         condition,
-        behaviourVersion);
+        behaviourVersion,
+        targetAccuracy);
   }
 
   /**

@@ -10,13 +10,24 @@ import java.util.List;
  * @param checks diagnostics, in the order of the engine's checks
  * @param measured in the order of the engine's metrics; NaN if not measured
  * @param theory in the order of the engine's metrics; NaN if there is no prediction
+ * @param curve the run's learning curve, which may be empty
  */
 public record TrialResult(
-    StalenessTheory.Kind kind, List<Double> checks, List<Double> measured, List<Double> theory) {
+    StalenessTheory.Kind kind,
+    List<Double> checks,
+    List<Double> measured,
+    List<Double> theory,
+    LearningCurve curve) {
   /** Copies the lists. */
   public TrialResult {
     checks = List.copyOf(checks);
     measured = List.copyOf(measured);
     theory = List.copyOf(theory);
+  }
+
+  /** Creates a result without a learning curve. */
+  public TrialResult(
+      StalenessTheory.Kind kind, List<Double> checks, List<Double> measured, List<Double> theory) {
+    this(kind, checks, measured, theory, LearningCurve.NONE);
   }
 }

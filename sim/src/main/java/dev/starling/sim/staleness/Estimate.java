@@ -1,5 +1,7 @@
 package dev.starling.sim.staleness;
 
+import org.apache.commons.math3.distribution.TDistribution;
+
 /**
  * Monte Carlo estimate of a metric from independent runs with different seeds.
  *
@@ -40,6 +42,15 @@ public record Estimate(double mean, double standardError, int runs) {
     int runs = values.length;
     double standardError = runs < 2 ? Double.NaN : Math.sqrt(squares / (runs - 1) / runs);
     return new Estimate(mean, standardError, runs);
+  }
+
+  /** Returns the half-width of the 95 % Student's t interval; NaN with fewer than two runs. */
+  public double halfWidth() {
+    if (runs < 2) {
+      return Double.NaN;
+    }
+    // No random generator: the distribution is never sampled.
+    return new TDistribution(null, runs - 1.0).inverseCumulativeProbability(0.975) * standardError;
   }
 
   /**

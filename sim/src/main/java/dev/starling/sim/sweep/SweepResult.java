@@ -8,7 +8,6 @@ import dev.starling.sim.staleness.Estimate;
 import dev.starling.sim.staleness.StalenessTheory;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.commons.math3.distribution.TDistribution;
 
 /**
  * One metric at one sweep point: the estimate over seeds and the theoretical prediction. Immutable.
@@ -72,12 +71,7 @@ public record SweepResult(
 
   /** Returns the half-width of the 95 % Student's t interval; NaN with fewer than two runs. */
   public double halfWidth() {
-    if (measured.runs() < 2) {
-      return Double.NaN;
-    }
-    // No random generator: the distribution is never sampled.
-    TDistribution t = new TDistribution(null, measured.runs() - 1.0);
-    return t.inverseCumulativeProbability(0.975) * measured.standardError();
+    return measured.halfWidth();
   }
 
   /** Returns the interval's lower end, clipped to the metric's range; NaN without an interval. */

@@ -112,7 +112,7 @@ record SweepRow(
     return Double.isNaN(value) ? "" : Double.toString(value);
   }
 
-  private static double number(String cell) {
+  static double number(String cell) {
     return cell.isEmpty() ? Double.NaN : Double.parseDouble(cell);
   }
 

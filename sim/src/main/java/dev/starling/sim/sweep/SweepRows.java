@@ -4,6 +4,7 @@ import dev.starling.config.RunConfigException;
 import dev.starling.data.text.CommaLine;
 import dev.starling.platform.Platform;
 import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.SweepPoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,9 +36,12 @@ public final class SweepRows {
   private final Experiment experiment;
   private final Map<List<String>, SweepRow> rows = new HashMap<>();
 
+  private final CurveRows curves;
+
   private SweepRows(Path file, Experiment experiment) {
     this.file = file;
     this.experiment = experiment;
+    curves = new CurveRows(directory(), experiment);
   }
 
   /**
@@ -49,6 +53,7 @@ public final class SweepRows {
     SweepRows rows = new SweepRows(directory.resolve(FILE), experiment);
     try {
       rows.readOrBegin();
+      rows.curves.resume(rows.rows.keySet());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot use " + rows.file + ": " + e.getMessage(), e);
     }
@@ -80,9 +85,10 @@ public final class SweepRows {
     return rows.get(SweepRow.identity(experiment, point, seed));
   }
 
-  void append(SweepRow row) {
+  void append(SweepRow row, LearningCurve curve) {
     rows.put(row.identity(), row);
     try {
+      curves.append(row.identity(), curve);
       Files.writeString(file, row.toLine() + END, StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
@@ -97,7 +103,15 @@ public final class SweepRows {
         .toList();
   }
 
-  /** Rewrites the file in plan order. */
+  /** Returns the learning curves of those runs of a point that have one. */
+  List<LearningCurve> curvesOf(SweepPoint point) {
+    return of(point).stream()
+        .map(row -> curves.of(row.identity()))
+        .filter(curve -> !curve.isEmpty())
+        .toList();
+  }
+
+  /** Rewrites the files in plan order. */
   public void sort() {
     StringBuilder text = new StringBuilder(CommaLine.of(SweepRow.header(experiment))).append(END);
     for (SweepPoint point : experiment.points()) {
@@ -105,6 +119,12 @@ public final class SweepRows {
     }
     try {
       replace(text.toString());
+      curves.sort(
+          experiment.points().stream()
+              .flatMap(point -> of(point).stream())
+              .map(SweepRow::identity)
+              .distinct()
+              .toList());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
     }
@@ -172,7 +192,12 @@ public final class SweepRows {
   }
 
   private void replace(String text) throws IOException {
-    Path fresh = file.resolveSibling(FILE + ".part");
+    replace(file, text);
+  }
+
+  /** Replaces a file's text atomically. */
+  static void replace(Path file, String text) throws IOException {
+    Path fresh = file.resolveSibling(file.getFileName() + ".part");
     Files.writeString(fresh, text);
     Platform.current().replace(fresh, file);
   }

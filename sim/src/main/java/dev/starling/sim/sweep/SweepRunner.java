@@ -1,7 +1,9 @@
 package dev.starling.sim.sweep;
 
 import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.SweepPoint;
+import dev.starling.sim.experiment.TrialResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionService;
@@ -17,7 +19,7 @@ import java.util.concurrent.Executors;
 public final class SweepRunner {
   private record Run(SweepPoint point, int seedIndex) {}
 
-  private record Ended(Run run, SweepRow row) {}
+  private record Ended(Run run, SweepRow row, LearningCurve curve) {}
 
   private SweepRunner() {}
 
@@ -36,7 +38,7 @@ public final class SweepRunner {
       double made = 0;
       for (int i = 0; i < open.size(); i++) {
         Ended one = ended.take().get();
-        rows.append(one.row());
+        rows.append(one.row(), one.curve());
         made += one.run().point().trial().work();
         listener.onRun(++done, total, made / work);
       }
@@ -62,7 +64,8 @@ public final class SweepRunner {
   private static Ended execute(Experiment experiment, Run run) {
     SweepPoint point = run.point();
     long seed = point.firstSeed() + run.seedIndex();
-    return new Ended(run, SweepRow.of(experiment, point, seed, point.trial().run(seed)));
+    TrialResult result = point.trial().run(seed);
+    return new Ended(run, SweepRow.of(experiment, point, seed, result), result.curve());
   }
 
   private static RuntimeException fault(ExecutionException e) {

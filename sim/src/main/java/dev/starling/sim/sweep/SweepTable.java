@@ -33,6 +33,12 @@ public final class SweepTable {
     if (results.stream().anyMatch(SweepResult::isClipped)) {
       notes.add("Some intervals are clipped to the metric's range; more --seeds narrow them.");
     }
+    if (results.stream().anyMatch(SweepTable::lacksValue)) {
+      notes.add(
+          ABSENT
+              + ": a seed has no value. It missed the target, diverged, or ran before the metric"
+              + " was added to measure, or the metric does not apply.");
+    }
     cells.add(header());
     results.forEach(result -> cells.add(row(result)));
   }
@@ -138,6 +144,10 @@ public final class SweepTable {
     row.add(Double.isNaN(off) ? ABSENT : String.format(Locale.ROOT, "%+.1f %%", 100 * off));
     row.add(isMeasuredOnly(result) ? MEASURED_ONLY : result.verdict());
     return row;
+  }
+
+  private static boolean lacksValue(SweepResult result) {
+    return result.measured().runs() > 0 && Double.isNaN(result.measured().mean());
   }
 
   private static boolean isMeasuredOnly(SweepResult result) {

@@ -2,25 +2,31 @@ package dev.starling.sim.trial;
 
 import dev.starling.gossiprate.Placement;
 import dev.starling.gossiprate.pacing.TwoLevelLaw;
+import dev.starling.keys.Keys;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
+import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.SettlingAnalysis;
+import dev.starling.model.Evaluation;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
+import dev.starling.sim.LearnerResult;
 import dev.starling.sim.VirtualCluster;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRunListener;
 import dev.starling.sim.experiment.LearnerFigure;
+import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.TrialPlan;
 import dev.starling.summary.Settling;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /** Samples a run on its measurement grid and computes its metrics at the end. Not thread-safe. */
 final class TrialObserver implements VirtualRunListener, AutoCloseable {
@@ -42,6 +48,9 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   /** Null if no metric needs it. */
   private final TargetProbe target;
 
+  /** Null unless the plan measures the quality of models that are evaluated during the run. */
+  private final CurveProbe curve;
+
   /**
    * @param decay the probe shared with the earlier repeats
    */
@@ -54,8 +63,13 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     quadratic = isQuadratic ? new QuadraticProbe(Optima.of(assembly)) : null;
     target =
         plan.figures().stream().anyMatch(LearnerFigure::needsTarget)
-            ? new TargetProbe(assembly)
+            ? new TargetProbe(assembly, plan)
             : null;
+    boolean scoresModels =
+        plan.figures().stream()
+            .anyMatch(figure -> figure.needsTarget() || LearningCurve.METRICS.contains(figure));
+    boolean evaluatesOften = run.measuring().evaluationSeconds() < Keys.EVALUATION.range().max();
+    curve = scoresModels && evaluatesOften ? new CurveProbe(run.steps().perUpdate()) : null;
     followsDecay = plan.figures().contains(LearnerFigure.DECAY);
     followsSettling =
         plan.figures().contains(LearnerFigure.SETTLING)
@@ -65,6 +79,20 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   @Override
   public void onPlaced(VirtualCluster cluster) {
     placement = cluster.placement().orElse(null);
+  }
+
+  @Override
+  public void onScored(VirtualCluster cluster, List<LearnerScore> scores) {
+    if (curve != null) {
+      curve.look(cluster, scores);
+    }
+    if (target != null) {
+      target.look(cluster, scores);
+    }
+  }
+
+  LearningCurve curve() {
+    return curve == null ? LearningCurve.NONE : curve.curve();
   }
 
   @Override
@@ -134,6 +162,8 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
                   .mapToDouble(learner -> learner.test().accuracy())
                   .min()
                   .orElse(Double.NaN);
+      case MEAN_ACCURACY ->
+          100 * testScores(outcome).mapToDouble(Evaluation::accuracy).average().orElse(Double.NaN);
       case SECONDS -> outcome.seconds();
       case STRAGGLER_SECONDS, SPEED_UP -> Double.NaN;
       case TARGET_SECONDS -> target.seconds();
@@ -176,11 +206,15 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     return losses(outcome).max().orElse(Double.NaN);
   }
 
-  /** Returns the test losses, including diverged learners but not those awaiting a model. */
   private static DoubleStream losses(VirtualOutcome outcome) {
+    return testScores(outcome).mapToDouble(Evaluation::loss);
+  }
+
+  /** Returns the test scores, including diverged learners but not those awaiting a model. */
+  private static Stream<Evaluation> testScores(VirtualOutcome outcome) {
     return outcome.learners().stream()
         .filter(learner -> learner.state() != LearnerState.AWAITING_MODEL)
-        .mapToDouble(learner -> learner.test().loss());
+        .map(LearnerResult::test);
   }
 
   /** Returns NaN without the machines' controllers, where gossip has only one level. */

@@ -10,7 +10,9 @@ import dev.starling.sim.VirtualOptionsReader;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.experiment.LearnerFigure;
+import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.TrialHost;
+import dev.starling.sim.experiment.TrialMeasurement;
 import dev.starling.sim.experiment.TrialPlan;
 import java.nio.file.Path;
 import java.util.List;
@@ -111,22 +113,26 @@ public final class VirtualTrials implements TrialHost {
   }
 
   @Override
-  public double[] run(TrialPlan plan, long seed) {
+  public TrialMeasurement run(TrialPlan plan, long seed) {
     double[] mean = new double[LearnerFigure.values().length];
     DecayProbe decay = new DecayProbe();
+    LearningCurve curve = LearningCurve.NONE;
     for (int k = 0; k < plan.repeats(); k++) {
-      double[] one = run(plan, plan.seed(seed, k), decay);
+      Measured one = run(plan, plan.seed(seed, k), decay);
+      if (k == 0) {
+        curve = one.curve();
+      }
       for (int i = 0; i < mean.length; i++) {
-        mean[i] += one[i] / plan.repeats();
+        mean[i] += one.figures()[i] / plan.repeats();
       }
     }
     if (plan.figures().contains(LearnerFigure.DECAY)) {
       mean[LearnerFigure.DECAY.ordinal()] = decay.rate();
     }
-    return mean;
+    return new TrialMeasurement(mean, curve);
   }
 
-  private double[] run(TrialPlan plan, long seed, DecayProbe decay) {
+  private Measured run(TrialPlan plan, long seed, DecayProbe decay) {
     Measured measured =
         plan.stepSizes().isEmpty() ? runOnce(plan, seed, decay) : runAtBestRate(plan, seed, decay);
     if (plan.figures().contains(LearnerFigure.SPEED_UP)) {
@@ -134,7 +140,7 @@ public final class VirtualTrials implements TrialHost {
           speedUps.computeIfAbsent(new Baseline(plan.ofOneLearner(), seed), Baseline::speedUp);
       measured.figures()[LearnerFigure.SPEED_UP.ordinal()] = speedUp.at(measured.testLoss());
     }
-    return measured.figures();
+    return measured;
   }
 
   /** The runs of one learner with which all arms and sizes of a seed are compared. */
@@ -187,7 +193,8 @@ public final class VirtualTrials implements TrialHost {
    * @param validationLoss the worst learner's loss; infinite if any learner has diverged
    * @param testLoss the worst learner's loss on the test set
    */
-  private record Measured(double[] figures, double validationLoss, double testLoss) {}
+  private record Measured(
+      double[] figures, double validationLoss, double testLoss, LearningCurve curve) {}
 
   /** Runs {@code plan} without its metrics, whose probes can take longer than the training. */
   private static double validationLoss(TrialPlan plan, long seed) {
@@ -216,7 +223,8 @@ public final class VirtualTrials implements TrialHost {
               .map(loss -> Double.isNaN(loss) ? Double.POSITIVE_INFINITY : loss)
               .max()
               .orElse(Double.POSITIVE_INFINITY);
-      return new Measured(observer.figures(outcome), worst, TrialObserver.worstLoss(outcome));
+      return new Measured(
+          observer.figures(outcome), worst, TrialObserver.worstLoss(outcome), observer.curve());
     }
   }
 

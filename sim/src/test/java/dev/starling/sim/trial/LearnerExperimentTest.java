@@ -87,7 +87,7 @@ class LearnerExperimentTest {
     VirtualTrials host = new VirtualTrials();
     int column = LearnerFigure.DECAY.ordinal();
     assertThat(host.theory(plan, SEED)[column]).isCloseTo(kappa, within(1e-9));
-    assertThat(host.run(plan, SEED)[column])
+    assertThat(host.run(plan, SEED).figures()[column])
         .as("seed %d", SEED)
         .isCloseTo(kappa, within(0.05 * kappa));
   }
@@ -116,7 +116,8 @@ class LearnerExperimentTest {
                     0,
                     null,
                     RunMigration.CURRENT_VERSION),
-                SEED);
+                SEED)
+            .figures();
     // Who has come stays in the window of 5 s, so it cannot be sooner.
     assertThat(of(measured, LearnerFigure.SETTLING)).as("seed %d", SEED).isBetween(5.0, 10.0);
     assertThat(of(measured, LearnerFigure.OVERSHOOT)).as("seed %d", SEED).isBetween(0.1, 1.0);
@@ -140,7 +141,7 @@ class LearnerExperimentTest {
       List<String> common, List<String> overrides, LearnerFigure... figures) {
     List<String> all = new ArrayList<>(common);
     all.addAll(overrides);
-    return new VirtualTrials().run(plan(all, figures), SEED);
+    return new VirtualTrials().run(plan(all, figures), SEED).figures();
   }
 
   private static TrialPlan plan(List<String> overrides, LearnerFigure... figures) {

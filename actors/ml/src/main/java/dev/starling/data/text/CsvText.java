@@ -19,11 +19,16 @@ public final class CsvText {
    * @param separator the column delimiter
    */
   public static String of(String text, char separator) {
+    return quoted(withoutFormula(text), separator);
+  }
+
+  /** Marks text that begins like a formula as text, for a writer that does its own quoting. */
+  public static String withoutFormula(String text) {
     boolean isFormula =
         text.length() > 1
             && BEGINS_FORMULA.indexOf(text.charAt(0)) >= 0
             && !NUMBER.matcher(text).matches();
-    return quoted(isFormula ? "'" + text : text, separator);
+    return isFormula ? "'" + text : text;
   }
 
   private static String quoted(String text, char separator) {

@@ -50,7 +50,7 @@ public final class Palette {
   }
 
   /** Returns a translucent version of the colour, for bands on a white background. */
-  static Color faint(Color color) {
+  public static Color faint(Color color) {
     return new Color(color.getRed(), color.getGreen(), color.getBlue(), 44);
   }
 }

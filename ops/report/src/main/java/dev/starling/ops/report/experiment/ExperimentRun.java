@@ -3,6 +3,7 @@ package dev.starling.ops.report.experiment;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweptFigure;
+import dev.starling.sim.sweep.MeanCurve;
 import dev.starling.sim.sweep.SweepListener;
 import dev.starling.sim.sweep.SweepResult;
 import dev.starling.sim.sweep.SweepRows;
@@ -46,16 +47,25 @@ public final class ExperimentRun {
       rows.sort();
       List<SweepResult> results = SweepResult.all(experiment, rows);
       Files.writeString(directory.resolve("summary.csv"), SweepSummary.csv(experiment, results));
-      Files.writeString(directory.resolve("columns.csv"), SweepSummary.dictionary(experiment));
+      List<MeanCurve> curves = MeanCurve.all(experiment, rows);
+      if (!curves.isEmpty()) {
+        Files.writeString(directory.resolve(MeanCurve.FILE), MeanCurve.csv(experiment, curves));
+      }
+      Files.writeString(
+          directory.resolve("columns.csv"),
+          SweepSummary.dictionary(experiment) + (curves.isEmpty() ? "" : MeanCurve.dictionary()));
       Files.writeString(directory.resolve("experiment.conf"), experiment.text());
       List<Plot> pictures = pictures(experiment, results);
-      for (Plot picture : pictures) {
-        Files.write(directory.resolve(picture.name() + ".png"), picture.toPng());
-        Files.writeString(directory.resolve(picture.name() + ".svg"), picture.toSvg());
-      }
+      SweepPage.Curves drawn =
+          new SweepPage.Curves(
+              LearningCurveChart.plots(experiment, curves),
+              curves.stream().anyMatch(MeanCurve::lacksSeeds));
+      write(pictures, directory);
+      write(drawn.plots(), directory);
       SweepTable table = new SweepTable(experiment, results);
       Files.writeString(
-          directory.resolve("report.html"), SweepPage.of(experiment, table, pictures, command));
+          directory.resolve("report.html"),
+          SweepPage.of(experiment, table, pictures, drawn, command));
       Files.writeString(
           directory.resolve(SECTION), ResultsSection.of(experiment, results, command));
       List<String> lines = new ArrayList<>(table.lines());
@@ -68,6 +78,13 @@ public final class ExperimentRun {
       return lines;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to " + directory + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void write(List<Plot> pictures, Path directory) throws IOException {
+    for (Plot picture : pictures) {
+      Files.write(directory.resolve(picture.name() + ".png"), picture.toPng());
+      Files.writeString(directory.resolve(picture.name() + ".svg"), picture.toSvg());
     }
   }
 

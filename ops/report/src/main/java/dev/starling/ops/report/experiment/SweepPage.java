@@ -14,7 +14,11 @@ import java.util.List;
 final class SweepPage {
   private SweepPage() {}
 
-  static String of(Experiment experiment, SweepTable table, List<Plot> pictures, String command) {
+  /** The plots of the learning curves, and whether some seeds have no curve. */
+  record Curves(List<Plot> plots, boolean lackSeeds) {}
+
+  static String of(
+      Experiment experiment, SweepTable table, List<Plot> pictures, Curves curves, String command) {
     Markup page = new Markup();
     PageHead.open(page, "Starling experiment " + experiment.name());
     page.open("header").element("p", "Starling experiment", "class", "kicker");
@@ -40,6 +44,17 @@ final class SweepPage {
     }
     table.notes().forEach(each -> page.element("p", each));
     table(page, table.cells());
+    if (!curves.plots().isEmpty()) {
+      page.close("section").open("section").element("h2", "Learning curves");
+      page.element(
+          "p",
+          "A curve covers the range that all of its seeds cover. curves.csv has all curves of"
+              + " accuracy and loss, and curve-rows.csv those of each seed."
+              + (curves.lackSeeds()
+                  ? " Some seeds have no curve; the column runs counts the others."
+                  : ""));
+      curves.plots().forEach(page::figure);
+    }
     if (!experiment.refused().isEmpty()) {
       page.close("section").open("section").element("h2", "Skipped configurations");
       experiment.refused().forEach(each -> page.element("p", each));

@@ -115,7 +115,7 @@ class ExperimentRunTest {
     Path stored = Files.createDirectory(directory.resolve("stored"));
     // As commit 2459f93 wrote them, whose last figure was megabytes.
     String text = Files.readString(directory.resolve("whole").resolve("rows.csv"));
-    List<String> lines = text.lines().map(line -> line.replaceFirst("(,[^,]*){24}$", "")).toList();
+    List<String> lines = text.lines().map(line -> line.replaceFirst("(,[^,]*){26}$", "")).toList();
     assertThat(lines.get(0)).endsWith(",megabytes_theory");
     Files.writeString(stored.resolve("rows.csv"), String.join("\n", lines) + "\n");
     run(experiment, stored, 1);

@@ -1,0 +1,118 @@
+package dev.starling.sim.experiment;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.LongStream;
+
+/**
+ * The validation scores of one run over its course. Immutable.
+ *
+ * @param samples in the order of time; empty if the run recorded no curve
+ */
+public record LearningCurve(List<Sample> samples) {
+  public static final LearningCurve NONE = new LearningCurve(List.of());
+
+  private static final int MAX_SAMPLES = 200;
+
+  /** The metrics that have a curve, in the order of {@link Sample#scores}. */
+  public static final List<LearnerFigure> METRICS =
+      List.of(
+          LearnerFigure.MEAN_ACCURACY,
+          LearnerFigure.WORST_ACCURACY,
+          LearnerFigure.MEAN_LOSS,
+          LearnerFigure.WORST_LOSS);
+
+  public LearningCurve {
+    samples = List.copyOf(samples);
+  }
+
+  /** A measure of a run's progress, which never decreases. */
+  public enum Axis {
+    SECONDS("virtual time (s)"),
+    STEPS("mean SGD steps per learner"),
+    MEGABYTES("total traffic (MB)");
+
+    private final String title;
+
+    Axis(String title) {
+      this.title = title;
+    }
+
+    public String title() {
+      return title;
+    }
+
+    /** Returns the name in CSV files. */
+    public String key() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * One evaluation.
+   *
+   * @param scores by {@link #METRICS}, accuracies in percent; NaN if a learner has diverged, and
+   *     for the accuracy of a regression
+   */
+  public record Sample(double seconds, double steps, double megabytes, List<Double> scores) {
+    public Sample {
+      scores = List.copyOf(scores);
+    }
+
+    public double on(Axis axis) {
+      return switch (axis) {
+        case SECONDS -> seconds;
+        case STEPS -> steps;
+        case MEGABYTES -> megabytes;
+      };
+    }
+
+    public double score(LearnerFigure metric) {
+      return scores.get(METRICS.indexOf(metric));
+    }
+  }
+
+  /** Keeps at most {@value #MAX_SAMPLES} evenly spaced samples, with the first and the last. */
+  public static LearningCurve thinned(List<Sample> all) {
+    if (all.size() <= MAX_SAMPLES) {
+      return new LearningCurve(all);
+    }
+    return new LearningCurve(
+        LongStream.range(0, MAX_SAMPLES)
+            .mapToObj(k -> all.get((int) (k * (all.size() - 1) / (MAX_SAMPLES - 1))))
+            .toList());
+  }
+
+  public boolean isEmpty() {
+    return samples.isEmpty();
+  }
+
+  /** Returns the position of the first sample, which must exist. */
+  public double start(Axis axis) {
+    return samples.get(0).on(axis);
+  }
+
+  /** Returns the position of the last sample, which must exist. */
+  public double end(Axis axis) {
+    return samples.get(samples.size() - 1).on(axis);
+  }
+
+  /**
+   * Interpolates a metric linearly. Of several samples at one position, the last counts.
+   *
+   * @param position from {@link #start} to {@link #end}
+   */
+  public double at(LearnerFigure metric, Axis axis, double position) {
+    int index = samples.size() - 1;
+    while (samples.get(index).on(axis) > position) {
+      index--;
+    }
+    Sample before = samples.get(index);
+    if (before.on(axis) >= position) {
+      return before.score(metric);
+    }
+    Sample after = samples.get(index + 1);
+    double share = (position - before.on(axis)) / (after.on(axis) - before.on(axis));
+    return before.score(metric) + share * (after.score(metric) - before.score(metric));
+  }
+}

@@ -1,0 +1,142 @@
+package dev.starling.sim.sweep;
+
+import dev.starling.data.text.CommaLine;
+import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.LearnerFigure;
+import dev.starling.sim.experiment.LearningCurve.Axis;
+import dev.starling.sim.experiment.LearningCurve;
+import dev.starling.sim.experiment.SweepPoint;
+import dev.starling.sim.staleness.Estimate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The learning curve of one sweep point, as the mean over its seeds. The seeds reach different
+ * steps and bytes at their evaluations, so each curve is interpolated on a common grid. The grid
+ * covers only the range that all seeds cover: beyond it, the mean would be one of the seeds that
+ * take longest. Immutable.
+ *
+ * @param values by ascending position, at least two
+ */
+public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<Value> values) {
+  public static final String FILE = "curves.csv";
+
+  private static final int POSITIONS = 50;
+
+  public MeanCurve {
+    values = List.copyOf(values);
+  }
+
+  /**
+   * The estimate at one position.
+   *
+   * @param low lower end of the 95 % interval, clipped to the metric's range; NaN with one seed
+   * @param high upper end of that interval
+   */
+  public record Value(double position, Estimate estimate, double low, double high) {}
+
+  /** Returns the curves of a finished sweep, point by point. */
+  public static List<MeanCurve> all(Experiment experiment, SweepRows rows) {
+    List<MeanCurve> all = new ArrayList<>();
+    for (SweepPoint point : experiment.points()) {
+      List<LearningCurve> seeds = rows.curvesOf(point);
+      for (LearnerFigure metric : LearningCurve.METRICS) {
+        for (Axis axis : Axis.values()) {
+          List<Value> values = average(seeds, metric, axis);
+          if (values.size() > 1) {
+            all.add(new MeanCurve(point, metric, axis, values));
+          }
+        }
+      }
+    }
+    return all;
+  }
+
+  /** Averages non-empty curves, and leaves out the positions at which a seed has no score. */
+  static List<Value> average(List<LearningCurve> seeds, LearnerFigure metric, Axis axis) {
+    double start = seeds.stream().mapToDouble(curve -> curve.start(axis)).max().orElse(0);
+    double end = seeds.stream().mapToDouble(curve -> curve.end(axis)).min().orElse(0);
+    if (end <= start) {
+      return List.of();
+    }
+    double quantile = new Estimate(0, 1, seeds.size()).halfWidth();
+    List<Value> values = new ArrayList<>();
+    for (int k = 0; k < POSITIONS; k++) {
+      double position = Math.min(end, start + (end - start) * k / (POSITIONS - 1));
+      Estimate estimate =
+          Estimate.of(
+              seeds.stream().mapToDouble(curve -> curve.at(metric, axis, position)).toArray());
+      double halfWidth = quantile * estimate.standardError();
+      if (Double.isFinite(estimate.mean())) {
+        values.add(
+            new Value(
+                position,
+                estimate,
+                Math.max(metric.minimum(), estimate.mean() - halfWidth),
+                Math.min(metric.maximum(), estimate.mean() + halfWidth)));
+      }
+    }
+    return values;
+  }
+
+  /** Returns whether some seeds of the point lack a curve, as those of an earlier release do. */
+  public boolean lacksSeeds() {
+    return values.get(0).estimate().runs() < point.seeds();
+  }
+
+  /** Formats curves as {@value #FILE}, with one line per position. */
+  public static String csv(Experiment experiment, List<MeanCurve> curves) {
+    List<String> header = new ArrayList<>(List.of("arm"));
+    experiment.keys().forEach(key -> header.add(key.column()));
+    header.addAll(
+        List.of("figure", "axis", "position", "runs", "mean", "standard_error", "low95", "high95"));
+    StringBuilder text = new StringBuilder(CommaLine.of(header)).append('\n');
+    curves.forEach(curve -> curve.appendLines(experiment, text));
+    return text.toString();
+  }
+
+  private void appendLines(Experiment experiment, StringBuilder text) {
+    List<String> cells = new ArrayList<>(List.of(point.arm()));
+    cells.addAll(point.settings(experiment.keys()));
+    cells.addAll(List.of(metric.key(), axis.key()));
+    String start = CommaLine.of(CurveRows.asText(cells));
+    for (Value value : values) {
+      text.append(
+              String.join(
+                  ",",
+                  start,
+                  SweepRow.cell(value.position()),
+                  Integer.toString(value.estimate().runs()),
+                  SweepRow.cell(value.estimate().mean()),
+                  SweepRow.cell(value.estimate().standardError()),
+                  SweepRow.cell(value.low()),
+                  SweepRow.cell(value.high())))
+          .append('\n');
+    }
+  }
+
+  /** Returns the lines of {@code columns.csv} for the two files of curves. */
+  public static String dictionary() {
+    List<List<String>> lines = new ArrayList<>();
+    Stream.of(Axis.values())
+        .forEach(axis -> lines.add(List.of(CurveRows.FILE, axis.key(), axis.title())));
+    LearningCurve.METRICS.forEach(
+        metric -> lines.add(List.of(CurveRows.FILE, metric.column(), title(metric))));
+    lines.add(List.of(FILE, "figure", "name of the metric, on the validation set"));
+    lines.add(List.of(FILE, "axis", "seconds, steps or megabytes, as in " + CurveRows.FILE));
+    lines.add(List.of(FILE, "position", "value on that axis, within the range of all seeds"));
+    lines.add(List.of(FILE, "runs", "number of seeds that have a curve"));
+    lines.add(List.of(FILE, "mean", "mean over these seeds, each interpolated linearly"));
+    lines.add(List.of(FILE, "standard_error", "standard error of the mean"));
+    lines.add(List.of(FILE, "low95", "lower end of the 95 % confidence interval"));
+    lines.add(List.of(FILE, "high95", "upper end of the same interval"));
+    return lines.stream().map(line -> CommaLine.of(line) + "\n").collect(Collectors.joining());
+  }
+
+  /** Returns the description of a metric as it is measured during a run. */
+  public static String title(LearnerFigure metric) {
+    return metric.title().replace("final test", "validation");
+  }
+}
