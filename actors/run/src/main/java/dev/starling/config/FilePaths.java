@@ -2,7 +2,9 @@ package dev.starling.config;
 
 import dev.starling.data.SourceSpec;
 import dev.starling.data.source.DataSources;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,5 +38,13 @@ final class FilePaths {
     return parts != null && parts.matches()
         ? parts.group(1) + SourceSpec.absolute(parts.group(2))
         : text;
+  }
+
+  /** Returns the file or folder that {@code text}, the value of {@code key}, names, if any. */
+  static Optional<Path> named(String key, String text) {
+    Matcher parts = PREFIXES.get(key).matcher(text);
+    return parts.matches()
+        ? Optional.of(SourceSpec.parse("file:" + parts.group(2)).path())
+        : Optional.empty();
   }
 }

@@ -7,19 +7,23 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Setting;
 import dev.starling.baseline.BaselineCache;
+import dev.starling.data.source.DataSources;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.ModelFinder;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -266,6 +270,29 @@ public final class RunConfig {
    */
   public Config akka() {
     return settings.config().withOnlyPath(SettingLayers.AKKA);
+  }
+
+  /** Returns the files and folders that the run reads, by "KEY = VALUE" of the key naming them. */
+  public Map<String, List<Path>> inputFiles() {
+    Map<String, List<Path>> files = new LinkedHashMap<>();
+    String source = run.data().source();
+    String name =
+        Stream.of("data.source", "data.validation", "data.test", "data.schema")
+            .filter(key -> !text(key).isEmpty())
+            .map(key -> key + " = " + text(key))
+            .collect(Collectors.joining(", "));
+    files.put(name, DataSources.files(source));
+    for (String key : List.of("run.topology", "run.model", "churn.trace")) {
+      files.put(key + " = " + text(key), FilePaths.named(key, text(key)).stream().toList());
+    }
+    if (!run.from().isEmpty()) {
+      ModelFinder model = ModelFinder.of(Path.of(run.from()));
+      files.put(
+          "run.from = " + run.from(),
+          Stream.concat(Stream.of(model.theta()), model.description().stream()).toList());
+    }
+    files.values().removeIf(List::isEmpty);
+    return files;
   }
 
   /** Returns one line for each key that is set but disabled by another key. */

@@ -4,6 +4,7 @@ import dev.starling.baseline.BaselineProgress;
 import dev.starling.baseline.CentralisedSgd;
 import dev.starling.baseline.LocalOnlyBaseline;
 import dev.starling.baseline.ProgressListener;
+import dev.starling.config.RunConfig;
 import dev.starling.model.Evaluation;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -103,6 +104,39 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     Arrays.fill(unmeasured, Double.NaN);
     return new TrialResult(
         StalenessTheory.Kind.EXACT, List.of(), boxed(unmeasured), theories(seed));
+  }
+
+  @Override
+  public List<TrialInput> inputs() {
+    List<TrialInput> inputs = new ArrayList<>();
+    plan.config(0)
+        .inputFiles()
+        .forEach((name, files) -> inputs.add(new TrialInput(name, "", files)));
+    if (plan.condition() != null) {
+      // The overrides of one condition may differ between algorithms.
+      String name =
+          "%s = %s for %s"
+              .formatted(
+                  LearnerSweep.CONDITION,
+                  settings.get(LearnerSweep.CONDITION),
+                  settings.getOrDefault("algorithm.name", "gossip"));
+      inputs.add(new TrialInput(name, String.join("; ", plan.condition()), List.of()));
+    }
+    return inputs;
+  }
+
+  @Override
+  public List<String> warnings() {
+    RunConfig config = plan.config(0);
+    List<String> lines = new ArrayList<>(config.warnings());
+    lines.addAll(config.warningsInVirtualTime());
+    if (plan.targetAccuracy() > 0
+        && plan.figures().stream().noneMatch(LearnerFigure::needsTarget)) {
+      lines.add(
+          "%s = %s has no effect: measure has neither target-seconds nor target-megabytes"
+              .formatted(LearnerSweep.TARGET_ACCURACY, plan.targetAccuracy()));
+    }
+    return lines;
   }
 
   @Override

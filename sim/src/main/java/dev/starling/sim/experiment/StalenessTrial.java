@@ -5,6 +5,7 @@ import dev.starling.sim.staleness.StalenessEngine;
 import dev.starling.sim.staleness.StalenessExperiment;
 import dev.starling.sim.staleness.StalenessFigures;
 import dev.starling.sim.staleness.StalenessOutcome;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -51,6 +52,16 @@ record StalenessTrial(StalenessExperiment experiment) implements Trial {
 
   private static List<Double> figures(StalenessFigures figures) {
     return Stream.of(StalenessFigure.values()).map(figure -> figure.of(figures)).toList();
+  }
+
+  @Override
+  public List<TrialInput> inputs() {
+    String[] parts = experiment.topology().split(":", 2);
+    if (!parts[0].endsWith("edges")) {
+      return List.of();
+    }
+    String name = StalenessKey.TOPOLOGY.key() + " = " + experiment.topology();
+    return List.of(new TrialInput(name, "", List.of(Path.of(parts[1]))));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.starling.sim.experiment;
 
+import java.util.List;
+
 /** The run that a sweep point executes once per seed. Immutable. */
 public interface Trial {
   /** Returns the value of an engine key, as written to the CSV files. */
@@ -16,4 +18,14 @@ public interface Trial {
    * the remaining time.
    */
   double work();
+
+  /** Returns the inputs as they are now; the files of a folder may change between calls. */
+  default List<TrialInput> inputs() {
+    return List.of();
+  }
+
+  /** Returns a line "KEY = VALUE has no effect: CAUSE" for each key that the run would ignore. */
+  default List<String> warnings() {
+    return List.of();
+  }
 }

@@ -5,6 +5,9 @@ import java.nio.file.Path;
 
 /** Trains learners in virtual time for experiments. Thread-safe. */
 public interface TrialHost {
+  /** The file of {@link #resumeIn} with the results of tuning. */
+  String TUNING_FILE = "tuning.csv";
+
   /**
    * Validates a plan before the sweep starts.
    *

@@ -11,4 +11,7 @@ public interface SweepListener {
    * @param share completed fraction of the work that remained when this session began, 0 to 1
    */
   void onRun(int done, int total, double share);
+
+  /** Called before the runs begin, for each reason to doubt the results. */
+  default void onWarning(String warning) {}
 }

@@ -6,6 +6,7 @@ import dev.starling.platform.Platform;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.SweepPoint;
+import dev.starling.sim.experiment.TrialHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -78,6 +79,11 @@ public final class SweepRows {
 
   Path directory() {
     return file.toAbsolutePath().getParent();
+  }
+
+  /** Returns whether the directory holds a finished run or a result of tuning. */
+  boolean hasResults() {
+    return !rows.isEmpty() || Files.exists(file.resolveSibling(TrialHost.TUNING_FILE));
   }
 
   /** Returns the row of one run; null if the run has not finished yet. */

@@ -25,6 +25,8 @@ public final class SweepRunner {
 
   public static void run(Experiment experiment, SweepRows rows, int jobs, SweepListener listener)
       throws InterruptedException {
+    SweepInputs inputs =
+        SweepInputs.open(rows.directory(), experiment, rows.hasResults(), listener);
     experiment.engine().resumeIn(rows.directory());
     List<Run> open = open(experiment, rows);
     double work = open.stream().mapToDouble(run -> run.point().trial().work()).sum();
@@ -38,6 +40,7 @@ public final class SweepRunner {
       double made = 0;
       for (int i = 0; i < open.size(); i++) {
         Ended one = ended.take().get();
+        inputs.requireUnchanged(one.run().point());
         rows.append(one.row(), one.curve());
         made += one.run().point().trial().work();
         listener.onRun(++done, total, made / work);

@@ -2,6 +2,7 @@ package dev.starling.sim.trial;
 
 import dev.starling.config.RunConfigException;
 import dev.starling.data.text.CommaLine;
+import dev.starling.sim.experiment.TrialHost;
 import dev.starling.sim.experiment.TrialPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +33,7 @@ final class TuningLog {
    * @throws RunConfigException if a line cannot be read
    */
   synchronized void open(Path directory) {
-    file = directory.resolve("tuning.csv");
+    file = directory.resolve(TrialHost.TUNING_FILE);
     if (!Files.exists(file)) {
       return;
     }

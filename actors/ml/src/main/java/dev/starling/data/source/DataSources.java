@@ -297,6 +297,29 @@ public final class DataSources {
         + (source.options().isEmpty() ? "" : spec.substring(spec.lastIndexOf('?')));
   }
 
+  /**
+   * Returns the files that loading {@code spec} reads, with its validation set, test set and
+   * schema; the folder for IDX files. Empty for built-in and synthetic data.
+   *
+   * @throws DataException if the data do not exist
+   */
+  public static List<Path> files(String spec) {
+    SourceSpec source = located(SourceSpec.parse(spec), null);
+    if (isFile(source)) {
+      return tableFiles(source);
+    }
+    return source.kind().equals("idx") ? List.of(source.path()) : List.of();
+  }
+
+  /** Returns the files of a {@link #located} table or LIBSVM source. */
+  static List<Path> tableFiles(SourceSpec source) {
+    return Stream.concat(
+            Stream.of(source), Stream.of("validation", "test", "schema").map(source::beside))
+        .filter(Objects::nonNull)
+        .flatMap(SiteFiles::paths)
+        .toList();
+  }
+
   /** Returns the pipes among the files that {@code spec} names. Reads no file content. */
   public static List<Path> pipes(String spec) {
     if (!isTable(spec)) {

@@ -13,10 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
@@ -78,12 +76,7 @@ final class PreviewCache {
     if (!DataSources.isFile(source)) {
       return null;
     }
-    List<Path> paths =
-        Stream.concat(
-                Stream.of(source), Stream.of("validation", "test", "schema").map(source::beside))
-            .filter(Objects::nonNull)
-            .flatMap(SiteFiles::paths)
-            .toList();
+    List<Path> paths = DataSources.tableFiles(source);
     if (!paths.stream().allMatch(Files::isRegularFile)) {
       return null;
     }

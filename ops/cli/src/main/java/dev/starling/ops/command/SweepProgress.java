@@ -52,4 +52,9 @@ final class SweepProgress implements SweepListener {
       console.people().println(line);
     }
   }
+
+  @Override
+  public void onWarning(String warning) {
+    console.people().println("starling: warning: " + warning);
+  }
 }

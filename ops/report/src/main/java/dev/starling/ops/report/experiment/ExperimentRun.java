@@ -3,6 +3,7 @@ package dev.starling.ops.report.experiment;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweptFigure;
+import dev.starling.sim.sweep.IneffectiveKeys;
 import dev.starling.sim.sweep.MeanCurve;
 import dev.starling.sim.sweep.SweepListener;
 import dev.starling.sim.sweep.SweepResult;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Runs or resumes an experiment in an output directory. {@code rows.csv} grows as runs finish; the
@@ -43,6 +45,8 @@ public final class ExperimentRun {
     try {
       Files.createDirectories(directory);
       SweepRows rows = SweepRows.open(directory, experiment);
+      List<String> ignored = IneffectiveKeys.beforeRuns(experiment);
+      ignored.forEach(listener::onWarning);
       SweepRunner.run(experiment, rows, jobs, listener);
       rows.sort();
       List<SweepResult> results = SweepResult.all(experiment, rows);
@@ -62,16 +66,19 @@ public final class ExperimentRun {
               curves.stream().anyMatch(MeanCurve::lacksSeeds));
       write(pictures, directory);
       write(drawn.plots(), directory);
+      List<String> identical = IneffectiveKeys.afterRuns(experiment, rows);
+      List<String> warnings = Stream.concat(ignored.stream(), identical.stream()).toList();
       SweepTable table = new SweepTable(experiment, results);
       Files.writeString(
           directory.resolve("report.html"),
-          SweepPage.of(experiment, table, pictures, drawn, command));
+          SweepPage.of(experiment, table, pictures, drawn, warnings, command));
       Files.writeString(
-          directory.resolve(SECTION), ResultsSection.of(experiment, results, command));
+          directory.resolve(SECTION), ResultsSection.of(experiment, results, warnings, command));
       List<String> lines = new ArrayList<>(table.lines());
       experiment.refused().forEach(each -> lines.add("skipped: " + each));
       ResultsSection.best(experiment, results).forEach(each -> lines.add(String.join("  ", each)));
       lines.addAll(table.notes());
+      lines.addAll(identical);
       if (!table.hasPredictions()) {
         lines.add("The claim is refuted by: " + experiment.refutedBy());
       }

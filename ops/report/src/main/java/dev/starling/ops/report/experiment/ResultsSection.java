@@ -30,13 +30,15 @@ final class ResultsSection {
    *
    * @param command the command that reproduces the experiment
    */
-  static String of(Experiment experiment, List<SweepResult> results, String command) {
+  static String of(
+      Experiment experiment, List<SweepResult> results, List<String> warnings, String command) {
     StringBuilder text = new StringBuilder("## ").append(experiment.name()).append("\n\n");
     text.append("```\n").append(command).append("\n```\n\n");
     text.append(escaped(experiment.claim())).append("\n\n");
     if (!experiment.remark().isEmpty()) {
       text.append(escaped(experiment.remark())).append("\n\n");
     }
+    warnings.forEach(each -> text.append("Warning: ").append(escaped(each)).append("\n\n"));
     List<List<String>> best = best(experiment, results);
     if (!best.isEmpty()) {
       text.append("Best arms by metric. Arms within two standard errors are tied, and")

@@ -18,7 +18,12 @@ final class SweepPage {
   record Curves(List<Plot> plots, boolean lackSeeds) {}
 
   static String of(
-      Experiment experiment, SweepTable table, List<Plot> pictures, Curves curves, String command) {
+      Experiment experiment,
+      SweepTable table,
+      List<Plot> pictures,
+      Curves curves,
+      List<String> warnings,
+      String command) {
     Markup page = new Markup();
     PageHead.open(page, "Starling experiment " + experiment.name());
     page.open("header").element("p", "Starling experiment", "class", "kicker");
@@ -32,6 +37,7 @@ final class SweepPage {
     if (!experiment.remark().isEmpty()) {
       page.element("p", experiment.remark());
     }
+    warnings.forEach(each -> page.element("p", "Warning: " + each, "class", "bad"));
     pictures.forEach(page::figure);
     page.close("section").open("section").element("h2", "Results");
     page.element("p", "Confidence intervals are over seeds (Student's t).");

@@ -1,0 +1,127 @@
+package dev.starling.sim.sweep;
+
+import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.SweepKey;
+import dev.starling.sim.experiment.SweepPoint;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the keys of a sweep that have no effect: before the runs from the rules of the
+ * configuration, and afterwards from identical results, which needs no rule. Stateless.
+ */
+public final class IneffectiveKeys {
+  private static final Pattern WARNED_KEY = Pattern.compile("([\\w.-]+) = ");
+
+  private IneffectiveKeys() {}
+
+  /**
+   * Returns the configuration's warnings about a key that varies within an arm, or that is ignored
+   * wherever it is set. A fixed key that only some arms ignore is normal in a comparison.
+   */
+  public static List<String> beforeRuns(Experiment experiment) {
+    Map<SweepPoint, List<String>> warnings = new LinkedHashMap<>();
+    experiment.points().forEach(point -> warnings.put(point, point.trial().warnings()));
+    Set<String> lines = new LinkedHashSet<>();
+    for (SweepKey key : experiment.keys()) {
+      boolean isAlwaysIgnored =
+          experiment.points().stream()
+              .filter(point -> !point.setting(key).isEmpty())
+              .allMatch(point -> !about(key, warnings.get(point)).isEmpty());
+      Map<String, List<SweepPoint>> arms = grouped(experiment.points(), SweepPoint::arm);
+      arms.forEach(
+          (arm, points) -> {
+            if (isAlwaysIgnored || values(key, points).size() > 1) {
+              String start = isAlwaysIgnored || arms.size() == 1 ? "" : inArm(arm);
+              points.stream()
+                  .flatMap(point -> about(key, warnings.get(point)).stream())
+                  .forEach(line -> lines.add(start + line));
+            }
+          });
+    }
+    return List.copyOf(lines);
+  }
+
+  /** Returns a sentence for each key whose values all gave the same results, bit for bit. */
+  public static List<String> afterRuns(Experiment experiment, SweepRows rows) {
+    List<SweepPoint> run = experiment.points().stream().filter(p -> p.seeds() > 0).toList();
+    List<String> lines = new ArrayList<>();
+    for (SweepKey key : experiment.varied()) {
+      if (changesNothing(key, run, experiment, rows)) {
+        lines.add(sentence(key, run));
+        continue;
+      }
+      grouped(run, SweepPoint::arm)
+          .forEach(
+              (arm, points) -> {
+                if (changesNothing(key, points, experiment, rows)) {
+                  lines.add(inArm(arm) + sentence(key, points));
+                }
+              });
+    }
+    return lines;
+  }
+
+  /** Returns whether some points differ only in {@code key}, and all such have equal results. */
+  private static boolean changesNothing(
+      SweepKey key, List<SweepPoint> points, Experiment experiment, SweepRows rows) {
+    List<SweepKey> others = experiment.keys().stream().filter(each -> !each.equals(key)).toList();
+    List<List<SweepPoint>> comparable =
+        grouped(points, p -> List.of(p.settings(others), p.firstSeed(), p.seeds()))
+            .values()
+            .stream()
+            .filter(group -> values(key, group).size() > 1)
+            .toList();
+    return !comparable.isEmpty() && comparable.stream().allMatch(group -> areEqual(group, rows));
+  }
+
+  private static boolean areEqual(List<SweepPoint> group, SweepRows rows) {
+    List<List<Double>> results =
+        group.stream()
+            .map(point -> rows.of(point).stream().flatMap(row -> row.measured().stream()).toList())
+            .distinct()
+            .toList();
+    return results.size() == 1 && results.get(0).stream().anyMatch(Double::isFinite);
+  }
+
+  private static String sentence(SweepKey key, List<SweepPoint> points) {
+    String values =
+        values(key, points).stream()
+            .map(value -> value.isEmpty() ? "(default)" : value)
+            .collect(Collectors.joining(", "));
+    return "%s had no effect on the measured metrics: the values %s gave identical results for every seed."
+        .formatted(key.key(), values);
+  }
+
+  private static String inArm(String arm) {
+    return "In the arm '" + arm + "', ";
+  }
+
+  private static List<String> about(SweepKey key, List<String> warnings) {
+    return warnings.stream()
+        .filter(
+            line -> {
+              Matcher first = WARNED_KEY.matcher(line);
+              return first.find() && first.group(1).equals(key.key());
+            })
+        .toList();
+  }
+
+  private static List<String> values(SweepKey key, List<SweepPoint> points) {
+    return points.stream().map(point -> point.setting(key)).distinct().toList();
+  }
+
+  private static <K> Map<K, List<SweepPoint>> grouped(
+      List<SweepPoint> points, Function<SweepPoint, K> key) {
+    return points.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+  }
+}

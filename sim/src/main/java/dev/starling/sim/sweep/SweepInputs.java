@@ -1,0 +1,160 @@
+package dev.starling.sim.sweep;
+
+import dev.starling.config.RunConfigException;
+import dev.starling.data.text.CommaLine;
+import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.SweepPoint;
+import dev.starling.sim.experiment.TrialInput;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a sweep from combining runs whose {@link TrialInput}s differ. {@value #FILE} holds a
+ * SHA-256 of each input, which is compared when the sweep starts and after each run. Not
+ * thread-safe.
+ */
+final class SweepInputs {
+  static final String FILE = "inputs.csv";
+
+  private static final String HEADER = "input,sha256\n";
+
+  private final Path file;
+  private final Map<String, String> digests = new TreeMap<>();
+
+  private SweepInputs(Path directory) {
+    file = directory.resolve(FILE);
+  }
+
+  /**
+   * Compares the inputs with those of the stored results, and records the new ones.
+   *
+   * @param hasResults whether the directory has results; if not, an earlier record is void
+   * @throws RunConfigException if an input has changed
+   */
+  static SweepInputs open(
+      Path directory, Experiment experiment, boolean hasResults, SweepListener listener) {
+    SweepInputs inputs = new SweepInputs(directory);
+    Map<String, String> now = digestsOf(experiment.points());
+    try {
+      if (hasResults && Files.exists(inputs.file)) {
+        inputs.load();
+        inputs.requireSame(now);
+      } else if (hasResults && experiment.points().stream().anyMatch(SweepInputs::readsFiles)) {
+        listener.onWarning(
+            "the stored runs have no %s, so it is assumed that they read the files as they are now"
+                .formatted(inputs.file));
+      }
+      inputs.digests.putAll(now);
+      inputs.save();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot use " + inputs.file + ": " + e.getMessage(), e);
+    }
+    return inputs;
+  }
+
+  /**
+   * Checks the inputs of a run that has just ended.
+   *
+   * @throws RunConfigException if one has changed
+   */
+  void requireUnchanged(SweepPoint point) {
+    if (!digests.isEmpty()) {
+      requireSame(digestsOf(List.of(point)));
+    }
+  }
+
+  private void requireSame(Map<String, String> now) {
+    now.forEach(
+        (name, digest) -> {
+          if (!digests.getOrDefault(name, digest).equals(digest)) {
+            throw new RunConfigException(
+                ("%s has changed since the experiment in %s began, and runs on different inputs"
+                        + " cannot be combined; restore it, or choose another directory with --out")
+                    .formatted(name, file.getParent()));
+          }
+        });
+  }
+
+  private void load() throws IOException {
+    List<String> lines = Files.readAllLines(file);
+    for (int i = 1; i < lines.size(); i++) {
+      List<String> cells = lines.get(i).isEmpty() ? List.of() : CommaLine.cells(lines.get(i));
+      if (cells.size() != 2) {
+        throw new RunConfigException(
+            "%s:%d: the row must have 2 cells; remove the file to accept the inputs as they are now"
+                .formatted(file, i + 1));
+      }
+      digests.put(cells.get(0), cells.get(1));
+    }
+  }
+
+  private void save() throws IOException {
+    if (digests.isEmpty()) {
+      Files.deleteIfExists(file);
+      return;
+    }
+    StringBuilder text = new StringBuilder(HEADER);
+    digests.forEach((name, digest) -> text.append(CommaLine.of(List.of(name, digest)) + "\n"));
+    SweepRows.replace(file, text.toString());
+  }
+
+  private static boolean readsFiles(SweepPoint point) {
+    return point.trial().inputs().stream().anyMatch(input -> !input.files().isEmpty());
+  }
+
+  /** Returns the digests by name. Arms may give one name to different settings or files. */
+  private static Map<String, String> digestsOf(List<SweepPoint> points) {
+    Map<TrialInput, String> computed = new HashMap<>();
+    Map<String, String> digests = new LinkedHashMap<>();
+    for (SweepPoint point : points) {
+      for (TrialInput input : point.trial().inputs()) {
+        String name = "%s in the arm '%s'".formatted(input.name(), point.arm());
+        digests.put(name, computed.computeIfAbsent(input, SweepInputs::digest));
+      }
+    }
+    return digests;
+  }
+
+  /** Hashes contents and not paths, so that an experiment may move with its files. */
+  private static String digest(TrialInput input) {
+    try {
+      MessageDigest sha = MessageDigest.getInstance("SHA-256");
+      sha.update(input.text().getBytes(StandardCharsets.UTF_8));
+      for (Path place : input.files()) {
+        for (Path each : regularFiles(place)) {
+          try (InputStream in = new DigestInputStream(Files.newInputStream(each), sha)) {
+            long bytes = in.transferTo(OutputStream.nullOutputStream());
+            sha.update(Long.toString(bytes).getBytes(StandardCharsets.UTF_8));
+          }
+        }
+      }
+      return HexFormat.of().formatHex(sha.digest());
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + input.name() + ": " + e.getMessage(), e);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+
+  private static List<Path> regularFiles(Path place) throws IOException {
+    try (Stream<Path> all = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
+      return all.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+}
