@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param keys the setting columns of the tables
  * @param figures the metrics; the first is plotted
  * @param across the key on the plot's x axis
+ * @param against the measured metric that replaces that key in the plots of the other metrics
  * @param ranking the key for each of whose values the arms are ranked; empty to plot curves
  * @param scales the scales of the plot's axes
  * @param points in table order, grouped by arm
@@ -29,6 +30,7 @@ public record Experiment(
     List<SweepKey> keys,
     List<SweptFigure> figures,
     SweepKey across,
+    Optional<SweptFigure> against,
     Optional<SweepKey> ranking,
     Scales scales,
     List<SweepPoint> points,

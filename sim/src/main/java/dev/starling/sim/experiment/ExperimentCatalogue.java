@@ -40,6 +40,7 @@ public final class ExperimentCatalogue {
           "noloco",
           "stages",
           "groups",
+          "staleness-cost",
           "scaling",
           "shortlist",
           "algorithms",

@@ -29,6 +29,7 @@ import java.util.Set;
  *       {@code groups} (members of a group)
  *   <li>{@code measure}: the metrics
  *   <li>{@code across}: the key on the x axis
+ *   <li>{@code against}: a metric of {@code measure}, whose measured mean is the x axis instead
  *   <li>{@code ranking}: a sweep key; the arms are ranked for each of its values and each value of
  *       {@code across}, the simplest first among ties
  *   <li>{@code horizontal} and {@code vertical}: {@code linear} or {@code logarithmic}; a metric
@@ -52,6 +53,7 @@ public final class ExperimentFile {
           "engine",
           "measure",
           "across",
+          "against",
           "ranking",
           "horizontal",
           "vertical",
@@ -171,6 +173,7 @@ public final class ExperimentFile {
         keys,
         figures,
         keyed(keys, across).orElseThrow(),
+        against(figures),
         ranking,
         new Experiment.Scales(
             file.choice("horizontal", "logarithmic", SCALES).equals("logarithmic"),
@@ -183,6 +186,18 @@ public final class ExperimentFile {
                     .setOriginComments(false)
                     .setJson(false)
                     .setFormatted(true)));
+  }
+
+  private Optional<SweptFigure> against(List<SweptFigure> figures) {
+    if (file.optional("against") == null) {
+      return Optional.empty();
+    }
+    if (file.optional("ranking") != null) {
+      throw file.refused(
+          file.optional("against"), "against", "a ranking has no x axis; remove one of the two");
+    }
+    List<String> names = figures.stream().map(SweptFigure::key).toList();
+    return Optional.of(figures.get(names.indexOf(file.choice("against", "", names))));
   }
 
   private static Optional<SweepKey> keyed(List<SweepKey> keys, String name) {

@@ -33,6 +33,7 @@ class ExperimentFileTest {
         "sweep { lerners = 3 } | :4: unknown key sweep.lerners; did you mean sweep.learners?",
         "arms = [{ lable = x }] | :4: unknown key arms.lable; did you mean arms.label?",
         "verticl = linear | :4: unknown key verticl; did you mean vertical?",
+        "against = age | :4: against = age: must be one of",
         "seeds = 0 | :4: seeds = 0: must be at least 1",
         "engine = turbo | :4: engine = turbo: must be one of staleness, learners, groups",
         "measure = worst-accuracy | :4: measure = worst-accuracy: needs engine = learners",

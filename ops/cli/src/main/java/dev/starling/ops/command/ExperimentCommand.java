@@ -55,6 +55,7 @@ import picocli.CommandLine.Parameters;
       "  from                    other settings, such as shorter runs, for many learners",
       "  ranking                 ranks the arms for each value of this key, with one panel for",
       "                          each value of the key that across names",
+      "  against                 a measured metric for the x axis, in place of a swept key",
       "  templates               blocks that arms share by HOCON substitution",
       "  measuring.evaluation    in a sweep, an interval such as 100ms records learning curves",
       "  trial.target-accuracy   the test accuracy for target-seconds; by default the validation",

@@ -18,8 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import org.knowm.xchart.XYSeries;
 import org.knowm.xchart.style.XYStyler;
 import org.knowm.xchart.style.lines.SeriesLines;
@@ -32,8 +30,6 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
 final class LearningCurveChart {
   /** Limits the size of the report; the CSV file has all curves. */
   private static final int MAX_PANELS = 6;
-
-  private static final int TICKS = 6;
 
   private final SweepCanvas canvas;
   private final List<MeanCurve> curves;
@@ -142,26 +138,11 @@ final class LearningCurveChart {
 
   /** Fits the y axis to the means, so that a wide interval of few seeds does not flatten them. */
   private void fit(List<Value> values) {
-    canvas.across(ticks(values.stream().mapToDouble(Value::position).max().orElseThrow()), false);
+    double end = values.stream().mapToDouble(Value::position).max().orElseThrow();
+    canvas.across(SweepCanvas.ticksUpTo(end), false);
     DoubleSummaryStatistics means =
         values.stream().mapToDouble(value -> value.estimate().mean()).summaryStatistics();
-    double margin = means.getMax() > means.getMin() ? 0.08 * (means.getMax() - means.getMin()) : 1;
-    canvas.getStyler().setYAxisMin(means.getMin() - margin);
-    canvas.getStyler().setYAxisMax(means.getMax() + margin);
-  }
-
-  /** Returns multiples of 1, 2 or 5 times a power of ten, from 0 to at least {@code end}. */
-  static double[] ticks(double end) {
-    double power = StrictMath.pow(10, Math.floor(StrictMath.log10(end / TICKS)));
-    double step =
-        DoubleStream.of(1, 2, 5)
-            .map(factor -> factor * power)
-            .filter(each -> each * TICKS >= end)
-            .findFirst()
-            .orElse(10 * power);
-    return IntStream.rangeClosed(0, (int) Math.ceil(end / step))
-        .mapToDouble(k -> k * step)
-        .toArray();
+    canvas.upFitted(means.getMin(), means.getMax());
   }
 
   private void paint(Graphics2D graphics, int width, int height) {

@@ -14,6 +14,8 @@ import java.awt.geom.Rectangle2D;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.Locale;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.knowm.xchart.XYChart;
 import org.knowm.xchart.XYChartBuilder;
 import org.knowm.xchart.style.Styler.LegendLayout;
@@ -33,6 +35,7 @@ final class SweepCanvas extends XYChart {
   /** Height of the x axis area below the plot, including its title. */
   static final int FOOT = 62;
 
+  private static final int TICKS = 6;
   private static final int TICK_LENGTH = 5;
   private static final int LABEL_DROP = 20;
   private static final int TITLE_DROP = 46;
@@ -76,6 +79,27 @@ final class SweepCanvas extends XYChart {
     getStyler().setXAxisLogarithmic(isLogarithmic);
     getStyler().setXAxisMin(isLogarithmic ? left / 1.3 : left - margin);
     getStyler().setXAxisMax(isLogarithmic ? right * 1.3 : right + margin);
+  }
+
+  /** Returns multiples of 1, 2 or 5 times a power of ten, from 0 to at least {@code end}. */
+  static double[] ticksUpTo(double end) {
+    double power = StrictMath.pow(10, Math.floor(StrictMath.log10(end / TICKS)));
+    double step =
+        DoubleStream.of(1, 2, 5)
+            .map(factor -> factor * power)
+            .filter(each -> each * TICKS >= end)
+            .findFirst()
+            .orElse(10 * power);
+    return IntStream.rangeClosed(0, (int) Math.ceil(end / step))
+        .mapToDouble(k -> k * step)
+        .toArray();
+  }
+
+  /** Configures a linear y axis around the given range, which need not include 0. */
+  void upFitted(double least, double largest) {
+    double margin = largest > least ? 0.08 * (largest - least) : 1;
+    getStyler().setYAxisMin(least - margin);
+    getStyler().setYAxisMax(largest + margin);
   }
 
   /** Configures a linear y axis that starts at 0, or at {@code least} if that is negative. */

@@ -3,14 +3,19 @@ package dev.starling.ops.report.experiment;
 import dev.starling.ops.report.Palette;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.sweep.SweepResult;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.knowm.xchart.XYSeries;
 import org.knowm.xchart.style.lines.SeriesLines;
 import org.knowm.xchart.style.markers.Marker;
@@ -59,14 +64,24 @@ final class SweepChart {
 
   private final Experiment experiment;
   private final SweepCanvas canvas;
+
+  /** The metric on the x axis; empty if that axis has the swept value. */
+  private final Optional<SweptFigure> against;
+
+  private final Map<SweepPoint, Double> measuredXs = new HashMap<>();
   private double largest = Double.NEGATIVE_INFINITY;
   private double least = Double.POSITIVE_INFINITY;
 
   private SweepChart(Experiment experiment, SweptFigure figure, List<SweepResult> results) {
     this.experiment = experiment;
+    against = experiment.against().filter(other -> !other.equals(figure));
+    results.stream()
+        .filter(result -> against.equals(Optional.of(result.figure())))
+        .forEach(result -> measuredXs.put(result.point(), result.measured().mean()));
     List<SweepResult> drawn =
         results.stream()
             .filter(result -> result.figure() == figure)
+            .filter(result -> against.isEmpty() || Double.isFinite(x(result)))
             .filter(result -> x(result) > 0 || !experiment.scales().across())
             .sorted(Comparator.comparingDouble(this::x))
             .toList();
@@ -76,7 +91,7 @@ final class SweepChart {
             isMeasuredAlone
                 ? "measured, with 95 % intervals over seeds"
                 : "points: measured, with 95 % intervals over seeds; lines: theory",
-            experiment.across().title(),
+            against.map(SweptFigure::title).orElse(experiment.across().title()),
             figure.title());
     // Keep the arms in file order, whatever x range each covers.
     List<String> arms = results.stream().map(result -> result.point().arm()).distinct().toList();
@@ -198,7 +213,9 @@ final class SweepChart {
   }
 
   private double x(SweepResult result) {
-    return result.point().number(experiment.across());
+    return against.isPresent()
+        ? measuredXs.get(result.point())
+        : result.point().number(experiment.across());
   }
 
   private void note(double y) {
@@ -208,14 +225,29 @@ final class SweepChart {
 
   private void fit(List<SweepResult> drawn) {
     double[] numbers = drawn.stream().mapToDouble(this::x).distinct().sorted().toArray();
+    boolean isLogarithmic = experiment.scales().across();
     if (numbers.length > 0) {
-      canvas.across(numbers, experiment.scales().across());
+      canvas.across(against.isEmpty() ? numbers : roundTicks(numbers, isLogarithmic), isLogarithmic);
     }
     if (least > 0 && (experiment.scales().up() || largest > LINEAR_UP_TO * least)) {
       canvas.upLogarithmic(least, largest);
+    } else if (against.isPresent() && largest > least) {
+      canvas.upFitted(least, largest);
     } else {
       canvas.upLinear(least, largest);
     }
+  }
+
+  /** Returns ticks that enclose measured values, which are given in ascending order. */
+  private static double[] roundTicks(double[] values, boolean isLogarithmic) {
+    double last = values[values.length - 1];
+    if (isLogarithmic) {
+      return IntStream.rangeClosed(
+              Math.getExponent(values[0]), Math.getExponent(Math.nextDown(last)) + 1)
+          .mapToDouble(exponent -> Math.scalb(1.0, exponent))
+          .toArray();
+    }
+    return values[0] >= 0 && last > 0 ? SweepCanvas.ticksUpTo(last) : values;
   }
 
   private static double between(double first, double last, double share) {

@@ -157,6 +157,26 @@ class ExperimentRunTest {
   }
 
   @Test
+  void shouldPlotAccuracyAgainstTheMeasuredStaleness() throws Exception {
+    Experiment experiment =
+        ExperimentCatalogue.open(
+            "staleness-cost",
+            List.of(
+                "sweep.run.updates=100",
+                "sweep.run.learners=3",
+                "sweep.data.source=digits",
+                "sweep.gossip.staleness-target=[1, 4]"),
+            OptionalInt.of(1),
+            new VirtualTrials());
+
+    run(experiment, directory, 2);
+
+    assertThat(Files.readString(directory.resolve("staleness-cost.svg")))
+        .contains("dirichlet:0.1, primal-gossip");
+    assertThat(Files.readString(directory.resolve("report.html"))).doesNotContain("Warning");
+  }
+
+  @Test
   void shouldShowALongRankingAtItsFullHeight() throws Exception {
     String arms =
         IntStream.range(0, 35)

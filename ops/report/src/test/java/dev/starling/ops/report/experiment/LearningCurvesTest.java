@@ -69,7 +69,7 @@ class LearningCurvesTest {
 
   @Test
   void shouldPutRoundTicksBeyondTheEndOfTheCurves() {
-    assertThat(LearningCurveChart.ticks(230)).containsExactly(0, 50, 100, 150, 200, 250);
+    assertThat(SweepCanvas.ticksUpTo(230)).containsExactly(0, 50, 100, 150, 200, 250);
   }
 
   private Path run(String name, String... sets) throws IOException, InterruptedException {
