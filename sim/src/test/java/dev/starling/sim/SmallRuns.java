@@ -64,6 +64,7 @@ final class SmallRuns {
         .from("")
         .stages(1)
         .stageNodes(List.of())
+        .stageLayers(List.of())
         .privacy(PrivacySettings.OFF)
         .build();
   }

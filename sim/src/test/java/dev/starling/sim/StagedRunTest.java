@@ -68,6 +68,16 @@ class StagedRunTest {
     }
   }
 
+  @Test
+  void shouldTrainStagesThatAreCutAsStated() {
+    VirtualOutcome outcome =
+        Configured.run(
+            "run.seed=7 data.source=digits run.model=mlp:24,24,24 run.stages=2 run.learners=2"
+                + " run.updates=600 run.stage-layers=3,1");
+
+    assertThat(Configured.worstAccuracy(outcome)).as("seed 7").isGreaterThan(0.8);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
   void shouldHealAStageThatHasDiverged(int stage) {
@@ -135,6 +145,7 @@ class StagedRunTest {
             Checkpoints.NONE,
             "",
             stages,
+            List.of(),
             List.of(),
             PrivacySettings.OFF);
     return VirtualRun.run(RunAssembly.open(run), VirtualOptions.DEFAULT, listener);

@@ -73,15 +73,13 @@ public final class Models {
   }
 
   /**
-   * Splits {@code model} at layer boundaries into {@code stages} pipeline stages and returns one of
-   * them. The split is deterministic, so all callers agree on it.
+   * Splits {@code model} at layer boundaries into pipeline stages, in the form of {@link
+   * StageCut#of}. The split is deterministic, so all callers agree on it.
    *
-   * @param rows number of samples in every batch
-   * @param classWeights see {@link Batch#weigh}
-   * @throws IllegalArgumentException if the model cannot be split into that many stages
+   * @param counts the number of layers in each stage; empty to balance the stages' memory
+   * @throws IllegalArgumentException if the model cannot be split in that way
    */
-  public static NetworkStage stage(
-      Model model, int stage, int stages, int rows, float[] classWeights) {
+  public static int[] cut(Model model, int stages, List<Integer> counts) {
     if (!(model instanceof Network network)) {
       throw new IllegalArgumentException(
           ("run.stages = %d needs a model of dense layers, such as mlp:512,512,512: other "
@@ -89,8 +87,27 @@ public final class Models {
                   .formatted(stages)
               + " split into stages");
     }
-    int[] cut = StageCut.of(network.layerParameters(), stages);
-    return network.stage(cut[stage], cut[stage + 1], rows, classWeights);
+    long[] layers = network.layerParameters();
+    return counts.isEmpty()
+        ? StageCut.of(layers, stages)
+        : StageCut.ofCounts(counts, layers.length);
+  }
+
+  /**
+   * Returns one pipeline stage of a model.
+   *
+   * @param cut the model's {@link #cut}
+   * @param rows number of samples in every batch
+   * @param classWeights see {@link Batch#weigh}
+   */
+  public static NetworkStage stage(
+      Model model, int[] cut, int stage, int rows, float[] classWeights) {
+    return ((Network) model).stage(cut[stage], cut[stage + 1], rows, classWeights);
+  }
+
+  /** Returns the parameter count of each layer; empty for a model that cannot be cut. */
+  public static long[] layerParameters(Model model) {
+    return model instanceof Network network ? network.layerParameters() : new long[0];
   }
 
   private static ModelSpec withoutOptions(String spec) {

@@ -1,6 +1,5 @@
 package dev.starling.model;
 
-import dev.starling.learning.stage.StageCut;
 import dev.starling.params.ParameterVector;
 import java.util.function.IntFunction;
 
@@ -15,12 +14,13 @@ public final class StagedModel implements Model {
 
   /**
    * @param whole a model that can be split into stages; the caller keeps ownership
+   * @param cut the model's {@link Models#cut}
    * @param stages supplies θ for a stage index
    */
-  public StagedModel(Model whole, int count, IntFunction<float[]> stages) {
+  public StagedModel(Model whole, int[] cut, IntFunction<float[]> stages) {
     this.whole = (Network) whole;
     this.stages = stages;
-    cut = StageCut.of(this.whole.layerParameters(), count);
+    this.cut = cut.clone();
   }
 
   /** Returns 0: the caller holds no parameters. */

@@ -21,6 +21,7 @@ import dev.starling.saved.SavedModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -110,12 +111,19 @@ final class DataPreview {
 
   /** Returns the size of a model for these data; empty if they are unreadable or do not fit it. */
   Optional<Integer> parameters(String model) {
-    return data().map(DataSplit::train).flatMap(train -> parameters(model, train));
+    return data()
+        .flatMap(split -> inspect(model, split.train(), Model::parameters))
+        .filter(parameters -> parameters > 0);
   }
 
-  private static Optional<Integer> parameters(String name, DataSet train) {
+  /** Returns {@link Models#layerParameters} for these data; empty like {@link #parameters}. */
+  Optional<long[]> layerParameters(String model) {
+    return data().flatMap(split -> inspect(model, split.train(), Models::layerParameters));
+  }
+
+  private static <T> Optional<T> inspect(String name, DataSet train, Function<Model, T> property) {
     try (Model model = Models.parse(name).create(train.features(), train.classes(), 1)) {
-      return Optional.of(model.parameters()).filter(parameters -> parameters > 0);
+      return Optional.of(property.apply(model));
     } catch (RuntimeException reportedByTheRun) {
       return Optional.empty();
     }

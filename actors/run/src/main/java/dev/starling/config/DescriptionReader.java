@@ -102,6 +102,7 @@ final class DescriptionReader {
             .map(String::strip)
             .filter(name -> !name.isEmpty())
             .toList(),
+        StageLayersRule.parse(settings),
         new PrivacySettings(
             settings.get(Keys.DP_EPSILON),
             settings.get(Keys.DP_DELTA),

@@ -15,7 +15,7 @@ public record Hardware(List<NodeCapacity> nodes, boolean mayGrow) {
 
   /** Returns a standalone node on this machine. */
   public static Hardware ofThisMachine(int lanes) {
-    return new Hardware(List.of(NodeCapacity.ofThisMachine(lanes)), false);
+    return new Hardware(List.of(NodeCapacity.ofThisMachine(lanes, 0)), false);
   }
 
   int lanes() {

@@ -66,6 +66,12 @@ final class Resolver {
         .ifPresent(choice -> choices.put(Keys.LEARNERS, Optional.of(choice)));
   }
 
+  /** Fits the pipeline stages to the hardware, like {@link #fitLearners}. */
+  void fitStages(Hardware hardware, RunDescription run) {
+    StageLayersRule.on(hardware, run, data)
+        .ifPresent(choice -> choices.put(Keys.STAGE_LAYERS, Optional.of(choice)));
+  }
+
   Settings given() {
     return given;
   }

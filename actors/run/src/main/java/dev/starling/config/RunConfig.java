@@ -38,6 +38,7 @@ public final class RunConfig {
 
   private final List<Config> layers;
   private final boolean followsCores;
+  private final boolean fitsStages;
   private final Settings settings;
   private final AlgorithmKeys algorithm;
   private final Map<String, DerivedValue> derived = new HashMap<>();
@@ -61,6 +62,8 @@ public final class RunConfig {
     run = new DescriptionReader(settings, algorithm, resolver).read();
     requireValid();
     followsCores = !resolver.isStated(Keys.LEARNERS) && LearnerRules.mayFollowCores(run, settings);
+    fitsStages =
+        run.isStaged() && run.stageNodes().isEmpty() && !resolver.isStated(Keys.STAGE_LAYERS);
   }
 
   /**
@@ -120,17 +123,26 @@ public final class RunConfig {
 
   /**
    * Returns the configuration for a start in real time. If the learners follow the cores, their
-   * number and all values that depend on it are derived anew.
+   * number and all values that depend on it are derived anew. So is the cut of pipeline stages.
    *
-   * @param hardware called only in that case
+   * @param hardware called only if the run {@link #followsHardware}
    */
   public RunConfig on(Supplier<Hardware> hardware) {
-    if (!followsCores) {
+    if (!followsHardware()) {
       return this;
     }
     Resolver resolver = new Resolver(layers, Optional.empty());
-    resolver.fitLearners(hardware.get(), run);
+    if (followsCores) {
+      resolver.fitLearners(hardware.get(), run);
+    } else {
+      resolver.fitStages(hardware.get(), run);
+    }
     return new RunConfig(layers, resolver, List.of());
+  }
+
+  /** Returns whether {@link #on} may change the configuration. */
+  public boolean followsHardware() {
+    return followsCores || fitsStages;
   }
 
   /** Returns whether the number of learners depends on the hardware that {@link #on} is given. */

@@ -50,6 +50,7 @@ public final class RunMigration {
           clock.lead = 0
           run.behaviour = 5
           run.normalizer = ignore
+          run.stage-layers = balanced
           algorithm.name = gossip
           gossip.control = off
           gossip.between-machines = push

@@ -46,6 +46,7 @@ final class RunRules {
       List.of(
           LearnerRules.RULE,
           LengthRules.RULE,
+          StageLayersRule.RULE,
           Rule.of(SPLIT, RunRules::split).reads(SOURCE, PLACEMENT, STAGES),
           // The template of `starling config` states the default model.
           Rule.of(MODEL, RunRules::model)

@@ -130,6 +130,14 @@ public final class Keys {
               "Empty: placed by the memory, speed and links of the nodes. The nodes of 'starling local' are"
                   + " named jvm-1, jvm-2 and so on.");
 
+  public static final Key<String> STAGE_LAYERS =
+      text("run.stage-layers", Key.AUTO)
+          .help(
+              "Number of layers in each pipeline stage, such as \"1,1,4\", or balanced for stages"
+                  + " of equal memory.",
+              "The output layer counts as a layer.")
+          .auto("balanced", "balanced, or fitted to a cluster whose nodes differ in heap or speed");
+
   public static final Key<String> FROM =
       text("run.from", "")
           .help(

@@ -34,11 +34,17 @@ final class ModelMemory {
 
   /**
    * @param parameters of the whole model
+   * @param parametersOfLearner fewer than {@code parameters} if a learner holds a pipeline stage
    * @param learners the number of learners in this process
    * @throws IllegalArgumentException with the model's name and the need
    */
-  static void require(RunDescription run, int parameters, int learners, long machineBytes) {
-    long learnerBytes = (long) parameters * Float.BYTES / run.stages();
+  static void require(
+      RunDescription run,
+      int parameters,
+      long parametersOfLearner,
+      int learners,
+      long machineBytes) {
+    long learnerBytes = parametersOfLearner * Float.BYTES;
     long bytes = learnerBytes * (1 + (long) learners * vectors(run));
     if (bytes > machineBytes) {
       String need =

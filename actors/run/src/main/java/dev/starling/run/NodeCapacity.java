@@ -5,17 +5,26 @@ package dev.starling.run;
  *
  * @param lanes its worker threads, including the extra lanes; see {@link #isSpread}
  * @param memoryBytes the physical memory of its machine, or its container's limit
+ * @param heapBytes its JVM's maximum heap; 0 if unknown
+ * @param operationsPerSecond the floating-point throughput of one lane; 0 if not measured
  */
-public record NodeCapacity(int lanes, long memoryBytes) {
+public record NodeCapacity(
+    int lanes, long memoryBytes, long heapBytes, double operationsPerSecond) {
   /** The capacity of a node that is lost, or hosts no learners of a cluster. */
   public static final NodeCapacity NONE = new NodeCapacity(0, 0);
 
   /** Spread learners are placed one at a time, which would delay the start of a larger run. */
   public static final int MAX_SPREAD_LEARNERS = 256;
 
+  /** Creates a capacity whose heap and speed are unknown. */
+  public NodeCapacity(int lanes, long memoryBytes) {
+    this(lanes, memoryBytes, 0, 0);
+  }
+
   /** Returns the capacity of a node that has this machine's memory to itself. */
-  public static NodeCapacity ofThisMachine(int lanes) {
-    return new NodeCapacity(lanes, ModelMemory.machineBytes());
+  public static NodeCapacity ofThisMachine(int lanes, double operationsPerSecond) {
+    return new NodeCapacity(
+        lanes, ModelMemory.machineBytes(), Runtime.getRuntime().maxMemory(), operationsPerSecond);
   }
 
   /**

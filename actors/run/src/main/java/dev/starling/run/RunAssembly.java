@@ -171,13 +171,40 @@ public final class RunAssembly {
             ? new RunAssembly(description, opened.get().share, opened.get().from)
             : read(description, node);
     try (Workspace trial = RunInput.MODEL.open(description, assembly::newTrialWorkspace)) {
+      long parametersOfLearner = assembly.parametersOfLearner(trial.model(), learnersHere);
       ModelMemory.require(
-          description, trial.parameters(), learnersHere, ModelMemory.machineBytes());
-      if (description.isStaged()) {
-        Models.stage(trial.model(), 0, description.stages(), 1, null).close();
-      }
+          description,
+          trial.parameters(),
+          parametersOfLearner,
+          learnersHere,
+          ModelMemory.machineBytes());
     }
     return assembly;
+  }
+
+  /**
+   * Returns the parameters that this process must hold for each learner.
+   *
+   * @throws IllegalArgumentException if the model cannot be cut into the run's stages
+   */
+  private long parametersOfLearner(Model whole, int learnersHere) {
+    if (!description.isStaged()) {
+      return whole.parameters();
+    }
+    int[] cut = cutOf(whole);
+    if (description.stageLayers().isEmpty() || learnersHere > 1) {
+      return whole.parameters() / description.stages();
+    }
+    // The stages are unequal on purpose, and a small node is meant to get a small one.
+    long[] layers = Models.layerParameters(whole);
+    return IntStream.range(0, description.stages())
+        .mapToLong(stage -> Arrays.stream(layers, cut[stage], cut[stage + 1]).sum())
+        .min()
+        .orElseThrow();
+  }
+
+  private int[] cutOf(Model whole) {
+    return Models.cut(whole, description.stages(), description.stageLayers());
   }
 
   private static RunAssembly read(RunDescription description, NodeData node) {
@@ -341,7 +368,7 @@ public final class RunAssembly {
   public Evaluation evaluateStages(DataSet part, IntFunction<float[]> stages) {
     int rows = Math.min(part.size(), MAX_CURVE_SAMPLES);
     try (Model whole = model.create(part.features(), data.train().classes(), 1);
-        Model staged = new StagedModel(whole, description.stages(), stages);
+        Model staged = new StagedModel(whole, cutOf(whole), stages);
         ParameterVector none = ParameterVector.allocate(0);
         Batch batch = Batch.allocate(rows, part.features())) {
       return Evaluator.evaluate(staged, none, part, batch);
@@ -353,8 +380,9 @@ public final class RunAssembly {
     int stages = description.stages();
     List<StageLoad> loads = new ArrayList<>();
     try (Workspace workspace = newNodeWorkspace()) {
+      int[] cut = cutOf(workspace.model());
       for (int stage = 0; stage < stages; stage++) {
-        try (StageNetwork network = Models.stage(workspace.model(), stage, stages, 1, null)) {
+        try (StageNetwork network = Models.stage(workspace.model(), cut, stage, 1, null)) {
           loads.add(
               StageLoad.of(new StagePlace(stage, stages), network, description.steps().batch()));
         }
@@ -518,7 +546,8 @@ public final class RunAssembly {
             description.seed(), "data-order", (long) incarnation << Integer.SIZE | id);
     return new StagedTask(
         place,
-        Models.stage(workspace.model(), place.stage(), stages, rows, classWeights),
+        Models.stage(
+            workspace.model(), cutOf(workspace.model()), place.stage(), rows, classWeights),
         new StagedTask.Samples(data.train(), samples, rows, order),
         rows,
         Version.of(incarnation, 0),

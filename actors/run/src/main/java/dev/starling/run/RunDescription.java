@@ -39,6 +39,7 @@ import java.util.Locale;
  * @param stages number of pipeline stages per replica of the model; 1 if each learner holds the
  *     whole model
  * @param stageNodes the node of each learner's stage, by name; empty to let the cluster choose
+ * @param stageLayers the number of layers in each stage; empty to balance the stages' memory
  * @param privacy settings of DP-SGD
  */
 @RecordBuilder
@@ -63,6 +64,7 @@ public record RunDescription(
     String from,
     int stages,
     List<String> stageNodes,
+    List<Integer> stageLayers,
     PrivacySettings privacy)
     implements RunDescriptionBuilder.With {
   private static final double NANOS = 1e9;
@@ -82,6 +84,8 @@ public record RunDescription(
     Keys.STAGES.require(stages);
     stageNodes = List.copyOf(stageNodes);
     StageRules.requireNodes(stages, learners, stageNodes);
+    stageLayers = List.copyOf(stageLayers);
+    StageRules.requireLayers(stages, stageLayers);
     if (stages > 1) {
       if (!measuring.evaluatedModel().equals(EvaluationSettings.CURRENT)) {
         throw new IllegalArgumentException(

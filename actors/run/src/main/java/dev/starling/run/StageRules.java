@@ -54,6 +54,17 @@ final class StageRules {
     }
   }
 
+  static void requireLayers(int stages, List<Integer> layers) {
+    if (!layers.isEmpty() && stages == 1) {
+      throw new IllegalArgumentException("run.stage-layers needs run.stages above 1");
+    }
+    if (!layers.isEmpty() && (layers.size() != stages || layers.stream().anyMatch(n -> n < 1))) {
+      throw new IllegalArgumentException(
+          "run.stage-layers must give each of the %d stages at least one layer, was %s"
+              .formatted(stages, layers));
+    }
+  }
+
   private static void require(boolean isGiven, int stages, String what) {
     if (!isGiven) {
       throw new IllegalArgumentException("run.stages = %d needs %s".formatted(stages, what));

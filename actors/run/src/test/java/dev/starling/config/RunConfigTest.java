@@ -219,6 +219,7 @@ class RunConfigTest {
               normalizer = "use"
               stages = 1
               stage-nodes = ""
+              stage-layers = "auto"
               from = ""
               topology = "complete"
               init = "common"

@@ -15,9 +15,9 @@ class ModelMemoryTest {
   void shouldCountTheGradientAndThreeVectorsPerLearnerWithAdam() {
     RunDescription run = run("steps.optimizer=adam", "run.model=softmax", "algorithm.name=gossip");
 
-    assertThatCode(() -> ModelMemory.require(run, 1 << 20, 8, 100 * MEGABYTE))
+    assertThatCode(() -> ModelMemory.require(run, 1 << 20, 1 << 20, 8, 100 * MEGABYTE))
         .doesNotThrowAnyException();
-    assertThatThrownBy(() -> ModelMemory.require(run, 1 << 20, 8, 99 * MEGABYTE))
+    assertThatThrownBy(() -> ModelMemory.require(run, 1 << 20, 1 << 20, 8, 99 * MEGABYTE))
         .hasMessageStartingWith("model softmax has 1,048,576 parameters")
         .hasMessageContaining("8 of its learners need at least 100 MB off the heap");
   }
@@ -26,7 +26,7 @@ class ModelMemoryTest {
   void shouldCountTwoMoreVectorsPerLearnerWithAnAnchor() {
     RunDescription run = run("steps.optimizer=adam", "algorithm.name=anchored-gossip");
 
-    assertThatThrownBy(() -> ModelMemory.require(run, 1 << 20, 8, 163 * MEGABYTE))
+    assertThatThrownBy(() -> ModelMemory.require(run, 1 << 20, 1 << 20, 8, 163 * MEGABYTE))
         .hasMessageContaining("need at least 164 MB");
   }
 

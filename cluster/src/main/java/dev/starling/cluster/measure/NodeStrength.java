@@ -50,7 +50,8 @@ public record NodeStrength(
         link);
   }
 
-  private static double speed(NanoClock clock) {
+  /** Measures the floating-point operations per second of one thread; computes for 0.2 s. */
+  public static double speed(NanoClock clock) {
     try (ParameterVector all = ParameterVector.allocate(2 * SIDE * SIDE)) {
       all.fill(1);
       MatrixView factor = new MatrixView().wrap(all, 0, SIDE, SIDE);

@@ -44,6 +44,8 @@ import java.util.Optional;
  * @param redactsErrors whether exception messages, which may quote the node's files, stay in its
  *     own log; other machines then get the kind of problem and a reference into that log
  * @param advertised the public address of a node behind port forwarding; empty for none
+ * @param operationsPerSecond the measured speed of one lane, to which submitters fit pipeline
+ *     stages; 0 if not measured
  */
 @RecordBuilder
 public record NodeSettings(
@@ -65,7 +67,8 @@ public record NodeSettings(
     Optional<TlsSettings> tls,
     Config overrides,
     boolean redactsErrors,
-    Optional<AdvertisedAddress> advertised)
+    Optional<AdvertisedAddress> advertised,
+    double operationsPerSecond)
     implements NodeSettingsBuilder.With {
   public static final String DEFAULT_CLUSTER = "starling";
 

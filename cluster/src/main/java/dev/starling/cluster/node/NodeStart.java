@@ -47,6 +47,7 @@ import dev.starling.run.NodeCapacity;
 import dev.starling.run.NodeData;
 import dev.starling.run.RunAssembly;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,11 +101,11 @@ final class NodeStart {
   private Config akkaSettings(String lanesKey) {
     Map<String, Object> own = new HashMap<>();
     own.put(LaneDispatcher.LANES_KEY, lanesKey);
-    own.put(
-        "akka.cluster.roles",
-        List.of(
-            NodeName.role(settings.name()),
-            CapacityRole.of(NodeCapacity.ofThisMachine(settings.lanes()))));
+    List<String> roles = new ArrayList<>(List.of(NodeName.role(settings.name())));
+    roles.addAll(
+        CapacityRole.of(
+            NodeCapacity.ofThisMachine(settings.lanes(), settings.operationsPerSecond())));
+    own.put("akka.cluster.roles", roles);
     own.put("akka.cluster.downing-provider-class", settings.onSplit().provider());
     if (mayBeListed) {
       // ClusterEntry decides how long to wait.

@@ -1,6 +1,7 @@
 package dev.starling.cluster.placement;
 
 import dev.starling.cluster.measure.NodeStrength;
+import dev.starling.learning.stage.StageFit;
 import dev.starling.learning.stage.StageLoad;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
  *   <li>fewer bytes in excess of the nodes' memory,
  *   <li>fewer replicas of the same stage on one node, which would be lost together,
  *   <li>a more even spread of stages over the nodes,
+ *   <li>less use of a node's memory beyond {@link StageFit#SAFE_SHARE}, as a sum of squares,
  *   <li>a lower max T + (max T − min T), where T is the time that a replica's slowest node takes to
  *       run one micro-batch through each of its stages.
  * </ol>
@@ -101,6 +103,7 @@ public record StagePlanner(List<StageLoad> loads, List<NodeStrength> nodes) {
     double excessBytes = 0;
     double alike = 0;
     double crowding = 0;
+    double tightness = 0;
     for (int node = 0; node < held.length; node++) {
       double bytes = 0;
       double all = 0;
@@ -113,8 +116,11 @@ public record StagePlanner(List<StageLoad> loads, List<NodeStrength> nodes) {
       }
       excessBytes += Math.max(0, bytes - nodes.get(node).memoryBytes());
       crowding += all * all;
+      double share = bytes / Math.max(1, nodes.get(node).memoryBytes());
+      double unsafe = Math.max(0, share - StageFit.SAFE_SHARE);
+      tightness += unsafe * unsafe;
     }
-    return new double[] {excessBytes, alike, crowding, slowness(plan, seconds)};
+    return new double[] {excessBytes, alike, crowding, tightness, slowness(plan, seconds)};
   }
 
   private double slowness(int[] plan, double[] secondsByNode) {

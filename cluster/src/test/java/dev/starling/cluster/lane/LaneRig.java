@@ -300,6 +300,7 @@ public final class LaneRig implements AutoCloseable {
         .from("")
         .stages(1)
         .stageNodes(List.of())
+        .stageLayers(List.of())
         .privacy(PrivacySettings.OFF)
         .build();
   }

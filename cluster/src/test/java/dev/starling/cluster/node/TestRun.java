@@ -125,6 +125,7 @@ public final class TestRun {
         .from("")
         .stages(1)
         .stageNodes(List.of())
+        .stageLayers(List.of())
         .privacy(PrivacySettings.OFF)
         .build();
   }

@@ -27,6 +27,12 @@ class StagePlannerTest {
   }
 
   @Test
+  void shouldNotFillASmallNodeToGainSpeed() {
+    assertThat(plan(1, List.of(SMALL, LARGE), new NodeStrength(110, 100, 10), USUAL))
+        .containsExactly(0, 1);
+  }
+
+  @Test
   void shouldGiveEachCopyASlowNodeWithLittleToDo() {
     NodeStrength slow = new NodeStrength(1000, 1, 10);
     int[] plan = plan(2, List.of(SMALL, LARGE), slow, slow, USUAL, USUAL);

@@ -1,5 +1,9 @@
 package dev.starling.learning.stage;
 
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * Partitions a network's layers into consecutive pipeline stages, minimising the memory of the
  * largest stage. A stage holds its parameters, their gradient, and a stashed version for each
@@ -14,6 +18,43 @@ public final class StageCut {
    * @throws IllegalArgumentException when there are more stages than layers
    */
   public static int[] of(long[] layers, int stages) {
+    return minimising(layers, stages, (stage, parameters) -> parameters * vectors(stage, stages));
+  }
+
+  /**
+   * Returns the cut that gives each stage the stated number of layers.
+   *
+   * @throws IllegalArgumentException if the numbers do not add up to {@code layers}
+   */
+  public static int[] ofCounts(List<Integer> counts, int layers) {
+    long sum = counts.stream().mapToLong(Integer::longValue).sum();
+    if (sum != layers) {
+      throw new IllegalArgumentException(
+          "run.stage-layers adds up to %d layers, but the model has %d, with the output layer"
+              .formatted(sum, layers));
+    }
+    int[] cut = new int[counts.size() + 1];
+    for (int stage = 0; stage < counts.size(); stage++) {
+      cut[stage + 1] = cut[stage] + counts.get(stage);
+    }
+    return cut;
+  }
+
+  /** The cost of a stage that holds the given number of parameters; infinite to forbid it. */
+  interface Cost {
+    double of(int stage, double parameters);
+
+    /** Returns the cost of a cut's most expensive stage. */
+    default double largest(long[] layers, int[] cut) {
+      return IntStream.range(0, cut.length - 1)
+          .mapToDouble(s -> of(s, (double) Arrays.stream(layers, cut[s], cut[s + 1]).sum()))
+          .max()
+          .orElseThrow();
+    }
+  }
+
+  /** Returns the cut whose most expensive stage costs least, in the form of {@link #of}. */
+  static int[] minimising(long[] layers, int stages, Cost cost) {
     if (stages < 1 || stages > layers.length) {
       throw new IllegalArgumentException(
           "a model of %d %s cannot be cut into %d stages: each needs a layer of its own"
@@ -27,9 +68,9 @@ public final class StageCut {
       for (int end = stage + 1; end <= layers.length; end++) {
         double own = 0;
         for (int from = end - 1; from >= stage; from--) {
-          own += (double) layers[from] * vectors(stage, stages);
+          own += (double) layers[from];
           Load before = stage == 0 ? (from == 0 ? Load.NONE : null) : best[stage - 1][from];
-          Load load = before == null ? null : before.with(own);
+          Load load = before == null ? null : before.with(cost.of(stage, own));
           if (load != null && load.isBelow(best[stage][end])) {
             best[stage][end] = load;
             first[stage][end] = from;

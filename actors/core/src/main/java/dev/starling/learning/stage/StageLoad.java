@@ -13,13 +13,19 @@ public record StageLoad(long memoryBytes, double operations, double sentBytes) {
    */
   public static StageLoad of(StagePlace place, StageNetwork network, int rows) {
     long parameters = network.parameters();
-    // Forward pass, weight gradient and input gradient; all but the last stage also recompute the
-    // forward pass.
-    int products = place.isLast() ? 3 : 4;
+    int products = products(place.stage(), place.stages());
     int width = (place.isFirst() ? 0 : network.inputs()) + (place.isLast() ? 0 : network.outputs());
     return new StageLoad(
         parameters * Float.BYTES * StageCut.vectors(place.stage(), place.stages()),
         2.0 * products * rows * parameters,
         (double) rows * width * Float.BYTES);
+  }
+
+  /**
+   * Returns the matrix products per layer and micro-batch: forward pass, weight gradient and input
+   * gradient. All but the last stage also recompute the forward pass.
+   */
+  static int products(int stage, int stages) {
+    return stage == stages - 1 ? 3 : 4;
   }
 }

@@ -6,6 +6,7 @@ import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.UdpMtu;
+import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.agrona.concurrent.SystemEpochClock;
+import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -269,12 +271,17 @@ public final class NodeCommand implements Callable<Integer> {
     }
   }
 
-  private int run(NodeSettings settings) throws InterruptedException {
+  private int run(NodeSettings unmeasured) throws InterruptedException {
     Thread warmUp = JitWarmUp.start();
     // A child process joins meanwhile, because its run is already waiting.
     if (!endsWithInput) {
       warmUp.join();
     }
+    // The children of one process share a machine, so their speeds need no comparing.
+    NodeSettings settings =
+        endsWithInput
+            ? unmeasured
+            : unmeasured.withOperationsPerSecond(NodeStrength.speed(SystemNanoClock.INSTANCE));
     try (TimelineOutput output =
         TimelineOutput.ofLanes(console, timeline.file(Path.of("")), settings.name())) {
       return run(settings, output.timeline());

@@ -246,7 +246,7 @@ public final class TrainCommand implements Callable<Integer> {
     }
   }
 
-  /** Connects only if the number of learners depends on the cluster. */
+  /** Connects only if the configuration depends on the cluster. */
   private int dryRunForCluster(TrainRequest request) throws InterruptedException {
     TrainRequest fitted = request.on(() -> hardwareIfReachable(request.config()));
     return train(
@@ -260,7 +260,9 @@ public final class TrainCommand implements Callable<Integer> {
       console
           .people()
           .println(
-              "starling: run.learners will follow the cluster's cores, which are unknown: "
+              (config.followsCores()
+                      ? "starling: run.learners will follow the cluster's cores, which are unknown: "
+                      : "starling: run.stage-layers will follow the cluster's nodes, which are unknown: ")
                   + unreachable.getMessage());
       return new Hardware(List.of(), true);
     }

@@ -47,9 +47,9 @@ public record TrainRequest(
     others = List.copyOf(others);
   }
 
-  /** Returns the request with the learners that suit the hardware; see {@link RunConfig#on}. */
+  /** Returns the request as it suits the hardware; see {@link RunConfig#on}. */
   public TrainRequest on(Supplier<Hardware> hardware) {
-    if (!config.followsCores()) {
+    if (!config.followsHardware()) {
       return this;
     }
     RunConfig fitted = config.on(hardware);
