@@ -42,14 +42,20 @@ final class SweepInputs {
   }
 
   /**
-   * Compares the inputs with those of the stored results, and records the new ones.
+   * Compares the inputs with those of the stored results, and records the new ones. A record
+   * without results is void.
    *
-   * @param hasResults whether the directory has results; if not, an earlier record is void
+   * @param isFinished whether no run is left
    * @throws RunConfigException if an input has changed
    */
   static SweepInputs open(
-      Path directory, Experiment experiment, boolean hasResults, SweepListener listener) {
-    SweepInputs inputs = new SweepInputs(directory);
+      SweepRows rows, Experiment experiment, boolean isFinished, SweepListener listener) {
+    SweepInputs inputs = new SweepInputs(rows.directory());
+    if (isFinished && !Files.exists(inputs.file)) {
+      // There is nothing to compare with, and the report needs none of the files.
+      return inputs;
+    }
+    boolean hasResults = rows.hasResults();
     Map<String, String> now = digestsOf(experiment.points());
     try {
       if (hasResults && Files.exists(inputs.file)) {

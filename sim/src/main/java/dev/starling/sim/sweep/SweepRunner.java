@@ -25,10 +25,9 @@ public final class SweepRunner {
 
   public static void run(Experiment experiment, SweepRows rows, int jobs, SweepListener listener)
       throws InterruptedException {
-    SweepInputs inputs =
-        SweepInputs.open(rows.directory(), experiment, rows.hasResults(), listener);
-    experiment.engine().resumeIn(rows.directory());
     List<Run> open = open(experiment, rows);
+    SweepInputs inputs = SweepInputs.open(rows, experiment, open.isEmpty(), listener);
+    experiment.engine().resumeIn(rows.directory());
     double work = open.stream().mapToDouble(run -> run.point().trial().work()).sum();
     int total = experiment.runs();
     int done = total - open.size();

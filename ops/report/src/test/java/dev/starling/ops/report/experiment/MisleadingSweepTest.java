@@ -102,6 +102,16 @@ class MisleadingSweepTest {
     assertThat(out().resolve("inputs.csv")).exists();
   }
 
+  @Test
+  void shouldRedrawAFinishedExperimentOfSuchAReleaseWithoutItsData() throws Exception {
+    List<String> table = run(1);
+    Files.delete(out().resolve("inputs.csv"));
+    Files.delete(directory.resolve("table.csv"));
+
+    assertThat(run(1)).isEqualTo(table);
+    assertThat(warnings).isEmpty();
+  }
+
   private Path out() {
     return directory.resolve("out");
   }
