@@ -112,13 +112,19 @@ public final class VirtualRun {
     RunEnd exit = null;
     long evaluationNs = Math.max(1, VirtualTime.nanos(run.measuring().evaluationSeconds()));
     long nextRowNs = evaluationNs;
+    long gridNs = Math.max(1, VirtualTime.nanos(run.measuring().gridSeconds()));
     while (exit == null) {
-      boolean halted = cluster.runUntil(Math.min(endNs(), Math.min(nextRowNs, meter.nextNs())));
+      boolean isLate = meter.isClosed() && listener.needsLateGrid();
+      long nextGridNs = isLate ? (cluster.nowNs() / gridNs + 1) * gridNs : meter.nextNs();
+      boolean halted = cluster.runUntil(Math.min(endNs(), Math.min(nextRowNs, nextGridNs)));
       if (meter.nextNs() <= cluster.nowNs()) {
         meter.record();
         listener.onGrid(cluster);
       }
       boolean isOver = halted || cluster.nowNs() >= endNs() || isStuck();
+      if (listener.needsLateGrid() && (isOver || (isLate && cluster.nowNs() >= nextGridNs))) {
+        listener.onLateGrid(cluster);
+      }
       if (isOver || cluster.nowNs() >= nextRowNs) {
         nextRowNs = cluster.nowNs() + evaluationNs;
         exit = measure(halted);

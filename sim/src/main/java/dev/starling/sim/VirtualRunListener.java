@@ -13,6 +13,17 @@ public interface VirtualRunListener {
   /** Called after the learners are created and before the clocks start; attach recorders here. */
   default void onPlaced(VirtualCluster cluster) {}
 
+  /**
+   * Returns whether {@link #onLateGrid} is to be called. {@link #onGrid} ends with the measurement
+   * of staleness: when the first learner finishes, or at once if there is only one.
+   */
+  default boolean needsLateGrid() {
+    return false;
+  }
+
+  /** Called at the grid instants after the last {@link #onGrid}, and at the end; must only read. */
+  default void onLateGrid(VirtualCluster cluster) {}
+
   /** Called with the validation scores behind each metrics row; must only read. */
   default void onScored(VirtualCluster cluster, List<LearnerScore> scores) {}
 

@@ -20,6 +20,7 @@ class GraphSummaryTest {
       strings = {
         "run.topology=ring network.loss=0.3",
         "run.topology=star clock.speeds=[2,0.5,0.5]",
+        "run.topology=star clock.speeds=[2,0.5,0.5] gossip.capacity=law gossip.rate=0",
         "run.topology=grid gossip.protocol=exchange"
       })
   void shouldPredictWhatTheLearnersMeasure(String overrides) {

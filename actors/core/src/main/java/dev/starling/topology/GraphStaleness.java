@@ -36,6 +36,12 @@ public record GraphStaleness(double mean, double age, double relativeError) {
   private static final int MIN_SAMPLES = 8;
 
   /**
+   * Above this relative error, sampling may take ten times the budget. Passage times vary most
+   * where a few edges connect dense parts.
+   */
+  private static final double COARSE = 0.01;
+
+  /**
    * Predicts the staleness. Equal arguments give equal results.
    *
    * @param rates of a strongly connected graph with at least two learners
@@ -75,7 +81,8 @@ public record GraphStaleness(double mean, double age, double relativeError) {
     int maxSamples = Math.max(MIN_SAMPLES, EDGE_BUDGET / rates.edges());
     Samples samples = new Samples();
     while (samples.count < maxSamples
-        && (samples.count < minSamples || samples.relativeError() > PRECISION)) {
+        ? samples.count < minSamples || samples.relativeError() > PRECISION
+        : samples.count < 10 * EDGE_BUDGET / rates.edges() && samples.relativeError() > COARSE) {
       int origin = order[samples.count % order.length];
       samples.add(sampler.meanTime(origin), updateRate.applyAsDouble(origin));
     }

@@ -300,7 +300,7 @@ public final class RunConfig {
     if (!run.from().isEmpty()) {
       ModelFinder model = ModelFinder.of(Path.of(run.from()));
       files.put(
-          "run.from = " + run.from(),
+          "run.from = " + text("run.from"),
           Stream.concat(Stream.of(model.theta()), model.description().stream()).toList());
     }
     files.values().removeIf(List::isEmpty);

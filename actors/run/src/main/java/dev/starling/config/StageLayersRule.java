@@ -5,8 +5,8 @@ import static dev.starling.keys.Keys.STAGE_LAYERS;
 
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
-import dev.starling.learning.stage.StageFit.Host;
 import dev.starling.learning.stage.StageFit;
+import dev.starling.learning.stage.StageFit.Host;
 import dev.starling.run.NodeCapacity;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
@@ -76,7 +76,8 @@ final class StageLayersRule {
         Comparator.comparingDouble(Host::memoryBytes).thenComparingDouble(Host::speed).reversed();
     List<Host> whole =
         nodes.stream()
-            .map(n -> new Host((double) n.heapBytes(), comparesSpeeds ? n.operationsPerSecond() : 1))
+            .map(
+                n -> new Host((double) n.heapBytes(), comparesSpeeds ? n.operationsPerSecond() : 1))
             .sorted(strongestFirst)
             .toList();
     List<Host> slots = new ArrayList<>();

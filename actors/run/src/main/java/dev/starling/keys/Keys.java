@@ -133,8 +133,8 @@ public final class Keys {
   public static final Key<String> STAGE_LAYERS =
       text("run.stage-layers", Key.AUTO)
           .help(
-              "Number of layers in each pipeline stage, such as \"1,1,4\", or balanced for stages"
-                  + " of equal memory.",
+              "Number of layers in each pipeline stage, such as \"1,1,4\", or balanced to"
+                  + " minimise the memory of the largest stage.",
               "The output layer counts as a layer.")
           .auto("balanced", "balanced, or fitted to a cluster whose nodes differ in heap or speed");
 

@@ -17,7 +17,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param consensusRms {@link ConsensusMoments#rms} over all nodes
  * @param burnInOver whether {@code staleness} leaves out the burn-in; false for a single learner
  * @param staleness exact staleness since the end of the burn-in, or since the start during it
- * @param stalenessLaw the analytical prediction for the two rates; NaN off the complete graph
+ * @param stalenessLaw the analytical prediction for the two rates; NaN if there is none
  * @param stalenessLocal mean of the learners' own samples in the interval
  * @param stalenessRecent mean exact staleness in the interval
  * @param stalenessSteps {@code stalenessRecent} in SGD steps

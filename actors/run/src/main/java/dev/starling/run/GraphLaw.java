@@ -61,12 +61,11 @@ final class GraphLaw {
             .average()
             .orElseThrow();
     IntToDoubleFunction speed = id -> run.clock().speedOf(id, learners) / meanSpeed;
-    // Under a staleness target, a learner's gossip rate follows its own update rate.
-    IntToDoubleFunction mixes = run.gossip().isFixedRate() ? id -> 1 : speed;
+    // Gossip rates are equal even under a target, because they follow the mean update rate.
     Optional<EdgeRates> rates =
         run.gossip().isExchange()
-            ? EdgeRates.of(graph, EdgeRates.Direction.EXCHANGE, id -> mixes.applyAsDouble(id) / 2)
-            : EdgeRates.of(graph, EdgeRates.Direction.PUSH, mixes);
+            ? EdgeRates.of(graph, EdgeRates.Direction.EXCHANGE, id -> 0.5)
+            : EdgeRates.of(graph, EdgeRates.Direction.PUSH, id -> 1);
     int[] origins = RunAssembly.originsOf(run).toArray();
     return rates.map(each -> GraphStaleness.of(each, origins, speed, run.seed()));
   }

@@ -195,7 +195,7 @@ public final class RunAssembly {
     if (description.stageLayers().isEmpty() || learnersHere > 1) {
       return whole.parameters() / description.stages();
     }
-    // The stages are unequal on purpose, and a small node is meant to get a small one.
+    // A small node is meant to get a small stage. The coordinator checks the stage that it gets.
     long[] layers = Models.layerParameters(whole);
     return IntStream.range(0, description.stages())
         .mapToLong(stage -> Arrays.stream(layers, cut[stage], cut[stage + 1]).sum())

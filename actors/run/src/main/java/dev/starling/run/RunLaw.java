@@ -55,7 +55,7 @@ public final class RunLaw {
     if (!(gossipRate > 0) || learners < 2) {
       return Double.NaN;
     }
-    if (isComplete()) {
+    if (hasClosedForm()) {
       return onTheCompleteGraph(learners, updateRate, gossipRate);
     }
     return learners == run.learners()
@@ -66,13 +66,13 @@ public final class RunLaw {
   /** Predicts the mean time in seconds that an update has travelled; NaN like the staleness. */
   public double ageSeconds(double gossipRate) {
     double staleness = staleness(1, gossipRate);
-    return isComplete() || Double.isNaN(staleness)
+    return hasClosedForm() || Double.isNaN(staleness)
         ? staleness
         : graph.atUnitRates().age() / gossipRate;
   }
 
   /** Returns whether the closed form applies, which treats all learners' rates as equal. */
-  public boolean isComplete() {
+  public boolean hasClosedForm() {
     return run.topology().equals("complete") && !run.gossip().isByUpdates();
   }
 
@@ -84,7 +84,7 @@ public final class RunLaw {
    */
   public double requiredGossipRate(double updateRate) {
     // Staleness is proportional to 1/λ, so its value at λ = 1 gives the required rate.
-    return run.gossip().isFixedRate() || !isComplete()
+    return run.gossip().isFixedRate() || !hasClosedForm()
         ? Double.NaN
         : staleness(updateRate, 1) / run.gossip().stalenessTarget();
   }

@@ -9,7 +9,8 @@ import dev.starling.measure.AgeSummary;
  * @param mean mean over pairs and time
  * @param atOrigin mean age of an origin's own newest update
  * @param travelled mean − atOrigin: the propagation time from origin to holder
- * @param law the prediction for {@code travelled}, H(n−1)/λ on the complete graph; null if it does not apply
+ * @param law the prediction for {@code travelled}, H(n−1)/λ on the complete graph; null if it does
+ *     not apply
  * @param p50 median over pairs and time
  * @param p99 99th percentile over pairs and time
  * @param max maximum over pairs and time

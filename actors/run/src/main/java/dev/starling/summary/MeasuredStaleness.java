@@ -92,7 +92,7 @@ public record MeasuredStaleness(
             ? controlled
             : law.staleness(
                 measured.updateRate() / measured.totals().updateLength(), measured.gossipRate()),
-        ratesDiffer && !isControlled && law.isComplete(),
+        ratesDiffer && !isControlled && law.hasClosedForm(),
         run.gossip().hasTarget() ? run.gossip().stalenessTarget() : null,
         exact.coverage(),
         exact.windowNs() / NS_PER_SECOND,

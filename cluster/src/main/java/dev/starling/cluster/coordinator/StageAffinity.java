@@ -3,6 +3,8 @@ package dev.starling.cluster.coordinator;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.placement.StagePlanner;
+import dev.starling.data.HeapFullException;
+import dev.starling.learning.stage.StageFit;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.run.RunDescription;
 import java.util.Arrays;
@@ -62,7 +64,30 @@ final class StageAffinity {
         .map(
             name ->
                 "run.stage-nodes names %s, but the nodes are %s"
-                    .formatted(name, String.join(", ", names)));
+                    .formatted(name, String.join(", ", names)))
+        .or(this::firstMisfit);
+  }
+
+  private Optional<String> firstMisfit() {
+    if (!run.isStaged() || strengths.isEmpty()) {
+      return Optional.empty();
+    }
+    List<RunNode> plan = plan();
+    return IntStream.range(0, plan.size())
+        .mapToObj(learner -> misfit(learner % run.stages(), plan.get(learner)))
+        .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  /** Returns why a node could not save a stage at the end of the run; empty if it can. */
+  private Optional<String> misfit(int stage, RunNode node) {
+    long bytes = loads.get(stage).parameterBytes(stage, run.stages());
+    long heapBytes = strengths.get(node).memoryBytes();
+    return heapBytes == 0 || bytes <= StageFit.SAVED_SHARE * heapBytes
+        ? Optional.empty()
+        : Optional.of(
+            HeapFullException.of("saving stage %d on %s".formatted(stage, node.name()), bytes, null)
+                .getMessage());
   }
 
   /**
@@ -78,6 +103,15 @@ final class StageAffinity {
     if (open.length == 0 || strengths.isEmpty()) {
       return List.of();
     }
+    List<RunNode> plan = plan();
+    for (int learner : open) {
+      nodeByLearner[learner] = plan.get(learner);
+    }
+    return Arrays.stream(open).mapToObj(this::line).toList();
+  }
+
+  /** Returns a node for each learner, without assigning it. */
+  private List<RunNode> plan() {
     List<RunNode> nodes =
         strengths.keySet().stream().sorted(Comparator.comparing(RunNode::name)).toList();
     int[] plan =
@@ -86,10 +120,7 @@ final class StageAffinity {
                 IntStream.range(0, nodeByLearner.length)
                     .map(learner -> given(learner, nodes))
                     .toArray());
-    for (int learner : open) {
-      nodeByLearner[learner] = nodes.get(plan[learner]);
-    }
-    return Arrays.stream(open).mapToObj(this::line).toList();
+    return Arrays.stream(plan).mapToObj(nodes::get).toList();
   }
 
   /** Returns the node of a stage, if it has one that is ready. */
@@ -110,11 +141,12 @@ final class StageAffinity {
     int stage = learner % run.stages();
     return String.format(
         Locale.ROOT,
-        "replica %d, stage %d (%,.1f MB) on %s (%s)",
+        "replica %d, stage %d (%,.1f MB) on %s (%s)%s",
         learner / run.stages(),
         stage,
         Math.max(0.1, loads.get(stage).memoryBytes() / 1e6),
         nodeByLearner[learner].name(),
-        strengths.get(nodeByLearner[learner]).text());
+        strengths.get(nodeByLearner[learner]).text(),
+        misfit(stage, nodeByLearner[learner]).map("; warning: "::concat).orElse(""));
   }
 }

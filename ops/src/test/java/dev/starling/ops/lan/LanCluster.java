@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class LanCluster implements AutoCloseable {
   private static final long START_SECONDS = 90;
   private static final long ASK_SECONDS = 60;
   private static final int MAX_STATUS_ASKED = 20;
+  private static final int HEAP_MEGABYTES = 256;
   private static final AtomicInteger MADE = new AtomicInteger();
 
   private final Lan lan;
@@ -37,6 +39,7 @@ final class LanCluster implements AutoCloseable {
   private final String name;
   private final Map<Integer, LanJvm> nodes = new LinkedHashMap<>();
   private final List<LanJvm> all = new ArrayList<>();
+  private final Map<Integer, Integer> heapMegabytes = new HashMap<>();
   private long slowestStartNs;
 
   /**
@@ -85,6 +88,11 @@ final class LanCluster implements AutoCloseable {
     } catch (IOException | UncheckedIOException busy) {
       System.err.println("[WARNING] " + directory + " is left behind: " + busy);
     }
+  }
+
+  /** Sets the heap of the JVMs that start on a machine from now on. */
+  void setHeap(int machine, int megabytes) {
+    heapMegabytes.put(machine, megabytes);
   }
 
   /** Starts a node on {@code machine}, and returns once it is a member. */
@@ -262,7 +270,9 @@ final class LanCluster implements AutoCloseable {
 
   private LanJvm jvm(int machine, String what, List<String> arguments) {
     Path log = logs.resolve(name + "-" + what + "-" + machine + "-" + all.size() + ".log");
-    LanJvm jvm = LanJvm.start(lan, machine, log, arguments);
+    LanJvm jvm =
+        LanJvm.start(
+            lan, machine, heapMegabytes.getOrDefault(machine, HEAP_MEGABYTES), log, arguments);
     all.add(jvm);
     return jvm;
   }

@@ -35,8 +35,9 @@ final class LanJvm implements AutoCloseable {
    *
    * @param log is written anew
    */
-  static LanJvm start(Lan lan, int machine, Path log, List<String> arguments) {
-    List<String> command = StarlingJvm.command("-Xmx256m", "-Djava.awt.headless=true");
+  static LanJvm start(Lan lan, int machine, int heapMegabytes, Path log, List<String> arguments) {
+    List<String> command =
+        StarlingJvm.command("-Xmx" + heapMegabytes + "m", "-Djava.awt.headless=true");
     command.addAll(arguments);
     try {
       Process process =

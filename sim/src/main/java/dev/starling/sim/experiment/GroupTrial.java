@@ -35,22 +35,25 @@ record GroupTrial(Map<GroupKey, String> settings) implements Trial {
    * @throws IllegalArgumentException with a message that begins with the offending key
    */
   GroupTraining.Plan plan(long seed) {
-    int members = members();
-    List<String> overrides =
-        new ArrayList<>(
-            List.of("algorithm.name=gossip", "run.learners=" + members, "run.seed=" + seed));
-    Stream.of(GroupKey.values())
-        .filter(GroupKey::isOfRun)
-        .forEach(key -> overrides.add(key.key() + "=" + settings.get(key)));
     return new GroupTraining.Plan(
-        RunConfig.load(Optional.empty(), overrides).describe("trial"),
-        memberSettings(members),
+        config(seed).describe("trial"),
+        memberSettings(members()),
         new GroupLink(
             1e6 * number(GroupKey.MEGABITS, 0.1, 1e6),
             (long) (1e9 * number(GroupKey.LATENCY, 0, 1)),
             0),
         steps(),
         stepSeconds());
+  }
+
+  private RunConfig config(long seed) {
+    List<String> overrides =
+        new ArrayList<>(
+            List.of("algorithm.name=gossip", "run.learners=" + members(), "run.seed=" + seed));
+    Stream.of(GroupKey.values())
+        .filter(GroupKey::isOfRun)
+        .forEach(key -> overrides.add(key.key() + "=" + settings.get(key)));
+    return RunConfig.load(Optional.empty(), overrides);
   }
 
   private MemberSettings memberSettings(int members) {
@@ -132,6 +135,11 @@ record GroupTrial(Map<GroupKey, String> settings) implements Trial {
   @Override
   public TrialResult theory(long seed) {
     return new TrialResult(StalenessTheory.Kind.EXACT, List.of(), UNKNOWN, UNKNOWN);
+  }
+
+  @Override
+  public List<TrialInput> inputs() {
+    return TrialInput.filesOf(config(0));
   }
 
   @Override

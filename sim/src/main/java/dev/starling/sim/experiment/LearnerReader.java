@@ -62,12 +62,8 @@ final class LearnerReader {
             overrides.add(key + "=" + text);
           }
         });
-    boolean stopsEarly =
-        host.behaviourVersion() > 5
-            && (texts.containsKey(Keys.UNTIL.name()) || texts.containsKey(Keys.PATIENCE.name()));
-    if (!texts.containsKey("measuring.evaluation") && !stopsEarly) {
-      // Periodic evaluation is not needed here.
-      overrides.add("measuring.evaluation=1h");
+    if (!texts.containsKey(Keys.EVALUATION.name())) {
+      overrides.add(Keys.EVALUATION.name() + "=" + evaluation(texts.keySet(), host));
     }
     try {
       TrialPlan plan =
@@ -88,6 +84,18 @@ final class LearnerReader {
     } catch (IllegalArgumentException e) {
       throw placed(e);
     }
+  }
+
+  /** Returns the interval between evaluations for an experiment that states none. */
+  private static String evaluation(Set<String> stated, TrialHost host) {
+    if (host.behaviourVersion() > 5 && stated.contains(Keys.PATIENCE.name())) {
+      // The patience counts evaluations, and must mean what it means in a run.
+      return Key.AUTO;
+    }
+    // The time to a target has the same resolution on the validation and on the test set.
+    return host.behaviourVersion() > 5 && stated.contains(Keys.UNTIL.name())
+        ? Keys.GRID.example()
+        : "1h";
   }
 
   /** Rejects a setting given by both its name and its alias, since neither takes precedence. */

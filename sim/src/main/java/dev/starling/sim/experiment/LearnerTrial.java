@@ -10,6 +10,7 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import dev.starling.sim.staleness.StalenessTheory;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
@@ -108,19 +109,9 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
 
   @Override
   public List<TrialInput> inputs() {
-    List<TrialInput> inputs = new ArrayList<>();
-    plan.config(0)
-        .inputFiles()
-        .forEach((name, files) -> inputs.add(new TrialInput(name, "", files)));
+    List<TrialInput> inputs = new ArrayList<>(TrialInput.filesOf(plan.config(0)));
     if (plan.condition() != null) {
-      // The overrides of one condition may differ between algorithms.
-      String name =
-          "%s = %s for %s"
-              .formatted(
-                  LearnerSweep.CONDITION,
-                  settings.get(LearnerSweep.CONDITION),
-                  settings.getOrDefault("algorithm.name", "gossip"));
-      inputs.add(new TrialInput(name, String.join("; ", plan.condition()), List.of()));
+      inputs.add(new TrialInput(condition(), String.join("; ", plan.condition()), List.of()));
     }
     return inputs;
   }
@@ -130,6 +121,7 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     RunConfig config = plan.config(0);
     List<String> lines = new ArrayList<>(config.warnings());
     lines.addAll(config.warningsInVirtualTime());
+    lines.replaceAll(line -> isAboutCondition(line) ? condition() + ": " + line : line);
     if (plan.targetAccuracy() > 0
         && plan.figures().stream().noneMatch(LearnerFigure::needsTarget)) {
       lines.add(
@@ -137,6 +129,30 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
               .formatted(LearnerSweep.TARGET_ACCURACY, plan.targetAccuracy()));
     }
     return lines;
+  }
+
+  private String condition() {
+    return LearnerSweep.CONDITION + " = " + settings.get(LearnerSweep.CONDITION);
+  }
+
+  private boolean isAboutCondition(String warning) {
+    return plan.condition() != null
+        && plan.condition().stream()
+            .anyMatch(override -> warning.contains(override.split("=", 2)[0].strip() + " = "));
+  }
+
+  @Override
+  public List<String> notes() {
+    if (plan.targetAccuracy() > 0
+        || plan.figures().stream().noneMatch(LearnerFigure::needsTarget)) {
+      return List.of();
+    }
+    TrialPlan.Target target = plan.target(plan.config(0).describe("trial"));
+    return List.of(
+        "The target is a %s accuracy of %s %%."
+            .formatted(
+                target.endsRun() ? "validation" : "test",
+                BigDecimal.valueOf(target.accuracy()).movePointRight(2).toPlainString()));
   }
 
   @Override

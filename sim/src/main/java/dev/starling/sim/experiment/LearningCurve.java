@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.LongStream;
 
 /**
- * The validation scores of one run over its course. Immutable.
+ * The validation scores of one run over time. Immutable.
  *
  * @param samples in the order of time; empty if the run recorded no curve
  */
@@ -98,7 +98,7 @@ public record LearningCurve(List<Sample> samples) {
   }
 
   /**
-   * Interpolates a metric linearly. Of several samples at one position, the last counts.
+   * Interpolates a metric linearly. If several samples have one position, the last is used.
    *
    * @param position from {@link #start} to {@link #end}
    */

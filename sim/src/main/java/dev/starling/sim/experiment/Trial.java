@@ -28,4 +28,9 @@ public interface Trial {
   default List<String> warnings() {
     return List.of();
   }
+
+  /** Returns sentences on the defaults that a reader of the results needs to know. */
+  default List<String> notes() {
+    return List.of();
+  }
 }

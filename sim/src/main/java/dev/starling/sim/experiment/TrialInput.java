@@ -1,5 +1,6 @@
 package dev.starling.sim.experiment;
 
+import dev.starling.config.RunConfig;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,5 +14,12 @@ import java.util.List;
 public record TrialInput(String name, String text, List<Path> files) {
   public TrialInput {
     files = List.copyOf(files);
+  }
+
+  /** Returns the files that a run reads. */
+  static List<TrialInput> filesOf(RunConfig config) {
+    return config.inputFiles().entrySet().stream()
+        .map(named -> new TrialInput(named.getKey(), "", named.getValue()))
+        .toList();
   }
 }

@@ -35,6 +35,8 @@ public record TrialPlan(
     List<String> condition,
     int behaviourVersion,
     double targetAccuracy) {
+  private static final double DEFAULT_TARGET_ACCURACY = 0.8;
+
   /** Seed stride between repeats, large enough that runs of different seeds do not collide. */
   private static final long BETWEEN_REPEATS = 1_000_000;
 
@@ -185,6 +187,24 @@ public record TrialPlan(
     all.removeIf(set -> TASK_KEYS.stream().noneMatch(set::startsWith));
     all.addAll(List.of("run.learners=1", "data.split=iid", "algorithm.name=auto"));
     return new TrialPlan(all, method, 0, 1, Set.of(), List.of(), 0, null, behaviourVersion);
+  }
+
+  /**
+   * The accuracy that the worst learner must reach.
+   *
+   * @param endsRun whether it is the validation accuracy of {@code run.until}, not a test accuracy
+   */
+  public record Target(double accuracy, boolean endsRun) {}
+
+  /** Returns the target of the time to accuracy in a run of this plan. */
+  public Target target(RunDescription run) {
+    if (targetAccuracy > 0) {
+      return new Target(targetAccuracy, false);
+    }
+    double until = run.limits().untilAccuracy();
+    return until > 0 && behaviourVersion > 5
+        ? new Target(until, true)
+        : new Target(DEFAULT_TARGET_ACCURACY, false);
   }
 
   /** Returns the seed of repeat {@code k}, counted from 0; repeat 0 uses {@code seed} itself. */

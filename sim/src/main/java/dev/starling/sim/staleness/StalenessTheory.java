@@ -7,13 +7,15 @@ import dev.starling.version.Origins;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * The predictions that apply to an experiment. An origin's staleness is proportional to
- * its update rate, so with unequal rates the means use the rates of the tracked origins.
+ * The predictions that apply to an experiment. An origin's staleness is proportional to its update
+ * rate, so with unequal rates the means use the rates of the tracked origins.
  *
  * @param kind whether the predictions are exact, estimates or bounds
  * @param figures the predictions; NaN where there is none
  */
 public record StalenessTheory(Kind kind, StalenessFigures figures) {
+  /** Each seed samples anew, so the mean over ten seeds has an error below 1 %. */
+  private static final double MAX_SAMPLING_ERROR = 0.03;
 
   /** How a prediction relates to a measurement. */
   public enum Kind {
@@ -21,7 +23,7 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
     EXACT,
     /**
      * The prediction is approximate: measurements are a few percent lower with shifted gossip
-     * clocks, and a few percent higher with a hop delay.
+     * clocks, and a few percent higher with a hop delay. A large graph may allow only few samples.
      */
     ESTIMATE,
     /** The prediction is an upper bound: unequal gossip rates are replaced by the lowest. */
@@ -94,8 +96,11 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
     IntToDoubleFunction updateRate = id -> experiment.updates().frequency(updateRates[id]);
     return EdgeRates.of(experiment.graph(), direction, id -> gossipRates[id])
         .map(rates -> GraphStaleness.of(rates, origins.toArray(), updateRate, experiment.seed()))
-        .map(graph -> means(graph.mean(), Double.NaN, Double.NaN, graph.age(), Double.NaN))
-        .map(figures -> new StalenessTheory(Kind.EXACT, figures))
+        .map(
+            graph ->
+                new StalenessTheory(
+                    graph.relativeError() > MAX_SAMPLING_ERROR ? Kind.ESTIMATE : Kind.EXACT,
+                    means(graph.mean(), Double.NaN, Double.NaN, graph.age(), Double.NaN)))
         .orElseGet(StalenessTheory::none);
   }
 

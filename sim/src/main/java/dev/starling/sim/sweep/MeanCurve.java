@@ -1,10 +1,11 @@
 package dev.starling.sim.sweep;
 
 import dev.starling.data.text.CommaLine;
+import dev.starling.keys.Keys;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.LearnerFigure;
-import dev.starling.sim.experiment.LearningCurve.Axis;
 import dev.starling.sim.experiment.LearningCurve;
+import dev.starling.sim.experiment.LearningCurve.Axis;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.staleness.Estimate;
 import java.util.ArrayList;
@@ -52,6 +53,12 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
       }
     }
     return all;
+  }
+
+  /** Returns whether an experiment states an interval of evaluation and a metric with a curve. */
+  public static boolean areRequested(Experiment experiment) {
+    return experiment.keys().stream().anyMatch(key -> key.key().equals(Keys.EVALUATION.name()))
+        && LearningCurve.METRICS.stream().anyMatch(experiment.figures()::contains);
   }
 
   /** Averages non-empty curves, and leaves out the positions at which a seed has no score. */

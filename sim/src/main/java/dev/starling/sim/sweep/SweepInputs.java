@@ -1,8 +1,10 @@
 package dev.starling.sim.sweep;
 
 import dev.starling.config.RunConfigException;
+import dev.starling.data.DataException;
 import dev.starling.data.text.CommaLine;
 import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.TrialInput;
 import java.io.IOException;
@@ -13,9 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -37,26 +41,44 @@ final class SweepInputs {
   private final Path file;
   private final Map<String, String> digests = new TreeMap<>();
 
-  private SweepInputs(Path directory) {
+  private final List<SweepKey> keys;
+
+  /** Saves reading large files again after each run. */
+  private final Map<Version, String> hashed = new HashMap<>();
+
+  /** An input, with the identity, size and modification time of each of its files. */
+  private record Version(TrialInput input, List<String> stamps) {}
+
+  private SweepInputs(Path directory, List<SweepKey> keys) {
     file = directory.resolve(FILE);
+    this.keys = keys;
   }
 
   /**
-   * Compares the inputs with those of the stored results, and records the new ones. A record
-   * without results is void.
+   * Compares the inputs with those of the stored results, and records the new ones. If the
+   * directory has no results yet, its recorded inputs are replaced.
    *
    * @param isFinished whether no run is left
    * @throws RunConfigException if an input has changed
    */
   static SweepInputs open(
       SweepRows rows, Experiment experiment, boolean isFinished, SweepListener listener) {
-    SweepInputs inputs = new SweepInputs(rows.directory());
+    SweepInputs inputs = new SweepInputs(rows.directory(), experiment.keys());
     if (isFinished && !Files.exists(inputs.file)) {
       // There is nothing to compare with, and the report needs none of the files.
       return inputs;
     }
     boolean hasResults = rows.hasResults();
-    Map<String, String> now = digestsOf(experiment.points());
+    Map<String, String> now;
+    try {
+      now = inputs.digestsOf(experiment.points());
+    } catch (DataException | UncheckedIOException missing) {
+      if (isFinished) {
+        // The results may have been copied to a machine without the data.
+        return inputs;
+      }
+      throw missing;
+    }
     try {
       if (hasResults && Files.exists(inputs.file)) {
         inputs.load();
@@ -124,35 +146,65 @@ final class SweepInputs {
     return point.trial().inputs().stream().anyMatch(input -> !input.files().isEmpty());
   }
 
-  /** Returns the digests by name. Arms may give one name to different settings or files. */
-  private static Map<String, String> digestsOf(List<SweepPoint> points) {
-    Map<TrialInput, String> computed = new HashMap<>();
-    Map<String, String> digests = new LinkedHashMap<>();
+  /**
+   * Returns the digests by name.
+   *
+   * @throws RunConfigException if two points that {@code rows.csv} cannot distinguish differ
+   */
+  private Map<String, String> digestsOf(List<SweepPoint> points) {
+    Map<String, String> byName = new LinkedHashMap<>();
     for (SweepPoint point : points) {
       for (TrialInput input : point.trial().inputs()) {
-        String name = "%s in the arm '%s'".formatted(input.name(), point.arm());
-        digests.put(name, computed.computeIfAbsent(input, SweepInputs::digest));
+        String name = nameOf(input, point);
+        String digest = digest(input);
+        if (!byName.computeIfAbsent(name, any -> digest).equals(digest)) {
+          throw new RunConfigException(name + " has two definitions; give each its own name");
+        }
       }
     }
-    return digests;
+    return byName;
+  }
+
+  /** A file name means the same at all points, whereas each point may define a condition anew. */
+  private String nameOf(TrialInput input, SweepPoint point) {
+    return input.files().isEmpty()
+        ? "%s in the arm '%s' at %s".formatted(input.name(), point.arm(), point.settings(keys))
+        : input.name();
+  }
+
+  private String digest(TrialInput input) {
+    try {
+      List<Path> files = new ArrayList<>();
+      for (Path place : input.files()) {
+        files.addAll(regularFiles(place));
+      }
+      List<String> stamps = new ArrayList<>();
+      for (Path each : files) {
+        BasicFileAttributes now = Files.readAttributes(each, BasicFileAttributes.class);
+        stamps.add(each + " " + now.fileKey() + " " + now.size() + " " + now.lastModifiedTime());
+      }
+      Version version = new Version(input, stamps);
+      if (!hashed.containsKey(version)) {
+        hashed.put(version, sha256(input.text(), files));
+      }
+      return hashed.get(version);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + input.name() + ": " + e.getMessage(), e);
+    }
   }
 
   /** Hashes contents and not paths, so that an experiment may move with its files. */
-  private static String digest(TrialInput input) {
+  private static String sha256(String text, List<Path> files) throws IOException {
     try {
       MessageDigest sha = MessageDigest.getInstance("SHA-256");
-      sha.update(input.text().getBytes(StandardCharsets.UTF_8));
-      for (Path place : input.files()) {
-        for (Path each : regularFiles(place)) {
-          try (InputStream in = new DigestInputStream(Files.newInputStream(each), sha)) {
-            long bytes = in.transferTo(OutputStream.nullOutputStream());
-            sha.update(Long.toString(bytes).getBytes(StandardCharsets.UTF_8));
-          }
+      sha.update(text.getBytes(StandardCharsets.UTF_8));
+      for (Path each : files) {
+        try (InputStream in = new DigestInputStream(Files.newInputStream(each), sha)) {
+          long bytes = in.transferTo(OutputStream.nullOutputStream());
+          sha.update(Long.toString(bytes).getBytes(StandardCharsets.UTF_8));
         }
       }
       return HexFormat.of().formatHex(sha.digest());
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + input.name() + ": " + e.getMessage(), e);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);
     }

@@ -39,6 +39,10 @@ public final class SweepTable {
               + ": a seed has no value. It missed the target, diverged, or ran before the metric"
               + " was added to measure, or the metric does not apply.");
     }
+    experiment.points().stream()
+        .flatMap(point -> point.trial().notes().stream())
+        .distinct()
+        .forEach(notes::add);
     cells.add(header());
     results.forEach(result -> cells.add(row(result)));
   }

@@ -11,39 +11,36 @@ import dev.starling.sim.experiment.TrialPlan;
 import java.util.List;
 
 /**
- * Measures time to accuracy: when every learner that has a model first reaches the plan's test
- * accuracy, by default {@value #DEFAULT_ACCURACY}. One learner below the target decides a check, so
- * each check starts with the learner that failed last, and usually ends there.
- *
- * <p>If only {@code run.until} states a target, the run ends at that validation accuracy, possibly
- * before the test accuracy has followed. The end of the run then counts. Not thread-safe.
+ * Measures time to accuracy: when every learner that has a model first reaches the plan's {@link
+ * TrialPlan.Target}. One learner below the target decides a check of the test accuracy, so each
+ * check starts with the learner that failed last, and usually ends there. Not thread-safe.
  */
 final class TargetProbe implements AutoCloseable {
-  private static final double DEFAULT_ACCURACY = 0.8;
-
   private final Workspace workspace;
   private final DataSet test;
-  private final double accuracy;
-  private final double untilAccuracy;
-  private final boolean followsEarlyStop;
+  private final TrialPlan.Target target;
+
+  /** False in stored experiments, which stopped looking once a learner had finished. */
+  private final boolean looksToEnd;
+
   private int suspect;
   private double seconds = Double.NaN;
   private double megabytes = Double.NaN;
 
   TargetProbe(RunAssembly assembly, TrialPlan plan) {
-    boolean isStated = plan.targetAccuracy() > 0;
-    accuracy = isStated ? plan.targetAccuracy() : DEFAULT_ACCURACY;
-    followsEarlyStop =
-        !isStated
-            && assembly.description().limits().untilAccuracy() > 0
-            && plan.behaviourVersion() > 5;
-    untilAccuracy = assembly.description().limits().untilAccuracy();
+    target = plan.target(assembly.description());
+    looksToEnd = plan.behaviourVersion() > 5;
     workspace = assembly.newWorkspace();
     test = assembly.data().test();
   }
 
+  /** Returns whether the test accuracy needs further checks after the staleness window. */
+  boolean needsLateLooks() {
+    return looksToEnd && !target.endsRun() && Double.isNaN(seconds);
+  }
+
   void look(VirtualCluster cluster) {
-    if (!followsEarlyStop && Double.isNaN(seconds) && isReached(cluster)) {
+    if (!target.endsRun() && Double.isNaN(seconds) && isReached(cluster)) {
       note(cluster);
     }
   }
@@ -52,11 +49,11 @@ final class TargetProbe implements AutoCloseable {
   void look(VirtualCluster cluster, List<LearnerScore> scores) {
     double worst =
         scores.stream()
-            .mapToDouble(LearnerScore::accuracy)
+            .mapToDouble(score -> score.quarantined() ? 0 : score.accuracy())
             .filter(Double::isFinite)
             .min()
             .orElse(0);
-    if (followsEarlyStop && Double.isNaN(seconds) && worst >= untilAccuracy) {
+    if (target.endsRun() && Double.isNaN(seconds) && worst >= target.accuracy()) {
       note(cluster);
     }
   }
@@ -86,7 +83,7 @@ final class TargetProbe implements AutoCloseable {
     for (int looked = 0; looked < cluster.size(); looked++) {
       Learner learner = cluster.learner(suspect);
       if (learner != null && learner.state() != LearnerState.AWAITING_MODEL) {
-        if (!(workspace.evaluate(learner.model(), test).accuracy() >= accuracy)) {
+        if (!(workspace.evaluate(learner.model(), test).accuracy() >= target.accuracy())) {
           return false;
         }
         hasListener = true;

@@ -121,6 +121,16 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   }
 
   @Override
+  public boolean needsLateGrid() {
+    return target != null && target.needsLateLooks();
+  }
+
+  @Override
+  public void onLateGrid(VirtualCluster cluster) {
+    target.look(cluster);
+  }
+
+  @Override
   public void close() {
     if (target != null) {
       target.close();

@@ -10,6 +10,7 @@ import dev.starling.sim.NetworkOptions;
 import dev.starling.sim.VirtualOptions;
 import dev.starling.sim.experiment.LearnerFigure;
 import java.util.Arrays;
+import java.util.Collections;
 
 /**
  * Theoretical predictions for n learners on the complete graph, with updates at rate r and pushes
@@ -84,13 +85,31 @@ final class TrialTheory {
     return figures;
   }
 
-  /** Returns NaN under a staleness target, where feedback between neighbours sets the rate. */
+  /**
+   * Returns NaN under a staleness target, where feedback between neighbours sets the rate; for an
+   * exchange with loss, whose messages are retransmitted; and for a run within the burn-in.
+   */
   private double stalenessOnGraph() {
-    if (!run.gossip().isFixedRate() || options.machines().count() > 0) {
+    boolean isExchange = run.gossip().isExchange();
+    if (!run.gossip().isFixedRate()
+        || options.machines().count() > 0
+        || (isExchange && arriving < 1)) {
       return Double.NaN;
     }
-    double mixRate = run.gossip().rate() * arriving * (run.gossip().isExchange() ? 2 : 1);
-    return RunLaw.of(run).staleness(meanUpdateRate(), mixRate);
+    RunLaw law = RunLaw.of(run);
+    double mixRate = run.gossip().rate() * arriving * (isExchange ? 2 : 1);
+    return measuredSeconds() > law.burnInSeconds(mixRate)
+        ? law.staleness(meanUpdateRate(), mixRate)
+        : Double.NaN;
+  }
+
+  /** Returns the expected time until the run ends or its fastest learner finishes. */
+  private double measuredSeconds() {
+    RunDescription.Limits limits = run.limits();
+    double fastest = run.clock().updateRate() * Collections.max(run.clock().speeds());
+    return Math.min(
+        limits.seconds() > 0 ? limits.seconds() : Double.POSITIVE_INFINITY,
+        limits.updates() > 0 ? limits.updates() / fastest : Double.POSITIVE_INFINITY);
   }
 
   private void quadratic(double[] figures, double lambda) {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.sim.experiment.LearnerFigure;
+import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.LearningCurve.Axis;
 import dev.starling.sim.experiment.LearningCurve.Sample;
-import dev.starling.sim.experiment.LearningCurve;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

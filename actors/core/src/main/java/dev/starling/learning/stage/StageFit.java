@@ -20,6 +20,9 @@ public final class StageFit {
   /** Leaves room for what {@link StageLoad} omits, such as an optimizer's state. */
   public static final double SAFE_SHARE = 0.5;
 
+  /** Saving a stage copies its parameters to the heap, of which one array can fill this share. */
+  public static final double SAVED_SHARE = 0.75;
+
   /** Below these ratios of the largest to the smallest, hosts count as equal. */
   private static final double UNEQUAL_MEMORY = 1.2;
 
@@ -40,8 +43,8 @@ public final class StageFit {
   private StageFit() {}
 
   /**
-   * Returns the cut, in the form of {@link StageCut#of}. Empty if that cut serves as well, because
-   * the hosts are equally fast, and have equal or ample memory.
+   * Returns the cut, in the form of {@link StageCut#of}. Empty if the balanced cut is as good,
+   * because the hosts are equally fast, and have equal or ample memory.
    *
    * @param layers the parameter count of each layer, no fewer than there are hosts
    * @param hosts one for each stage, sorted by strength
@@ -81,7 +84,13 @@ public final class StageFit {
   private static Candidate fit(long[] layers, List<Host> byStage) {
     int stages = byStage.size();
     StageCut.Cost share =
-        (stage, parameters) -> bytes(stage, stages, parameters) / byStage.get(stage).memoryBytes();
+        (stage, parameters) -> {
+          double heap = byStage.get(stage).memoryBytes();
+          // Stage 0 has the most vectors, so this ranks a stage that cannot be saved below all
+          // others.
+          int countedAs = parameters * Float.BYTES > SAVED_SHARE * heap ? 0 : stage;
+          return bytes(countedAs, stages, parameters) / heap;
+        };
     double limit =
         Math.max(SAFE_SHARE, share.largest(layers, StageCut.minimising(layers, stages, share)));
     StageCut.Cost time =

@@ -21,6 +21,11 @@ public record StageLoad(long memoryBytes, double operations, double sentBytes) {
         (double) rows * width * Float.BYTES);
   }
 
+  /** Returns the size of the parameters alone, if this is the load of the given stage. */
+  public long parameterBytes(int stage, int stages) {
+    return memoryBytes / StageCut.vectors(stage, stages);
+  }
+
   /**
    * Returns the matrix products per layer and micro-batch: forward pass, weight gradient and input
    * gradient. All but the last stage also recompute the forward pass.

@@ -24,6 +24,14 @@ class StageFitTest {
   }
 
   @Test
+  void shouldKeepEachStageSmallEnoughToBeSaved() {
+    List<Host> hosts = List.of(new Host(4_500, 1), new Host(1_500, 1), new Host(1_500, 1));
+
+    // Nine layers take 3,600 bytes, which is more than three quarters of the large heap.
+    assertThat(StageFit.of(LAYERS, hosts).orElseThrow()).containsExactly(0, 2, 4, 12);
+  }
+
+  @Test
   void shouldGiveTheFastHostMostLayersIfMemoryIsAmple() {
     List<Host> hosts = List.of(new Host(1e9, 4), new Host(1e9, 1), new Host(1e9, 1));
 

@@ -32,7 +32,8 @@ final class Pipeline implements AutoCloseable {
     stages = new MicroBatchScheduler[count];
     thetas = new ParameterVector[count];
     for (int i = 0; i < count; i++) {
-      NetworkStage network = Models.stage(model, Models.cut(model, count, List.of()), i, ROWS, null);
+      NetworkStage network =
+          Models.stage(model, Models.cut(model, count, List.of()), i, ROWS, null);
       thetas[i] = ParameterVector.allocate(network.parameters());
       network.initialise(thetas[i], RandomStream.named(seed, "init", 0));
       RandomStream data = RandomStream.named(seed, "data", 0);

@@ -79,6 +79,9 @@ public final class ExperimentRun {
       ResultsSection.best(experiment, results).forEach(each -> lines.add(String.join("  ", each)));
       lines.addAll(table.notes());
       lines.addAll(identical);
+      if (curves.isEmpty() && MeanCurve.areRequested(experiment)) {
+        lines.add("No run has a learning curve. A run must last longer than measuring.evaluation.");
+      }
       if (!table.hasPredictions()) {
         lines.add("The claim is refuted by: " + experiment.refutedBy());
       }

@@ -5,11 +5,11 @@ import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.LearningCurve.Axis;
-import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
-import dev.starling.sim.sweep.MeanCurve.Value;
+import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.sweep.MeanCurve;
+import dev.starling.sim.sweep.MeanCurve.Value;
 import java.awt.Graphics2D;
 import java.awt.geom.Path2D;
 import java.util.ArrayList;
@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.knowm.xchart.XYSeries;
 import org.knowm.xchart.style.XYStyler;
 import org.knowm.xchart.style.lines.SeriesLines;
@@ -62,24 +63,25 @@ final class LearningCurveChart {
    * are more points than colours, an arm with several points gets plots of its own.
    */
   static List<Plot> plots(Experiment experiment, List<MeanCurve> all) {
-    LearnerFigure metric =
-        experiment.figures().stream()
-            .flatMap(figure -> LearningCurve.METRICS.stream().filter(figure::equals))
+    SweptFigure metric =
+        Stream.concat(
+                experiment.figures().stream(),
+                Stream.of(LearnerFigure.WORST_ACCURACY, LearnerFigure.WORST_LOSS))
+            .filter(figure -> all.stream().anyMatch(curve -> figure.equals(curve.metric())))
             .findFirst()
-            .orElse(LearnerFigure.WORST_ACCURACY);
+            .orElse(LearnerFigure.WORST_LOSS);
     Map<SweepPoint, String> labels = labels(experiment);
     List<Plot> plots = new ArrayList<>();
     for (Axis axis : Axis.values()) {
       List<List<MeanCurve>> panels =
-          panels(all.stream().filter(c -> c.metric() == metric && c.axis() == axis).toList());
+          panels(all.stream().filter(c -> metric.equals(c.metric()) && c.axis() == axis).toList());
       for (int i = 0; i < Math.min(MAX_PANELS, panels.size()); i++) {
         String name = experiment.name() + "-curves-" + axis.key() + (i == 0 ? "" : "-" + (i + 1));
-        String part =
-            panels.size() == 1 ? "" : " (part %d of %d)".formatted(i + 1, panels.size());
+        String part = panels.size() == 1 ? "" : " (part %d of %d)".formatted(i + 1, panels.size());
         plots.add(
             new Plot(
                 name,
-                MeanCurve.title(metric) + " over " + axis.title() + part,
+                MeanCurve.title(panels.get(i).get(0).metric()) + " over " + axis.title() + part,
                 SweepCanvas.WIDTH,
                 SweepCanvas.HEIGHT,
                 new LearningCurveChart(panels.get(i), labels)::paint));

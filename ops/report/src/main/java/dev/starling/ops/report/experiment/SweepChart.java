@@ -167,6 +167,10 @@ final class SweepChart {
     for (SweepResult result : run) {
       note(result.measured().mean());
       note(high(result));
+      if (against.isPresent()) {
+        // This axis does not begin at 0.
+        note(low(result));
+      }
     }
   }
 
@@ -227,7 +231,8 @@ final class SweepChart {
     double[] numbers = drawn.stream().mapToDouble(this::x).distinct().sorted().toArray();
     boolean isLogarithmic = experiment.scales().across();
     if (numbers.length > 0) {
-      canvas.across(against.isEmpty() ? numbers : roundTicks(numbers, isLogarithmic), isLogarithmic);
+      canvas.across(
+          against.isEmpty() ? numbers : roundTicks(numbers, isLogarithmic), isLogarithmic);
     }
     if (least > 0 && (experiment.scales().up() || largest > LINEAR_UP_TO * least)) {
       canvas.upLogarithmic(least, largest);

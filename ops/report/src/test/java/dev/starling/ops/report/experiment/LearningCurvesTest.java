@@ -61,10 +61,30 @@ class LearningCurvesTest {
   }
 
   @Test
+  void shouldTimeTheTargetOfOneLearnerAndOfAStraggler() throws Exception {
+    Path out =
+        run(
+            "late",
+            "measure=[target-seconds, seconds]",
+            "sweep.measuring.evaluation=1h",
+            "sweep.measuring.grid=1ms",
+            "sweep.trial.target-accuracy=0.6",
+            "arms=[{label=one, run.learners=1},"
+                + " {label=slow, clock {speeds=[0.1,10,10], lead=0}, network.loss=1}]");
+
+    double[] ends = numbers(out, "seconds");
+    for (int run = 0; run < ends.length; run++) {
+      assertThat(numbers(out, "target_seconds")[run]).isPositive().isLessThan(ends[run]);
+    }
+  }
+
+  @Test
   void shouldTakeTheTargetOfARunThatEndsAtIt() throws Exception {
     Path out = run("until", "measure=[target-seconds, seconds]", "sweep.run.until=accuracy:0.4");
 
     assertThat(numbers(out, "target_seconds")).containsExactly(numbers(out, "seconds"));
+    assertThat(Files.readString(out.resolve("report.html")))
+        .contains("The target is a validation accuracy of 40 %.");
   }
 
   @Test

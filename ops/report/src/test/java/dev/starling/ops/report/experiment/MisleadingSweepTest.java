@@ -28,6 +28,8 @@ class MisleadingSweepTest {
 
   private final List<String> warnings = new ArrayList<>();
   private Runnable afterFirstRun = () -> {};
+  private String engine =
+      "engine = learners, measure = worst-loss, sweep.run { learners = 2, updates = 20 }";
 
   @BeforeEach
   void writeData() {
@@ -75,6 +77,15 @@ class MisleadingSweepTest {
   }
 
   @Test
+  void shouldRefuseTheChangedDataOfAGroup() throws Exception {
+    engine = "engine = groups, measure = final-loss, sweep.group { members = 2, steps = 20 }";
+    run(1);
+    writeTable(1);
+
+    assertThatThrownBy(() -> run(2)).hasMessageContainingAll("table.csv", "has changed");
+  }
+
+  @Test
   void shouldKeepNoRunThatEndsAfterTheDataHaveChanged() throws IOException {
     afterFirstRun = () -> writeTable(1);
 
@@ -92,6 +103,35 @@ class MisleadingSweepTest {
   }
 
   @Test
+  void shouldAcceptAConditionThatEachTaskOfAnArmDefinesAnew() throws Exception {
+    run(
+        1,
+        "arms=[{label=a, steps.batch=4, trial.condition=\"loss: network.loss=0.1\"},"
+            + " {label=a, steps.batch=8, trial.condition=\"loss: network.loss=0.5\"}]");
+
+    assertThat(Files.readAllLines(out().resolve("rows.csv"))).hasSize(1 + 2);
+  }
+
+  @Test
+  void shouldRefuseTwoConditionsOfOneName() {
+    assertThatThrownBy(
+            () ->
+                run(1, "sweep.trial.condition=[\"x: network.loss=0.1\", \"x: network.loss=0.5\"]"))
+        .hasMessageContainingAll("trial.condition = x", "two definitions");
+  }
+
+  @Test
+  void shouldNameAnIgnoredKeyOfACondition() throws Exception {
+    run(1, "sweep.trial.condition=[quiet, \"slow: faults.enabled=true; faults.delay=fixed:0.1\"]");
+
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .startsWith("trial.condition = slow: ")
+        .contains("faults.delay", "has no effect");
+  }
+
+  @Test
   void shouldGoOnWithRunsOfAReleaseThatRecordedNoInputs() throws Exception {
     run(1);
     Files.delete(out().resolve("inputs.csv"));
@@ -103,11 +143,12 @@ class MisleadingSweepTest {
   }
 
   @Test
-  void shouldRedrawAFinishedExperimentOfSuchAReleaseWithoutItsData() throws Exception {
+  void shouldRedrawAFinishedExperimentWithoutItsData() throws Exception {
     List<String> table = run(1);
-    Files.delete(out().resolve("inputs.csv"));
     Files.delete(directory.resolve("table.csv"));
 
+    assertThat(run(1)).isEqualTo(table);
+    Files.delete(out().resolve("inputs.csv"));
     assertThat(run(1)).isEqualTo(table);
     assertThat(warnings).isEmpty();
   }
@@ -137,11 +178,11 @@ class MisleadingSweepTest {
             """
             claim = c
             refuted-by = r
-            engine = learners
-            measure = worst-loss
-            sweep { run { learners = 2, updates = 20 }, data { source = %s, split = iid } }
+            %s
+            sweep.data { source = %s, split = iid }
             """
-                .formatted(ConfigUtil.quoteString(directory.resolve("table.csv").toString())));
+                .formatted(
+                    engine, ConfigUtil.quoteString(directory.resolve("table.csv").toString())));
     Experiment experiment =
         ExperimentCatalogue.open(
             file.toString(), List.of(sets), OptionalInt.of(seeds), new VirtualTrials());
