@@ -5,6 +5,7 @@ import static dev.starling.keys.Keys.STAGE_LAYERS;
 
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
+import dev.starling.keys.Key;
 import dev.starling.learning.stage.StageFit;
 import dev.starling.learning.stage.StageFit.Host;
 import dev.starling.run.NodeCapacity;
@@ -36,7 +37,8 @@ final class StageLayersRule {
   /** Returns the number of layers in each stage; empty for balanced stages. */
   static List<Integer> parse(Settings settings) {
     String text = settings.get(STAGE_LAYERS);
-    if (text.equals(BALANCED)) {
+    // A run without stages leaves the key at auto.
+    if (text.equals(BALANCED) || text.equals(Key.AUTO)) {
       return List.of();
     }
     if (!text.matches(" *\\d{1,6} *(, *\\d{1,6} *)*")) {

@@ -157,23 +157,23 @@ class ExperimentRunTest {
   }
 
   @Test
-  void shouldPlotAccuracyAgainstTheMeasuredStaleness() throws Exception {
-    Experiment experiment =
-        ExperimentCatalogue.open(
-            "staleness-cost",
-            List.of(
-                "sweep.run.updates=100",
-                "sweep.run.learners=3",
-                "sweep.data.source=digits",
-                "sweep.gossip.staleness-target=[1, 4]"),
-            OptionalInt.of(1),
-            new VirtualTrials());
+  void shouldPlotAMetricAgainstAnotherOne() throws Exception {
+    Path file =
+        Files.writeString(
+            directory.resolve("mine.conf"),
+            "claim = c\nrefuted-by = r\nmeasure = [mean, age]\n"
+                + "sweep { learners = [3, 9], duration = 50 }\n");
+    Path out = directory.resolve("out");
+    List<String> plots = new ArrayList<>();
 
-    run(experiment, directory, 2);
+    for (List<String> sets : List.of(List.<String>of(), List.of("against=age"))) {
+      run(ExperimentFile.read(file, sets, OptionalInt.of(2), ENGINES), out, 1);
+      plots.add(Files.readString(out.resolve("mine.svg")));
+      plots.add(Files.readString(out.resolve("mine-age.svg")));
+    }
 
-    assertThat(Files.readString(directory.resolve("staleness-cost.svg")))
-        .contains("dirichlet:0.1, primal-gossip");
-    assertThat(Files.readString(directory.resolve("report.html"))).doesNotContain("Warning");
+    assertThat(plots.get(2).equals(plots.get(0))).as("the first metric's plot is kept").isFalse();
+    assertThat(plots.get(3).equals(plots.get(1))).as("the x metric's own plot is kept").isTrue();
   }
 
   @Test
