@@ -78,8 +78,9 @@ class MisleadingSweepTest {
 
   @Test
   void shouldRefuseTheChangedDataOfAGroup() throws Exception {
-    engine = "engine = groups, measure = final-loss, sweep.run.model = softmax, "
-+ "sweep.group { members = 2, steps = 20 }";
+    engine =
+        "engine = groups, measure = final-loss, sweep.run.model = softmax, "
+            + "sweep.group { members = 2, steps = 20 }";
     run(1);
     writeTable(1);
 
