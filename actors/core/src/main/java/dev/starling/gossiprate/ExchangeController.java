@@ -194,8 +194,8 @@ public final class ExchangeController implements NodeController {
       gossipTimeRatio =
           smooth(gossipTimeRatio, (double) cpuLength * measured.gossipNs() / measured.stepNs());
     }
-    // Polling costs time even without models. Such periods would raise the cost of a model, and
-    // with it the update length, until no model is sent at all.
+    // The media driver and preemption cost time even without models. Such periods would raise the
+    // cost of a model, and with it the update length, until no model is sent at all.
     if (measured.stepNs() > 0 && measured.models() > 0) {
       gossipSteps =
           smooth(

@@ -48,6 +48,12 @@ public record GossipPlan(
     return new GossipPlan(updateLength, 1, 0, 0, 1, Double.POSITIVE_INFINITY, NONE.neighbours);
   }
 
+  /** Returns a copy that allows {@code rate} configured updates per second. */
+  public GossipPlan withMaxRate(double rate) {
+    return new GossipPlan(
+        updateLength, leadFactor, localPushes, remotePushes, fanOut, rate, neighbours);
+  }
+
   /** Returns whether this plan changes anything, if only the update length. */
   public boolean hasEffect() {
     return isActive() || updateLength > 1;

@@ -5,6 +5,7 @@ import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.frames.LaneExchanges;
 import dev.starling.cluster.frames.LaneLink;
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.Placement;
 import dev.starling.learning.exchange.Delegates;
@@ -33,6 +34,7 @@ final class LaneControl {
   private final SlotTable slots;
   private final LaneLog log;
   private final LaneLink link = new LaneLink();
+  private final LanePace pace = new LanePace();
 
   /** The directory's table from which the placement was built. */
   private int[] nodeByLearner;
@@ -128,7 +130,8 @@ final class LaneControl {
     if (choice != link.choice()) {
       link.follow(choice);
       prepared.grid().setUpdateLength(choice.plan().updateLength());
-      slots.forEach(slot -> slot.onPlan(choice.plan(), laneNs));
+      GossipPlan plan = pace.convert(choice.plan(), nowNs, laneNs);
+      slots.forEach(slot -> slot.onPlan(plan, laneNs));
       if (exchanges != null) {
         exchanges.follow();
       }
