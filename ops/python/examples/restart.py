@@ -35,7 +35,6 @@ from char_gpt import BATCH_SIZE, CONTEXT, LEARNING_RATE, Gpt, Text, create_optim
 PARTS = ("killed", "undisturbed", "ddp")
 # The shares of the run between which the kills fall.
 FIRST_KILL, LAST_KILL = 0.1, 0.9
-MAX_GAP = 0.04
 
 
 @dataclass(frozen=True)
@@ -184,7 +183,7 @@ def summary(seed: int, results: dict[str, Any]) -> str:
     text += f", reached in {time_to_loss('killed')}"
     if "undisturbed" in results:
         gap = killed["loss"] - results["undisturbed"]["loss"]
-        text += f"; undisturbed {results['undisturbed']['loss']}, a gap of {gap:+.4f} (aim: at most {MAX_GAP})"
+        text += f"; undisturbed {results['undisturbed']['loss']}, a gap of {gap:+.4f}"
     if "ddp" in results:
         text += f"; DDP reached that loss in {time_to_loss('ddp')}, and ended with {results['ddp']['loss']}"
     return text
