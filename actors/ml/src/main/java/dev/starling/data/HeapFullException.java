@@ -61,6 +61,11 @@ public final class HeapFullException extends DataException {
         heap);
   }
 
+  /** Returns the heap, in megabytes, that the messages suggest for data of the given size. */
+  public static long suggestedMegabytes(long bytes) {
+    return roundedMegabytes(heapFor(bytes));
+  }
+
   /** Returns this error with a constant hint after both of its texts. */
   public HeapFullException withHint(String hint) {
     HeapFullException hinted =

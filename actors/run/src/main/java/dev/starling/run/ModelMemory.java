@@ -59,9 +59,18 @@ final class ModelMemory {
           "the model" + need,
           numbers);
     }
-    HeapFullException.require(
-        learnerBytes,
-        () -> "model %s has %,d parameters, and saving it".formatted(run.model(), parameters));
+    if (!HeapFullException.fits(learnerBytes)) {
+      String part = run.isStaged() ? "a stage of it" : "it";
+      throw ShareableText.attach(
+          HeapFullException.of(
+              "model %s has %,d parameters, and saving %s".formatted(run.model(), parameters, part),
+              learnerBytes,
+              null),
+          "saving %s takes %%,d MB of memory, more than the Java heap allows: increase the heap with STARLING_JAVA_OPTS=-Xmx%%dm"
+              .formatted(run.isStaged() ? "a stage of the model" : "the model"),
+          1 + learnerBytes / MEGABYTE,
+          HeapFullException.suggestedMegabytes(learnerBytes));
+    }
   }
 
   /** Returns the number of vectors of a learner: θ, the optimizer's state, and any anchor. */

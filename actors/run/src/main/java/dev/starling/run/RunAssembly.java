@@ -344,6 +344,10 @@ public final class RunAssembly {
 
   /** Returns a workspace that has allocated nothing of the size of θ yet. */
   private Workspace newTrialWorkspace() {
+    if (description.isStaged()) {
+      // The activations of the whole model may not fit the heap of a small node.
+      return newNodeWorkspace();
+    }
     DataSet train = data.train();
     return new Workspace(
         model,

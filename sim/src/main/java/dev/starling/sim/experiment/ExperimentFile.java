@@ -159,7 +159,10 @@ public final class ExperimentFile {
     List<SweepPoint> points = made.all();
     List<SweepKey> keys = engine.keys(made.mentioned());
     String across =
-        file.choice("across", engine.learnersKey(), keys.stream().map(SweepKey::key).toList());
+        file.choice(
+            "across",
+            defaultAcross(engine, keys, points),
+            keys.stream().map(SweepKey::key).toList());
     Optional<SweepKey> ranking =
         file.optional("ranking") == null
             ? Optional.empty()
@@ -186,6 +189,22 @@ public final class ExperimentFile {
                     .setOriginComments(false)
                     .setJson(false)
                     .setFormatted(true)));
+  }
+
+  /** Returns the number of learners, unless it is fixed and another positive number is swept. */
+  private String defaultAcross(SweepEngine engine, List<SweepKey> keys, List<SweepPoint> points) {
+    List<String> swept =
+        keys.stream()
+            .filter(key -> !key.isTechnical())
+            .filter(key -> points.stream().allMatch(point -> point.number(key) > 0))
+            .filter(key -> points.stream().map(point -> point.setting(key)).distinct().count() > 1)
+            .map(SweepKey::key)
+            .toList();
+    return swept.isEmpty()
+            || swept.contains(engine.learnersKey())
+            || file.optional("ranking") != null
+        ? engine.learnersKey()
+        : swept.get(swept.size() - 1);
   }
 
   private Optional<SweptFigure> against(List<SweptFigure> figures) {

@@ -5,7 +5,6 @@ import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.LearningCurve.Axis;
-import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.sweep.MeanCurve;
@@ -14,10 +13,8 @@ import java.awt.Graphics2D;
 import java.awt.geom.Path2D;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.knowm.xchart.XYSeries;
 import org.knowm.xchart.style.XYStyler;
@@ -70,7 +67,7 @@ final class LearningCurveChart {
             .filter(figure -> all.stream().anyMatch(curve -> figure.equals(curve.metric())))
             .findFirst()
             .orElse(LearnerFigure.WORST_LOSS);
-    Map<SweepPoint, String> labels = labels(experiment);
+    Map<SweepPoint, String> labels = PointLabels.of(experiment, point -> "");
     List<Plot> plots = new ArrayList<>();
     for (Axis axis : Axis.values()) {
       List<List<MeanCurve>> panels =
@@ -109,33 +106,6 @@ final class LearningCurveChart {
       panel.add(curve);
     }
     return panels;
-  }
-
-  /** Names each point by its arm and by the settings that vary within that arm. */
-  private static Map<SweepPoint, String> labels(Experiment experiment) {
-    Map<String, List<SweepPoint>> arms =
-        experiment.points().stream().collect(Collectors.groupingBy(SweepPoint::arm));
-    Map<SweepPoint, String> labels = new HashMap<>();
-    arms.forEach(
-        (arm, points) -> {
-          List<SweepKey> varied =
-              experiment.keys().stream()
-                  .filter(key -> points.stream().map(p -> p.setting(key)).distinct().count() > 1)
-                  .toList();
-          for (SweepPoint point : points) {
-            List<String> words = new ArrayList<>();
-            if (arms.size() > 1 || varied.isEmpty()) {
-              words.add(arm);
-            }
-            varied.forEach(key -> words.add(shortName(key) + " = " + point.setting(key)));
-            labels.put(point, String.join(", ", words));
-          }
-        });
-    return labels;
-  }
-
-  private static String shortName(SweepKey key) {
-    return key.key().substring(key.key().indexOf('.') + 1);
   }
 
   /** Fits the y axis to the means, so that a wide interval of few seeds does not flatten them. */

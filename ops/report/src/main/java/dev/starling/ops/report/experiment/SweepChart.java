@@ -94,7 +94,9 @@ final class SweepChart {
             against.map(SweptFigure::title).orElse(experiment.across().title()),
             figure.title());
     // Keep the arms in file order, whatever x range each covers.
-    List<String> arms = results.stream().map(result -> result.point().arm()).distinct().toList();
+    Map<SweepPoint, String> names = seriesNames(experiment);
+    List<String> arms =
+        results.stream().map(result -> names.get(result.point())).distinct().toList();
     List<String> families = arms.stream().map(SweepChart::family).distinct().toList();
     List<String> members = arms.stream().map(SweepChart::member).distinct().toList();
     for (int i = 0; i < arms.size(); i++) {
@@ -108,7 +110,7 @@ final class SweepChart {
                   between(POINT_MOST, POINT_LEAST, share)),
               (float) between(LINE_MOST, LINE_LEAST, share));
       List<SweepResult> points =
-          drawn.stream().filter(result -> result.point().arm().equals(arm)).toList();
+          drawn.stream().filter(result -> names.get(result.point()).equals(arm)).toList();
       theory(arm, points, pen);
       measured(arm, points, pen);
     }
@@ -125,6 +127,13 @@ final class SweepChart {
       String name, Experiment experiment, SweptFigure figure, List<SweepResult> results) {
     SweepCanvas canvas = new SweepChart(experiment, figure, results).canvas;
     return new Plot(name, figure.title(), SweepCanvas.WIDTH, SweepCanvas.HEIGHT, canvas::paint);
+  }
+
+  /**
+   * Names the series of each point: its arm, and the settings that vary at one x within that arm.
+   */
+  static Map<SweepPoint, String> seriesNames(Experiment experiment) {
+    return PointLabels.of(experiment, point -> point.setting(experiment.across()));
   }
 
   private void theory(String arm, List<SweepResult> points, Pen pen) {

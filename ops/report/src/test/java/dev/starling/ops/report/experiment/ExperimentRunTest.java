@@ -157,6 +157,20 @@ class ExperimentRunTest {
   }
 
   @Test
+  void shouldPlotTheSweptNumberWithOneSeriesForEachOtherSetting() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("mine.conf"),
+            "claim = c\nrefuted-by = r\nsweep { scheme = [push, pull], gossip-rate = [1, 2] }\n");
+
+    Experiment experiment = ExperimentFile.read(file, List.of(), OptionalInt.empty(), ENGINES);
+
+    assertThat(experiment.across().key()).isEqualTo("gossip-rate");
+    assertThat(experiment.points().stream().map(SweepChart.seriesNames(experiment)::get))
+        .containsExactly("scheme = push", "scheme = push", "scheme = pull", "scheme = pull");
+  }
+
+  @Test
   void shouldPlotAMetricAgainstAnotherOne() throws Exception {
     Path file =
         Files.writeString(
