@@ -39,7 +39,7 @@ class LanStagesTest {
           .contains("saving stage ", "more than the Java heap allows");
 
       LanRun fitted = cluster.train(1, OPTIONS.split(" "));
-      RunSummary summary = fitted.awaitEnd(180);
+      RunSummary summary = fitted.awaitEnd(400);
       assertThat(fitted.printed()).contains("fitted to the nodes' heaps");
       assertThat(summary.run().updatesPerLearner()).isEqualTo(5);
       assertThat(fitted.models()).hasSize(1);

@@ -161,7 +161,12 @@ class ExperimentRunTest {
     Path file =
         Files.writeString(
             directory.resolve("mine.conf"),
-            "claim = c\nrefuted-by = r\nsweep { scheme = [push, pull], gossip-rate = [1, 2] }\n");
+            """
+            claim = c
+            refuted-by = r
+            measure = mean
+            sweep { scheme = [push, pull], gossip-rate = [1, 2] }
+            """);
 
     Experiment experiment = ExperimentFile.read(file, List.of(), OptionalInt.empty(), ENGINES);
 
@@ -175,8 +180,12 @@ class ExperimentRunTest {
     Path file =
         Files.writeString(
             directory.resolve("mine.conf"),
-            "claim = c\nrefuted-by = r\nmeasure = [mean, age]\n"
-                + "sweep { learners = [3, 9], duration = 50 }\n");
+            """
+            claim = c
+            refuted-by = r
+            measure = [mean, age]
+            sweep { learners = [3, 9], duration = 50 }
+            """);
     Path out = directory.resolve("out");
     List<String> plots = new ArrayList<>();
 
