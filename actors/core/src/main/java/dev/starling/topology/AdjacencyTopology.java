@@ -111,4 +111,9 @@ final class AdjacencyTopology implements Topology {
     int unreached = pushes.firstUnreached();
     return unreached < 0 && reads != pushes ? reads.firstUnreached() : unreached;
   }
+
+  /** Returns whether a path leads from learner 0 to every other learner. */
+  boolean reachesAllFromFirst() {
+    return pushes.firstUnreached() < 0;
+  }
 }

@@ -47,9 +47,9 @@ final class EdgeFile {
     if (unreached >= 0) {
       throw new IllegalArgumentException(
           reader.file
-              + ": no path leads from learner 0 to learner "
-              + unreached
-              + (isDirected ? ", or none back" : "")
+              + (topology.reachesAllFromFirst()
+                  ? ": no path leads from learner " + unreached + " to learner 0"
+                  : ": no path leads from learner 0 to learner " + unreached)
               + "; the graph of all "
               + reader.learners
               + " learners must be connected"

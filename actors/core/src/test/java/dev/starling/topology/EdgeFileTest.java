@@ -80,7 +80,13 @@ class EdgeFileTest {
   @Test
   void shouldRefuseADirectedGraphWithoutAWayBack() {
     assertThatThrownBy(() -> read("directed-edges:", 3, "0 1|1 2|2 1"))
-        .hasMessageContaining("no path leads from learner 0 to learner 1, or none back");
+        .hasMessageContaining("no path leads from learner 1 to learner 0;");
+  }
+
+  @Test
+  void shouldRefuseADirectedGraphWithALearnerThatNobodyPushesTo() {
+    assertThatThrownBy(() -> read("directed-edges:", 3, "0 1|1 0|2 1"))
+        .hasMessageContaining("no path leads from learner 0 to learner 2;");
   }
 
   @Test
