@@ -7,6 +7,7 @@ import dev.starling.sim.experiment.TrialResult;
 import dev.starling.sim.staleness.Estimate;
 import dev.starling.sim.staleness.StalenessTheory;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -15,6 +16,7 @@ import java.util.List;
  * @param point the configuration that was run
  * @param figure the metric
  * @param measured estimate over the seeds; its mean is NaN for a theory-only point
+ * @param runsWithValue how many of the runs have a value; the mean is NaN unless all have one
  * @param theory prediction averaged over the seeds, since a seed may draw the rates; NaN if none
  * @param kind whether the prediction is exact, an estimate or a bound
  */
@@ -22,6 +24,7 @@ public record SweepResult(
     SweepPoint point,
     SweptFigure figure,
     Estimate measured,
+    int runsWithValue,
     double theory,
     StalenessTheory.Kind kind) {
 
@@ -48,6 +51,7 @@ public record SweepResult(
         point,
         figure,
         new Estimate(Double.NaN, Double.NaN, 0),
+        0,
         theory.theory().get(column),
         kind(figure, theory.kind(), theory.theory().get(column)));
   }
@@ -56,10 +60,12 @@ public record SweepResult(
       SweepPoint point, SweptFigure figure, int column, List<SweepRow> runs) {
     double theory =
         Estimate.of(runs.stream().mapToDouble(row -> row.theory().get(column)).toArray()).mean();
+    double[] values = runs.stream().mapToDouble(row -> row.measured().get(column)).toArray();
     return new SweepResult(
         point,
         figure,
-        Estimate.of(runs.stream().mapToDouble(row -> row.measured().get(column)).toArray()),
+        Estimate.of(values),
+        (int) Arrays.stream(values).filter(value -> !Double.isNaN(value)).count(),
         theory,
         kind(figure, runs.get(0).kind(), theory));
   }
@@ -67,6 +73,16 @@ public record SweepResult(
   private static StalenessTheory.Kind kind(
       SweptFigure figure, StalenessTheory.Kind ofTheRun, double theory) {
     return Double.isNaN(theory) ? StalenessTheory.Kind.NONE : figure.kind(ofTheRun);
+  }
+
+  /** Returns whether a run has no value, which leaves the point without a mean. */
+  public boolean lacksValue() {
+    return runsWithValue < measured.runs();
+  }
+
+  /** Returns the number of runs, as in "3", or as in "1 of 3" if only some have a value. */
+  public String runsText() {
+    return (lacksValue() ? runsWithValue + " of " : "") + measured.runs();
   }
 
   /** Returns the half-width of the 95 % Student's t interval; NaN with fewer than two runs. */

@@ -33,11 +33,12 @@ public final class SweepTable {
     if (results.stream().anyMatch(SweepResult::isClipped)) {
       notes.add("Some intervals are clipped to the metric's range; more --seeds narrow them.");
     }
-    if (results.stream().anyMatch(SweepTable::lacksValue)) {
+    if (results.stream().anyMatch(SweepResult::lacksValue)) {
       notes.add(
           ABSENT
-              + ": a seed has no value. It missed the target, diverged, or ran before the metric"
-              + " was added to measure, or the metric does not apply.");
+              + ": a mean needs a value from every seed, and the column runs says how many have one."
+              + " A seed has no value if it missed the target, diverged, or ran before the metric"
+              + " was added to measure, or if the metric does not apply.");
     }
     experiment.points().stream()
         .flatMap(point -> point.trial().notes().stream())
@@ -133,7 +134,7 @@ public final class SweepTable {
     }
     String unit = result.figure().unit();
     row.add(result.figure().key());
-    row.add(Integer.toString(result.measured().runs()));
+    row.add(result.runsText());
     row.add(figure(result.measured().mean(), unit));
     row.add(
         Double.isNaN(result.low())
@@ -148,10 +149,6 @@ public final class SweepTable {
     row.add(Double.isNaN(off) ? ABSENT : String.format(Locale.ROOT, "%+.1f %%", 100 * off));
     row.add(isMeasuredOnly(result) ? MEASURED_ONLY : result.verdict());
     return row;
-  }
-
-  private static boolean lacksValue(SweepResult result) {
-    return result.measured().runs() > 0 && Double.isNaN(result.measured().mean());
   }
 
   private static boolean isMeasuredOnly(SweepResult result) {

@@ -83,7 +83,7 @@ public final class ExperimentRun {
         lines.add("No run has a learning curve. A run must last longer than measuring.evaluation.");
       }
       if (!table.hasPredictions()) {
-        lines.add("The claim is refuted by: " + experiment.refutedBy());
+        lines.add("The claim would be refuted by: " + experiment.refutedBy());
       }
       return lines;
     } catch (IOException e) {

@@ -107,6 +107,10 @@ final class ResultsSection {
   private static String cell(SweepResult result) {
     String measured = number(result.measured().mean());
     String theory = number(result.theory());
+    if (result.lacksValue()) {
+      return "%s (%s runs with a value)%s"
+          .formatted(ABSENT, result.runsText(), result.hasPrediction() ? " / " + theory : "");
+    }
     return switch (result.verdict()) {
       case "NO THEORY" ->
           result.isClipped()

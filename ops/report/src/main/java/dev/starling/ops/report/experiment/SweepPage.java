@@ -28,7 +28,7 @@ final class SweepPage {
     PageHead.open(page, "Starling experiment " + experiment.name());
     page.open("header").element("p", "Starling experiment", "class", "kicker");
     page.element("h1", experiment.name()).element("p", experiment.claim(), "class", "lead");
-    page.element("p", "Refuted by: " + experiment.refutedBy());
+    page.element("p", "The claim would be refuted by: " + experiment.refutedBy());
     if (table.hasPredictions()) {
       page.element("p", verdicts(table), "class", "facts");
     }

@@ -144,11 +144,26 @@ class ExperimentRunTest {
   }
 
   @Test
+  void shouldCountTheSeedsThatHaveAValue() throws Exception {
+    Experiment experiment = accuracy("", "{ label = a }", 3);
+    Path rows = directory.resolve("rows.csv");
+    Files.writeString(rows, Files.readString(rows).replace(",20.0,", ",,"));
+
+    List<String> table = run(experiment, directory, 1);
+
+    assertThat(table.get(1)).containsPattern("2 of 3 +– +–$");
+    assertThat(Files.readString(directory.resolve("report.html")))
+        .contains(">2 of 3<", "a mean needs a value from every seed");
+    assertThat(Files.readString(directory.resolve("results.md")))
+        .contains("| – (2 of 3 runs with a value) |");
+  }
+
+  @Test
   void shouldExplainAnExperimentWithoutAPrediction() throws Exception {
     List<String> table = run(rounds("dsgd"), directory, 1);
     assertThat(table.get(0)).endsWith("95 % interval");
     assertThat(String.join("\n", table))
-        .contains("no analytical prediction", "The claim is refuted by: r")
+        .contains("no analytical prediction", "The claim would be refuted by: r")
         .doesNotContain("NO THEORY");
     assertThat(Files.readString(directory.resolve("report.html")))
         .contains("no analytical prediction")
