@@ -558,7 +558,7 @@ public final class Keys {
           .help(
               "Target for the mean staleness, in updates; the gossip rate follows from it.",
               "Halving the target (S*) doubles the gossip. Above about 10, learners with non-IID data hardly"
-                  + " mix.")
+                  + " mix. On a sparse graph, the target holds only between neighbours; starling topology gives the gossip rate for a mean over all pairs.")
           .auto(
               "1",
               "1; under primal-gossip, an update then has as many steps as keep gossip at a twentieth of the CPU time");

@@ -39,7 +39,7 @@ final class StalenessText {
         "%s%s",
         summary.isStalenessInSteps()
             ? inSteps(staleness, summary.gossip().control())
-            : inUpdates(staleness),
+            : inUpdates(staleness, summary.run().topology()),
         staleness.tooShort() == null ? "" : "; run too short for a reliable estimate");
     lines.detail(
         "",
@@ -68,13 +68,13 @@ final class StalenessText {
     }
   }
 
-  private static String inUpdates(MeasuredStaleness staleness) {
+  private static String inUpdates(MeasuredStaleness staleness, String topology) {
     return "%s%s%s updates%s"
         .formatted(
             steps(staleness),
             NumberFormats.fixed(staleness.mean(), 3),
             staleness.se() == null ? "" : " ± " + NumberFormats.fixed(staleness.se(), 3),
-            law(staleness));
+            law(staleness, topology));
   }
 
   /** Leaves out the target, which an update that grows with the staleness would always meet. */
@@ -105,7 +105,7 @@ final class StalenessText {
     return differs ? NumberFormats.fixed(staleness.steps(), 2) + " SGD steps or " : "";
   }
 
-  private static String law(MeasuredStaleness staleness) {
+  private static String law(MeasuredStaleness staleness, String topology) {
     String law =
         staleness.law() == null
             ? ""
@@ -114,8 +114,11 @@ final class StalenessText {
                 + (Boolean.TRUE.equals(staleness.lawIsBound())
                     ? " for equal speeds and no delay"
                     : "");
+    String scope = topology == null || topology.equals("complete") ? "" : " between neighbours";
     String target =
-        staleness.target() == null ? "" : "target " + NumberFormats.compact(staleness.target());
+        staleness.target() == null
+            ? ""
+            : "target " + NumberFormats.compact(staleness.target()) + scope;
     String both = law.isEmpty() || target.isEmpty() ? law + target : law + ", " + target;
     return both.isEmpty() ? "" : " (" + both + ")";
   }

@@ -224,6 +224,12 @@ class SummaryTextTest {
         .contains("1.400 updates (predicted 1.000 for equal speeds and no delay, target 1.00)");
   }
 
+  @Test
+  void shouldSayThatTheTargetOfASparseGraphHoldsBetweenNeighbours() {
+    assertThat(text(summary(true, "ring"))).contains(", target 1.00 between neighbours)");
+    assertThat(text(summary(true, "complete"))).contains(", target 1.00)");
+  }
+
   private static NodeDeparture left(String node, double atSeconds) {
     return new NodeDeparture(
         node, "left", atSeconds, Double.NaN, Double.NaN, Double.NaN, 0, 0, 0, 0);
@@ -293,6 +299,10 @@ class SummaryTextTest {
   }
 
   private static RunSummary summary(boolean whole) {
+    return summary(whole, null);
+  }
+
+  private static RunSummary summary(boolean whole, String topology) {
     RunIdentity run =
         new RunIdentity(
             "20261120-071500-seed7",
@@ -309,7 +319,7 @@ class SummaryTextTest {
             "dirichlet:0.1",
             "natural",
             null,
-            null);
+            topology);
     if (!whole) {
       return RunSummary.builder(run).build();
     }
