@@ -30,9 +30,9 @@ import dev.starling.measure.LinkTable;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TableWorkers;
+import java.nio.FloatBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -380,19 +380,22 @@ public final class ClusterClient implements AutoCloseable {
    * @param parts fetches the part that starts at an index
    */
   static float[] joinParts(IntFunction<ModelPart> parts) {
-    float[] theta = {};
+    // Growing one array part by part would take time quadratic in the size of the model.
+    List<float[]> received = new ArrayList<>();
+    int from = 0;
     ModelPart part;
     do {
-      int from = theta.length;
       part = parts.apply(from);
       if (part.from() != from) {
         // The node has restarted or begun another run, and answers that the learner is absent.
         return new float[0];
       }
-      theta = Arrays.copyOf(theta, from + part.values().length);
-      System.arraycopy(part.values(), 0, theta, from, part.values().length);
+      received.add(part.values());
+      from += part.values().length;
     } while (!part.isLast());
-    return theta;
+    FloatBuffer theta = FloatBuffer.allocate(from);
+    received.forEach(theta::put);
+    return theta.array();
   }
 
   /**

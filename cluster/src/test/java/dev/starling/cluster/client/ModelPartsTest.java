@@ -17,6 +17,15 @@ class ModelPartsTest {
   }
 
   @Test
+  void shouldJoinThePartsInOrder() {
+    float[] theta =
+        ClusterClient.joinParts(
+            from -> from == 0 ? FIRST : new ModelPart(0, from, new float[] {1, 2}));
+
+    assertThat(theta).hasSize(ModelPart.MAX_PARAMETERS + 2).endsWith(0f, 1f, 2f);
+  }
+
+  @Test
   void shouldReturnNoTruncatedModelIfTheNodeLosesItBetweenTwoParts() {
     assertThat(ClusterClient.joinParts(from -> from == 0 ? FIRST : ModelPart.none(0))).isEmpty();
   }
