@@ -4,6 +4,7 @@ import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.placement.StagePlanner;
 import dev.starling.data.HeapFullException;
+import dev.starling.learning.stage.StageFit;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.run.RunDescription;
 import java.util.Arrays;
@@ -21,9 +22,6 @@ import java.util.stream.IntStream;
  * keeps its node until that node departs. Used by one thread.
  */
 final class StageAffinity {
-  /** The long-lived objects of a node, which share the old generation with a stage being saved. */
-  private static final long NODE_HEAP_BYTES = 32 << 20;
-
   private final RunDescription run;
 
   /** By learner id; null if unassigned. */
@@ -71,7 +69,8 @@ final class StageAffinity {
   }
 
   private Optional<String> firstMisfit() {
-    if (!run.isStaged() || strengths.isEmpty()) {
+    // With a balanced cut, each node has already checked the mean stage against its own heap.
+    if (run.stageLayers().isEmpty() || strengths.isEmpty()) {
       return Optional.empty();
     }
     List<RunNode> plan = plan();
@@ -85,7 +84,7 @@ final class StageAffinity {
   private Optional<String> misfit(int stage, RunNode node) {
     long bytes = loads.get(stage).parameterBytes(stage, run.stages());
     long heapBytes = strengths.get(node).memoryBytes();
-    return heapBytes == 0 || bytes + NODE_HEAP_BYTES <= heapBytes / 3 * 2
+    return heapBytes == 0 || bytes <= StageFit.SAVED_SHARE * heapBytes
         ? Optional.empty()
         : Optional.of(
             HeapFullException.of("saving stage %d on %s".formatted(stage, node.name()), bytes, null)

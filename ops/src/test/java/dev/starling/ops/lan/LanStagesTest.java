@@ -13,10 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 class LanStagesTest {
   private static final int DESK = 4;
 
-  /** The parameters take 326 MB. */
+  /** The parameters take 230 MB. */
   private static final String OPTIONS =
-      "--data digits --split iid --stages 3 --learners 3 --updates 5 --lr 0.001 --model mlp:2500"
-          + ",2500".repeat(13);
+      "--data digits --split iid --stages 3 --learners 3 --updates 5 --lr 0.001 --model mlp:2400"
+          + ",2400".repeat(10);
 
   @TempDir private Path folder;
 
@@ -24,15 +24,19 @@ class LanStagesTest {
   void shouldTrainAModelThatBalancedStagesCannotFit() {
     try (Lan lan = Lan.of(DESK, "a pipeline on three unequal machines");
         LanCluster cluster = new LanCluster(lan, DESK, folder)) {
-      cluster.setHeap(1, 140);
-      cluster.setHeap(2, 420);
-      cluster.setHeap(3, 140);
+      cluster.setHeap(1, 96);
+      cluster.setHeap(2, 288);
+      cluster.setHeap(3, 96);
       cluster.setHeap(DESK, 2_000);
       cluster.startUpTo(3);
       cluster.awaitAllKnown();
 
       LanRun balanced = cluster.train(1, (OPTIONS + " --set run.stage-layers=balanced").split(" "));
-      assertThat(balanced.awaitFailure(120)).contains("saving ", "more than the Java heap allows");
+      assertThat(balanced.awaitFailure(120)).contains("more than the Java heap allows");
+
+      LanRun stated = cluster.train(1, (OPTIONS + " --set run.stage-layers=1,5,6").split(" "));
+      assertThat(stated.awaitFailure(120))
+          .contains("saving stage ", "more than the Java heap allows");
 
       LanRun fitted = cluster.train(1, OPTIONS.split(" "));
       RunSummary summary = fitted.awaitEnd(400);

@@ -20,11 +20,8 @@ public final class StageFit {
   /** Leaves room for what {@link StageLoad} omits, such as an optimizer's state. */
   public static final double SAFE_SHARE = 0.5;
 
-  /**
-   * Saving a stage copies its parameters to one array. That array must fit the old generation,
-   * which is two thirds of the heap, beside the node's other objects.
-   */
-  private static final double SAVED_SHARE = 0.55;
+  /** Saving a stage copies its parameters to the heap, of which one array can fill this share. */
+  public static final double SAVED_SHARE = 0.75;
 
   /** Below these ratios of the largest to the smallest, hosts count as equal. */
   private static final double UNEQUAL_MEMORY = 1.2;

@@ -25,9 +25,9 @@ class StageFitTest {
 
   @Test
   void shouldKeepEachStageSmallEnoughToBeSaved() {
-    List<Host> hosts = List.of(new Host(6_000, 1), new Host(2_000, 1), new Host(2_000, 1));
+    List<Host> hosts = List.of(new Host(4_500, 1), new Host(1_500, 1), new Host(1_500, 1));
 
-    // Nine layers take 3,600 bytes, which is 60 % of the large heap.
+    // Nine layers take 3,600 bytes, which is more than three quarters of the large heap.
     assertThat(StageFit.of(LAYERS, hosts).orElseThrow()).containsExactly(0, 2, 4, 12);
   }
 
