@@ -56,8 +56,8 @@ class RunConfigErrorTest {
             + " only; set faults.enabled = true if that is meant",
         "faults.delay = \"fixed:0.1\" § faults.delay = fixed:0.1: delays pushes on purpose, for"
             + " tests and experiments only; set faults.enabled = true if that is meant",
-        "faults.delay = slow § faults.delay must be none, fixed:SECONDS, uniform:LOW,HIGH or"
-            + " exponential:MEAN, was 'slow'",
+        "faults.delay = slow § faults.delay must be none, fixed:SECONDS, uniform:LOW,HIGH,"
+            + " exponential:MEAN or lognormal:MEDIAN,SIGMA, was 'slow'",
         "faults.duplication = 0.1 § faults.duplication = 0.1: duplicates pushes on purpose, for tests"
             + " and experiments only; set faults.enabled = true if that is meant",
         "faults.links = \"3-99>*\" § faults.links names learner 99: they are 0 to 15",

@@ -29,8 +29,8 @@ public enum LearnerFigure implements SweptFigure {
   WORST_ACCURACY("final test accuracy, worst learner (%)"),
   SECONDS("virtual time (s)"),
   STRAGGLER_SECONDS("virtual time with learner 0 ten times slower (s)"),
-  TARGET_SECONDS("virtual time until the worst learner reaches the target accuracy (s)"),
-  TARGET_MEGABYTES("traffic until the worst learner reaches the target accuracy (MB)"),
+  TARGET_SECONDS("virtual time until the worst learner reaches the target (s)"),
+  TARGET_MEGABYTES("traffic until the worst learner reaches the target (MB)"),
   STEP_SIZE("initial learning rate"),
   UPDATES("mean updates per learner"),
   /** The mean staleness in SGD steps, which longer updates do not change. */
