@@ -52,6 +52,7 @@ public final class BackPressureLimiter {
 
   private boolean holding;
   private boolean hasHeld;
+  private double askedRate;
   private boolean byLane;
   private double ceiling;
   private double sentInWindow;
@@ -76,11 +77,16 @@ public final class BackPressureLimiter {
 
   /**
    * Returns the effective push delay: the send time plus, if the transport reports it, the transit
-   * time; see {@link PushDelay}. Returns 0 until the limit has first been engaged. The estimate
-   * continues after that, because a busy link often lifts the limit while pushes still queue.
+   * time; see {@link PushDelay}. The estimate does not depend on the limit being engaged, because a
+   * learner's pushes can queue on a full link although it skips few ticks.
    */
   public double delaySeconds() {
-    return hasHeld ? delay.seconds(carriedRate()) : 0;
+    return delay.seconds(spreadingRate());
+  }
+
+  /** Returns C, or the requested λ as long as C has not been measured. */
+  private double spreadingRate() {
+    return hasHeld ? carriedRate() : askedRate;
   }
 
   /**
@@ -94,6 +100,7 @@ public final class BackPressureLimiter {
     if (!begun) {
       begin(nowNs);
     }
+    askedRate = asked;
     ticks++;
     busy += wasBusy ? 1 : 0;
     leastLateNs = Math.min(leastLateNs, lateNs);
@@ -120,9 +127,7 @@ public final class BackPressureLimiter {
     transitNs = 0;
     sent++;
     delaySum += seconds;
-    if (hasHeld) {
-      delay.add(seconds, carriedRate());
-    }
+    delay.add(seconds, spreadingRate());
   }
 
   /** Records the remaining network delay of the push about to be reported as sent. */

@@ -14,6 +14,19 @@ class BackPressureLimiterTest {
   private long nowNs;
 
   @Test
+  void shouldEstimateTheDelayOfQueuedPushesWithoutEverLimiting() {
+    BackPressureLimiter limiter = new BackPressureLimiter();
+    for (long tick = 0; tick < 1_000; tick++) {
+      limiter.onTick(false, 0, 10, tick * 100_000_000);
+      limiter.onTransit(300_000_000);
+      limiter.onSent(0);
+    }
+
+    assertThat(limiter.isHolding()).isFalse();
+    assertThat(limiter.delaySeconds()).isCloseTo(0.3, within(0.01));
+  }
+
+  @Test
   void shouldLeaveALearnerAloneWhosePushesLeave() {
     tick(100, 10);
     assertThat(clamp.isHolding()).isFalse();
