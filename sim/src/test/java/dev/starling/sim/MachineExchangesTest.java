@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import static dev.starling.sim.Configured.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
@@ -59,6 +60,19 @@ class MachineExchangesTest {
 
     assertThat(worstLoss(twelve + " machines.count=3 machines.cores=4"))
         .isLessThan(1.015 * worstLoss(twelve));
+  }
+
+  /** If the drift correction keeps its full gain, the long run ends with the higher loss. */
+  @Test
+  void shouldGainFromALongRunUnderStrongLabelSkew() {
+    assumeThat(Path.of("/usr/share/datasets/fashion-mnist"))
+        .as("Debian's package dataset-fashion-mnist")
+        .isDirectory();
+    String three =
+        "algorithm.name=anchored-gossip data.source=fashion-mnist run.learners=3 machines.count=3"
+            + " machines.cores=1 virtual.step-time=0.1ms machines.latency=0.5ms run.updates=";
+
+    assertThat(worstLoss(three + 20_000)).isLessThan(0.95 * worstLoss(three + 2000));
   }
 
   @Test

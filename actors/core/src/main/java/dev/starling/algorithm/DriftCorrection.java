@@ -20,6 +20,11 @@ import dev.starling.params.ParameterView;
  * and leaves the objective unchanged. The decay δ forgets what a lost reply leaves in that sum.
  * Unlike in the papers, h corrects the step and not the gradient, so it works with any optimizer.
  *
+ * <p>The papers assume a convex loss. The local loss of a neural network is not convex, and the
+ * network answers h by growing more sensitive to the remaining differences between the machines,
+ * which raises h again. Over thousands of moves, this feedback causes spikes of the loss and leaves
+ * most ReLU units inactive. {@link #weightInRun} therefore limits how much h learns in a whole run.
+ *
  * <p>h is allocated with the first move, and is not saved: it is learned again within a few moves.
  * Used by one thread.
  */
@@ -53,6 +58,18 @@ public final class DriftCorrection implements AutoCloseable {
     this.parameters = parameters;
     this.statistics = statistics;
     minLearningRate = MIN_RATE_SHARE * initialLearningRate;
+  }
+
+  /**
+   * Returns the factor on α, in (0, 1], for a run of U steps: min(1, T/(δ·U)). A run with more than
+   * 1/δ moves thus learns as much from all of them as from 1/δ at the full α. Such a run also needs
+   * h less, because it makes many moves at the low learning rates of its end.
+   *
+   * @param moveRate 1/T, in (0, 1]
+   * @param runSteps U, per learner; 0 if nothing is known yet
+   */
+  public static double weightInRun(double moveRate, double runSteps) {
+    return 1 / Math.max(1, DECAY * runSteps * moveRate);
   }
 
   /**

@@ -155,6 +155,7 @@ record LearnerParts(
             new LocalTraining(
                 task,
                 settings.optimizer(),
+                settings.updates(),
                 method.optimizer(),
                 new ObjectiveScale(
                     settings.objective(),

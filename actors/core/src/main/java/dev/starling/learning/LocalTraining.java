@@ -9,6 +9,7 @@ import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.params.StateReader;
@@ -41,6 +42,12 @@ final class LocalTraining implements AutoCloseable {
 
   private final DriftCorrection correction;
 
+  /** The steps of an update; 0 under behaviour version 5, whose correction ignores the length. */
+  private final int countedStepsPerUpdate;
+
+  /** The expected length of the run, in steps per learner. */
+  private double runSteps;
+
   /** The learning rate of the update in progress, without any factor. */
   private double scheduledRate;
 
@@ -57,6 +64,7 @@ final class LocalTraining implements AutoCloseable {
   LocalTraining(
       LocalTask task,
       OptimizerSettings settings,
+      UpdateSettings updates,
       Optimizer optimizer,
       ObjectiveScale scale,
       DivergenceGuard guard,
@@ -71,6 +79,7 @@ final class LocalTraining implements AutoCloseable {
     this.scale = scale;
     scheduledRate = schedule.initialRate();
     correction = new DriftCorrection(task.parameters(), task.runningStatistics(), scheduledRate);
+    countedStepsPerUpdate = updates.hasFormerMoves() ? 0 : updates.stepsPerUpdate();
     this.optimizer = optimizer;
     this.guard = guard;
     this.order = order;
@@ -92,6 +101,7 @@ final class LocalTraining implements AutoCloseable {
       anchor.observeScale(factor);
     }
     scheduledRate = schedule.rateAt(updates, elapsedNs);
+    runSteps = countedStepsPerUpdate * schedule.expectedUpdates(updates, elapsedNs);
     stepSize = scheduledRate * factor * taper;
     if (primal != null) {
       stepSize *= primal.rateFactor();
@@ -178,7 +188,9 @@ final class LocalTraining implements AutoCloseable {
   void onMove(int offset, ParameterView move, double moveRate, double peerSpeed) {
     double ratio = Math.min(peerSpeed, 1 / peerSpeed);
     double weight =
-        primal == null ? 1 : primal.localWeight() * ratio * ratio * Math.min(1, peerSpeed);
+        primal == null
+            ? DriftCorrection.weightInRun(moveRate, runSteps)
+            : primal.localWeight() * ratio * ratio * Math.min(1, peerSpeed);
     correction.onMove(offset, move, weight, moveRate, scheduledRate);
   }
 

@@ -115,14 +115,16 @@ class EquationsPageTest {
     try (DriftCorrection correction = new DriftCorrection(1, NO_STATISTICS, initialRate)) {
       for (int event = 0; event < EVENTS; event++) {
         double move = random.nextGaussian();
-        double weight = random.nextDouble();
         double rate = initialRate * random.nextDouble();
         double span = 1 + random.nextInt(300);
+        double runSteps = 1 + random.nextInt(60_000);
+        double weight = Math.min(1, 200 * span / runSteps);
         double longSpan = Math.max(span, 100);
 
         h *= 1 - 0.005 * span / longSpan;
         h += 0.8 * weight * move / (Math.max(rate, initialRate / 20) * longSpan);
-        correction.onMove(0, messageOf(move), weight, 1 / span, rate);
+        correction.onMove(
+            0, messageOf(move), DriftCorrection.weightInRun(1 / span, runSteps), 1 / span, rate);
 
         gossiped.fill(0);
         correction.apply(gossiped, rate);

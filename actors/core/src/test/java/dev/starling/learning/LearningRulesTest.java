@@ -41,6 +41,15 @@ class LearningRulesTest {
   }
 
   @Test
+  void shouldExpectTheUpdatesOfTheNearerLimit() {
+    StepSchedule schedule = StepSchedule.cosine(0.4, 100, 1000);
+    assertThat(schedule.expectedUpdates(10, 500)).isEqualTo(20);
+    assertThat(schedule.expectedUpdates(50, 100)).isEqualTo(100);
+    assertThat(schedule.expectedUpdates(0, 0)).isZero();
+    assertThat(StepSchedule.constant(0.3).expectedUpdates(10, 500)).isEqualTo(10);
+  }
+
+  @Test
   void shouldAskForAHorizonOfACosine() {
     assertThatThrownBy(() -> StepSchedule.cosine(0.4, 0, 0))
         .hasMessageContaining("limit its updates or its time");

@@ -64,6 +64,15 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
   }
 
   /**
+   * Returns the mean number of updates per learner at which x reaches 1, if the learners keep their
+   * speed so far. Without a horizon, returns {@code updates}.
+   */
+  public double expectedUpdates(double updates, long elapsedNs) {
+    double progress = progressAt(updates, elapsedNs);
+    return progress == 0 ? updates : updates / progress;
+  }
+
+  /**
    * Computes cos(π·x) for x in [0, 1], accurate to the last digit or two, from the Taylor series of
    * −sin(π·(x − ½)) up to the 23rd power. {@link StrictMath#cos} allocates on newer JDKs, and this
    * method runs once per update.

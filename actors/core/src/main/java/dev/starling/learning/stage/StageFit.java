@@ -20,7 +20,9 @@ public final class StageFit {
   /** Leaves room for what {@link StageLoad} omits, such as an optimizer's state. */
   public static final double SAFE_SHARE = 0.5;
 
-  /** Saving a stage copies its parameters to the heap, of which one array can fill this share. */
+  /**
+   * A checkpoint holds a stage's parameters on the heap, of which one array can fill this share.
+   */
   public static final double SAVED_SHARE = 0.75;
 
   /** Below these ratios of the largest to the smallest, hosts count as equal. */
