@@ -41,7 +41,7 @@ class RunDiagnosisTest {
     assertThat(summary.classes().rows())
         .extracting(ClassScore::name)
         .containsExactlyInAnyOrder("no <b>", "yes");
-    assertThat(results.report()).content().contains("<h1>Training failed</h1>");
+    assertThat(results.report()).content().contains("<h1>The run ended with a problem</h1>");
     assertThat(results.split()).content().contains(" no <b> ", "  yes");
   }
 

@@ -25,7 +25,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
   /** Maximum relative excess of the worst learner's loss over that of centralised SGD. */
   static final double LOSS_MARGIN = 0.05;
 
-  private static final String NO_BOUNDS = "No baselines were trained (--no-bounds, or skipped).";
+  private static final String NO_BOUNDS = "No baselines were trained (--no-baselines, or skipped).";
 
   /** The result of the comparison with the baselines. */
   enum Outcome {
@@ -58,7 +58,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
           verdict.detail);
     }
     if (summary.problems() != null) {
-      verdict = new Verdict(Outcome.FAILED, "Training failed", verdict.detail);
+      verdict = new Verdict(Outcome.FAILED, "The run ended with a problem", verdict.detail);
     }
     return summary.run().isInterrupted()
         ? new Verdict(verdict.outcome, "Interrupted. " + verdict.headline, verdict.detail)

@@ -142,7 +142,7 @@ class HtmlReportTest {
     assertThat(render(input))
         .doesNotContain("<b>")
         .containsSubsequence(
-            "<h1>Training failed</h1>", "Always answering", "Likely, few. Try more.")
+            "<h1>The run ended with a problem</h1>", "Always answering", "Likely, few. Try more.")
         .contains("<th class=\"name\" title=\"&lt;b&gt;&quot;&amp;&#39; 運動靴 with a name")
         .contains("headi…</th><td>4</td><td>50.0 %</td><td>–</td>");
   }

@@ -97,7 +97,7 @@ class VerdictTest {
             .build();
 
     assertThat(Verdict.of(useless).outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(Verdict.of(useless).headline()).isEqualTo("Training failed");
+    assertThat(Verdict.of(useless).headline()).isEqualTo("The run ended with a problem");
   }
 
   private static Verdict ofWorst(double worst, BaselineSummary bounds) {
