@@ -65,7 +65,7 @@ def prepare(out: Path) -> None:
     """Lets the launcher build, archive its classes and unpack the native libraries, which is needed once."""
     session = new_session(out / "preparation", PREPARATION_SECONDS)
     try:
-        session.run("train --learners 2 --data digits --model softmax --updates 1 --no-bounds --out run")
+        session.run("train --learners 2 --data digits --model softmax --updates 1 --no-baselines --out run")
     except Failure as failure:
         sys.exit(f"Starling does not start: {failure}")
     finally:

@@ -39,7 +39,7 @@ import picocli.CommandLine.Mixin;
     footer = {
       "",
       "Examples:",
-      "  starling simulate --learners 1000 --model softmax --updates 200 --no-bounds",
+      "  starling simulate --learners 1000 --model softmax --updates 200 --no-baselines",
       "  starling simulate --learners 32 --update-rate 20 --gossip-rate 80 --seconds 60",
       "  starling simulate --set network.latency=exponential:0.02 --set network.loss=0.1",
       "  starling simulate --seconds 60 --set churn.mean-up=20s --set churn.mean-down=5s",
