@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import static dev.starling.sim.Configured.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.starling.learning.message.LearnerCounter;
@@ -73,6 +74,15 @@ class MachineExchangesTest {
             + " machines.cores=1 virtual.step-time=0.1ms machines.latency=0.5ms run.updates=";
 
     assertThat(worstLoss(three + 20_000)).isLessThan(0.95 * worstLoss(three + 2000));
+  }
+
+  @Test
+  void shouldCorrectTheDriftAlikeUnderAnyGenerousCapOfARunThatStopsEarly() {
+    // Under such a cap, the cosine schedule is as good as constant.
+    String target = SLOW + "run.until=accuracy:0.9 measuring.evaluation=50ms ";
+
+    assertThat(worstLoss(target + "run.seconds=100000"))
+        .isCloseTo(worstLoss(target + "steps.schedule=constant"), withinPercentage(1));
   }
 
   @Test

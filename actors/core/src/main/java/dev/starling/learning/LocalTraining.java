@@ -42,11 +42,10 @@ final class LocalTraining implements AutoCloseable {
 
   private final DriftCorrection correction;
 
-  /** The steps of an update; 0 under behaviour version 5, whose correction ignores the length. */
-  private final int countedStepsPerUpdate;
+  private final UpdateSettings updateSettings;
 
-  /** The expected length of the run, in steps per learner. */
-  private double runSteps;
+  /** The expected length of the run, in updates per learner; 0 before the first update. */
+  private double runUpdates;
 
   /** The learning rate of the update in progress, without any factor. */
   private double scheduledRate;
@@ -64,7 +63,7 @@ final class LocalTraining implements AutoCloseable {
   LocalTraining(
       LocalTask task,
       OptimizerSettings settings,
-      UpdateSettings updates,
+      UpdateSettings updateSettings,
       Optimizer optimizer,
       ObjectiveScale scale,
       DivergenceGuard guard,
@@ -79,7 +78,7 @@ final class LocalTraining implements AutoCloseable {
     this.scale = scale;
     scheduledRate = schedule.initialRate();
     correction = new DriftCorrection(task.parameters(), task.runningStatistics(), scheduledRate);
-    countedStepsPerUpdate = updates.hasFormerMoves() ? 0 : updates.stepsPerUpdate();
+    this.updateSettings = updateSettings;
     this.optimizer = optimizer;
     this.guard = guard;
     this.order = order;
@@ -101,7 +100,9 @@ final class LocalTraining implements AutoCloseable {
       anchor.observeScale(factor);
     }
     scheduledRate = schedule.rateAt(updates, elapsedNs);
-    runSteps = countedStepsPerUpdate * schedule.expectedUpdates(updates, elapsedNs);
+    // The limits of a run that may stop early are only a cap, and often a generous one.
+    runUpdates =
+        updateSettings.mayStopEarly() ? updates : schedule.expectedUpdates(updates, elapsedNs);
     stepSize = scheduledRate * factor * taper;
     if (primal != null) {
       stepSize *= primal.rateFactor();
@@ -186,12 +187,17 @@ final class LocalTraining implements AutoCloseable {
    * @param peerSpeed the peer's updates divided by this learner's; above 0
    */
   void onMove(int offset, ParameterView move, double moveRate, double peerSpeed) {
-    double ratio = Math.min(peerSpeed, 1 / peerSpeed);
-    double weight =
-        primal == null
-            ? DriftCorrection.weightInRun(moveRate, runSteps)
-            : primal.localWeight() * ratio * ratio * Math.min(1, peerSpeed);
-    correction.onMove(offset, move, weight, moveRate, scheduledRate);
+    correction.onMove(offset, move, moveWeight(moveRate, peerSpeed), moveRate, scheduledRate);
+  }
+
+  private double moveWeight(double moveRate, double peerSpeed) {
+    if (primal != null) {
+      double ratio = Math.min(peerSpeed, 1 / peerSpeed);
+      return primal.localWeight() * ratio * ratio * Math.min(1, peerSpeed);
+    }
+    return updateSettings.hasFormerMoves()
+        ? 1
+        : DriftCorrection.weightInRun(moveRate, runUpdates * updateSettings.stepsPerUpdate());
   }
 
   void resetCorrection() {

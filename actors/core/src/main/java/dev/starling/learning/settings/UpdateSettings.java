@@ -20,6 +20,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  *     over the latest updates; ignored in rounds and at fixed gossip rates
  * @param hasFormerMoves whether the anchor takes a move as if the learner were alone on its
  *     machine, and the drift correction ignores the run's length, as in behaviour version 5
+ * @param mayStopEarly whether a target accuracy or early stopping may end the run before its limits
  */
 @RecordBuilder
 public record UpdateSettings(
@@ -32,12 +33,13 @@ public record UpdateSettings(
     int firstIncarnation,
     long resumedUpdates,
     boolean hasWholeRunSpeed,
-    boolean hasFormerMoves)
+    boolean hasFormerMoves,
+    boolean mayStopEarly)
     implements UpdateSettingsBuilder.With {
 
   /** Creates settings with a limit for each learner. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead) {
-    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false, false);
+    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false, false, false);
   }
 
   /** Creates settings without a staleness bound. */
