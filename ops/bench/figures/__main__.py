@@ -1,4 +1,4 @@
-"""Takes the measurements, and writes docs/figures.md and the headline table of README.md.
+"""Takes the measurements, and writes docs/figures.md and the headline tables of README.md.
 
 Build with `mvn -P bench -DskipTests package` first. STARLING_PYTHON selects the Python that has PyTorch. The
 measurements `links` and `lan-*`, and the machines of `scaling`, need root. The results are saved to

@@ -1,4 +1,4 @@
-"""Builds docs/figures.md and the headline table of the README from saved results."""
+"""Builds docs/figures.md and the headline tables of the README from saved results."""
 from __future__ import annotations
 
 import re
@@ -30,7 +30,6 @@ SCALING_LABELS = {OWN: "Starling, two cores", "starling, two JVMs": "Starling, t
                   "one PyTorch process": "one PyTorch process on one core",
                   "post-local SGD": "post-local SGD, two processes"}
 RECOVERY = tuple(f"departures.0.{phase}Seconds" for phase in ("detection", "decision", "recovery"))
-HEADLINE = re.compile(r"(<!-- figures: headline -->\n).*?(<!-- end of figures -->)", re.DOTALL)
 
 
 def distinct(values: list[str]) -> str:
@@ -94,6 +93,17 @@ def headline(results: Results) -> Table:
             *(row(name, *case) for name, case in LAN_CASES.items())]
 
 
+def speed_up(results: Results) -> Table:
+    it = Measured.of(results, "scaling")
+    return [["Setup", "Speed-up over one Starling learner on one core: median (range)"],
+            *([title, speed_up_with_range(it, contender)] for contender, title in SCALING_LABELS.items())]
+
+
+def speed_up_with_range(it: Measured, contender: str) -> str:
+    least, most = (it.mean(f"{contender}.{end}") for end in ("min", "max"))
+    return it.mean(contender).text() + ("" if least.value is None else f" ({least.text()} to {most.text()})")
+
+
 def lan(results: Results) -> Table:
     def row(it: Measured, title: str, contender: str) -> list[str]:
         least, most = (it.mean(f"{contender}.seconds{end}") for end in ("Min", "Max"))
@@ -111,11 +121,10 @@ def scaling(results: Results) -> Table:
     it = Measured.of(results, "scaling")
 
     def row(contender: str, title: str) -> list[str]:
-        least, most, own, baseline, rate, period = (it.mean(f"{contender}.{key}") for key in (
-            "min", "max", "seconds", "baselineSeconds", "learningRate", "period"))
-        spread = "" if least.value is None else f" ({least.text()} to {most.text()})"
+        own, baseline, rate, period = (it.mean(f"{contender}.{key}") for key in (
+            "seconds", "baselineSeconds", "learningRate", "period"))
         tuned = ", ".join(f"{each.value:g}" for each in (rate, period) if each.value is not None)
-        return [title, own.text(seconds), baseline.text(seconds), it.mean(contender).text() + spread, tuned or "–"]
+        return [title, own.text(seconds), baseline.text(seconds), speed_up_with_range(it, contender), tuned or "–"]
 
     return [[f"Setup ({it.label})", "Time", "One learner's time for the same test loss", "Median speed-up (range)",
              "Tuned learning rate, period"], *(row(*setup) for setup in SCALING_LABELS.items())]
@@ -256,10 +265,16 @@ def page(results: Results) -> str:
 
 
 def with_headline(readme: str, results: Results) -> str:
-    """Replaces what stands between `<!-- figures: headline -->` and `<!-- end of figures -->`."""
+    """Replaces the README's tables, which stand between `<!-- figures: NAME -->` and `<!-- end of figures -->`."""
     shown = {name: result for name, result in results.items() if name in LAN_CASES}
-    table = markdown(headline(results)) + mixture_warning(shown, "docs/figures.md#machine")
-    text, found = HEADLINE.subn(lambda marks: f"{marks[1]}\n{table}\n{marks[2]}", readme)
+    readme = with_block(readme, "speed-up", markdown(speed_up(results)))
+    return with_block(
+        readme, "headline", markdown(headline(results)) + mixture_warning(shown, "docs/figures.md#machine"))
+
+
+def with_block(readme: str, name: str, content: str) -> str:
+    markers = re.compile(f"(<!-- figures: {name} -->\n)(?:(?!<!--).)*(<!-- end of figures -->)", re.DOTALL)
+    text, found = markers.subn(lambda marks: f"{marks[1]}\n{content}\n{marks[2]}", readme)
     if found != 1:
-        raise ValueError(f"the README must have the markers of the headline table once, but has them {found} times")
+        raise ValueError(f"the README must have the markers of the {name} table once, but has them {found} times")
     return text

@@ -15,7 +15,8 @@ import tables  # noqa: E402
 from processes import Failure, Session  # noqa: E402
 
 MACHINE = {"processor": "2 cores", "system": "Linux", "java": "17", "torch": "2.10.0", "commit": "abc"}
-README = "before\n<!-- figures: headline -->\n| old |\n<!-- end of figures -->\nafter\n"
+README = ("before\n<!-- figures: speed-up -->\n| former |\n<!-- end of figures -->\n"
+          "between\n<!-- figures: headline -->\n| old |\n<!-- end of figures -->\nafter\n")
 
 
 def result(*records, **machine):
@@ -55,13 +56,14 @@ def test_the_page_is_marked_as_generated_and_has_a_figure_of_each_measurement():
 
 def test_only_the_text_between_the_markers_changes():
     once = tables.with_headline(README, {})
-    assert once == README.replace("| old |\n", f"\n{text('headline', {})}\n")
+    assert once == (README.replace("| former |\n", f"\n{text('speed_up', {})}\n")
+                    .replace("| old |\n", f"\n{text('headline', {})}\n"))
     assert tables.with_headline(once, {}) == once
 
 
 def test_a_readme_without_the_closing_marker_is_refused():
     with pytest.raises(ValueError, match="has them 0 times"):
-        tables.with_headline(README.replace("end of", ""), {})
+        tables.with_headline(README.replace("end of", "", 1), {})
 
 
 def test_a_ratio_has_its_range_or_is_not_measured():
@@ -96,7 +98,9 @@ def test_one_learner_has_a_row_but_is_no_pytorch_method(tmp_path):
 def test_a_speed_up_has_its_times_its_range_and_the_tuned_values(tmp_path):
     note = ("seed 1: loss 0.3000 in 12 s, for which one learner needs 18 s; "
             "seed 2: loss 0.2000 in 12 s, for which one learner needs 30 s; learning rate 0.004, period 16")
-    table = text("scaling", {"scaling": lan_result(tmp_path, {"post-local SGD": note})})
+    results = {"scaling": lan_result(tmp_path, {"post-local SGD": note})}
+    assert "two processes | 2.00 (1.50 to 2.50) |" in text("speed_up", results)
+    table = text("scaling", results)
     assert "two processes | 12.0 s | 24.0 s | 2.00 (1.50 to 2.50) | 0.004, 16 |" in table
     assert "1 Gbit/s | not measured |" in table
 

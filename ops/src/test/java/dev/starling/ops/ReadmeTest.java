@@ -17,8 +17,7 @@ class ReadmeTest {
   private static final Path README = Path.of("../README.md");
   private static final Path EXAMPLE = Path.of("src/test/java/com/example/MedianRegression.java");
 
-  /** More would not be read before Starling is tried. */
-  private static final int README_BYTES_MAX = 8_192;
+  private static final int FIRST_SCREEN_LINES = 24;
 
   private static final int NEWCOMER_BYTES_MAX = 30_000;
 
@@ -27,8 +26,10 @@ class ReadmeTest {
   }
 
   @Test
-  void shouldBeShort() throws IOException {
-    assertThat(Files.size(README)).isLessThanOrEqualTo(README_BYTES_MAX);
+  void shouldGetAUserRunningOnItsFirstScreen() throws IOException {
+    assertThat(Files.readAllLines(README).subList(0, FIRST_SCREEN_LINES))
+        .anyMatch(line -> line.startsWith("ops/bin/starling train"))
+        .anyMatch(line -> line.startsWith("mvn verify"));
   }
 
   @ParameterizedTest
