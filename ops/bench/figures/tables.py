@@ -175,8 +175,8 @@ def links(results: Results) -> Table:
 
 def fallback(results: Results) -> Table:
     it = Measured.of(results, "links", len(LINKS) - 1)
-    return [["Default", "`--transport udp`", "Ratio (range)", "Measurement"],
-            [it.mean(OWN).text(bandwidth), it.mean("starling, UDP").text(bandwidth),
+    return [["Link", "Default", "`--transport udp`", "Ratio (range)", "Measurement"],
+            [LINKS[-1], it.mean(OWN).text(bandwidth), it.mean("starling, UDP").text(bandwidth),
              it.ratio_with_range("starling, UDP"), it.label]]
 
 
@@ -266,7 +266,7 @@ def page(results: Results) -> str:
 
 def with_headline(readme: str, results: Results) -> str:
     """Replaces the README's tables, which stand between `<!-- figures: NAME -->` and `<!-- end of figures -->`."""
-    shown = {name: result for name, result in results.items() if name in LAN_CASES}
+    shown = {name: result for name, result in results.items() if name in (*LAN_CASES, "scaling")}
     readme = with_block(readme, "speed-up", markdown(speed_up(results)))
     return with_block(
         readme, "headline", markdown(headline(results)) + mixture_warning(shown, "docs/figures.md#machine"))

@@ -84,8 +84,9 @@ def test_the_pages_say_which_results_come_from_another_machine():
     results = {"lan-iid": result(), "lan-skew": result(commit="def"), "scaling": result(processor="8 cores")}
     assert "| 2 cores for `lan-iid`, `lan-skew`; 8 cores for `scaling` |" in tables.page(results)
     assert "different machines" in tables.page(results)
-    assert "different machines" not in tables.with_headline(README, results)
-    assert "different machines" in tables.with_headline(README, {**results, "lan-skew": results["scaling"]})
+    assert "different machines" in tables.with_headline(README, results)
+    assert "different machines" not in tables.with_headline(
+        README, {**results, "scaling": result(), "idle": results["scaling"]})
 
 
 def test_one_learner_has_a_row_but_is_no_pytorch_method(tmp_path):
