@@ -76,7 +76,7 @@ public final class PredictCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "FILE",
-      description = "A table such as new.csv, or a LIBSVM file; - reads standard input.")
+      description = "A table (CSV or Parquet), or a LIBSVM file; - reads standard input.")
   private String file;
 
   @Option(
