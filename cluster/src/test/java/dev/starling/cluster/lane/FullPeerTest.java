@@ -55,19 +55,19 @@ class FullPeerTest {
       while (sending.totals().get(LearnerCounter.PUSHES_SENT) == 0) {
         cycle(sending, duty);
       }
-      CounterTotals before;
-      CounterTotals after = sending.totals();
+      // A push that has begun waits until its stream is stuck, and the driver's timing decides how
+      // many have begun when the stream fills. New learners therefore meet the full stream.
+      CounterTotals totals;
       do {
-        before = after;
+        sending.learnerSlot();
         for (int cycle = 0; cycle < CYCLES; cycle++) {
           cycle(sending, duty);
         }
-        after = sending.totals();
-      } while (after.get(LearnerCounter.PUSHES_SENT) > before.get(LearnerCounter.PUSHES_SENT)
-          || after.get(LaneCounter.BACK_PRESSURED) == 0);
-      assertThat(after.get(LearnerCounter.PUSHES_NOT_CONNECTED))
-          .isEqualTo(before.get(LearnerCounter.PUSHES_NOT_CONNECTED));
-      assertThat(after.get(LearnerCounter.PUSHES_ASKED) - before.get(LearnerCounter.PUSHES_ASKED))
+        totals = sending.totals();
+      } while (totals.get(LaneCounter.FRAMES_SENT) > 0);
+      assertThat(totals.get(LaneCounter.BACK_PRESSURED)).isPositive();
+      assertThat(totals.get(LearnerCounter.PUSHES_NOT_CONNECTED)).isZero();
+      assertThat(totals.get(LearnerCounter.PUSHES_ASKED))
           .as("one each, where they wait")
           .isGreaterThan(2 * LEARNERS);
     }
