@@ -216,6 +216,46 @@ class StartScriptTest {
     assertThat(start(4, Map.of("OSTYPE", "msys"), "simulate")).contains("run starling.cmd");
   }
 
+  @Test
+  @Timeout(60)
+  void shouldWaitForTheBuildOfAnotherLauncher() throws Exception {
+    Path tree = folder.resolve("tree");
+    Path script = Files.createDirectories(tree.resolve("ops/bin")).resolve("starling");
+    Files.copy(Path.of("bin", "starling"), script);
+    Files.createFile(tree.resolve("pom.xml"));
+    // This build writes its jar at once, but ends only when its input is closed.
+    String build =
+        """
+        #!/bin/sh
+        mkdir -p ops/target/lib
+        touch ops/target/starling-ops.jar
+        echo packaged
+        cat
+        """;
+    Path tools = folder.resolve("java/bin");
+    assertThat(Files.writeString(tools.resolve("mvn"), build).toFile().setExecutable(true))
+        .isTrue();
+    Files.createSymbolicLink(tools.resolve("javac"), tools.resolve("java"));
+    ProcessBuilder starling =
+        launcher(script, Map.of("PATH", tools + ":" + System.getenv("PATH")), "status");
+
+    Process first = starling.start();
+    Process second;
+    try {
+      assertThat(first.inputReader(StandardCharsets.UTF_8).lines().anyMatch("packaged"::equals))
+          .isTrue();
+      second = starling.start();
+      second.getOutputStream().close();
+      assertThat(second.inputReader(StandardCharsets.UTF_8).readLine()).contains("waiting");
+    } finally {
+      first.getOutputStream().close();
+    }
+
+    assertThat(second.inputReader(StandardCharsets.UTF_8).readLine()).endsWith("Starling status");
+    assertThat(first.waitFor()).isZero();
+    assertThat(second.waitFor()).isZero();
+  }
+
   /** With line feeds alone, cmd.exe can miss the labels of a batch file. */
   @Test
   void shouldGiveJavaTheSameFlagsOnWindows() throws Exception {
@@ -238,17 +278,22 @@ class StartScriptTest {
 
   private String start(int exitCode, Map<String, String> environment, String... arguments)
       throws Exception {
-    List<String> command = new ArrayList<>(List.of("bash", folder + "/bin/starling"));
+    Process process = launcher(folder.resolve("bin/starling"), environment, arguments).start();
+    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(process.exitValue()).as(said).isEqualTo(exitCode);
+    return said;
+  }
+
+  private ProcessBuilder launcher(
+      Path script, Map<String, String> environment, String... arguments) {
+    List<String> command = new ArrayList<>(List.of("bash", script.toString()));
     command.addAll(List.of(arguments));
     ProcessBuilder starling = new ProcessBuilder(command).redirectErrorStream(true);
     starling.environment().keySet().removeIf(name -> name.matches(".*(JAVA|COLOR).*"));
     starling.environment().put("JAVA_HOME", folder.resolve("java").toString());
     starling.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
     starling.environment().putAll(environment);
-    Process process = starling.start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-    assertThat(process.exitValue()).as(said).isEqualTo(exitCode);
-    return said;
+    return starling;
   }
 }
