@@ -63,6 +63,19 @@ class MachineExchangesTest {
         .isLessThan(1.015 * worstLoss(twelve));
   }
 
+  /** If the overshoot limit ignores the link's staleness, it lowers the learning rate in vain. */
+  @Test
+  void shouldLoseLittleToTheOvershootLimitWithOneLearnerPerMachine() {
+    String three =
+        "algorithm.name=anchored-gossip run.learners=3 machines.count=3 machines.bandwidth=[5e6]"
+            + " virtual.step-time=0.3ms run.updates=500 gossip.max-staleness=10 run.seed=";
+    double limited = seeds().mapToDouble(seed -> worstLoss(three + seed)).sum();
+    double free =
+        seeds().mapToDouble(seed -> worstLoss(three + seed + " algorithm.max-drift=0")).sum();
+
+    assertThat(limited).isLessThan(1.02 * free);
+  }
+
   /** If the drift correction keeps its full gain, the long run ends with the higher loss. */
   @Test
   void shouldGainFromALongRunUnderStrongLabelSkew() {

@@ -193,6 +193,17 @@ public final class Anchor implements AutoCloseable {
   }
 
   /**
+   * Widens the {@link DriftLimit} of a learner that receives only moves. At a staleness beyond
+   * {@link #MAX_LAG}, as behind a very slow link or a stalled peer, the narrow limit applies again.
+   *
+   * @param updates the staleness that the link has set; 1 if pushes also reach the learner, because
+   *     a large drift then shows that its neighbours stall
+   */
+  public void allowDrift(int updates) {
+    limit.setUpdateLength(updates <= maxLag ? updates : 1);
+  }
+
+  /**
    * Returns the factor of the linear warm-up on the learning rate, in (0, 1]. Until the first
    * exchanges have arrived and the {@link DriftCorrection} has learned from them, a machine follows
    * its own classes. At the full rate it overshoots, and many ReLU units never become active again.

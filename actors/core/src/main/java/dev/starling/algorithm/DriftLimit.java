@@ -13,14 +13,16 @@ import dev.starling.params.StateWriter;
  * diverges. This class therefore pulls x toward y − p, in the manner of a trust region:
  *
  * <pre>
- *  θ = max(0, 1 − κ·√τ·s/d)
+ *  θ = max(0, 1 − κ·√(τ·ℓ)·s/d)
  *  before a step:  y ← y − θ·p;   p ← (1 − θ)·p;   ν + θ·(1 − ν) replaces ν
  *  learning rate × max(f, 1/(1 + 4·θ))
  * </pre>
  *
  * <p>d and s are moving averages of the drift and of the length of a step, κ is {@link #MAX_DRIFT},
- * and τ the number of steps per update. The learning rate falls because the anchor is what allows a
- * high one; f leaves the rate that suits plain gossip. Used by one thread.
+ * τ the number of steps per update, and ℓ the {@link #setUpdateLength update length}. About τ·ℓ
+ * steps are unmixed at any time. Their noise alone gives a drift of √(τ·ℓ) steps, as in a random
+ * walk, which is no overshoot. The learning rate falls because the anchor is what allows a high
+ * one; f leaves the rate that suits plain gossip. Used by one thread.
  */
 public final class DriftLimit {
   public static final Setting MAX_DRIFT =
@@ -29,7 +31,8 @@ public final class DriftLimit {
           1.25,
           "[0, inf)",
           "Mean distance, in steps, between the pushed model and the point where the gradient is"
-              + " taken, above which a learner moves toward plain gossip; 0 for no limit.");
+              + " taken, above which a learner moves toward plain gossip; 0 for no limit."
+              + " The limit grows with the square root of the steps per update.");
 
   /** Steps per measurement, which costs several passes over the model. */
   private static final int PERIOD_STEPS = 4;
@@ -49,6 +52,9 @@ public final class DriftLimit {
   private double meanStepLength;
   private double objectiveScale = 1;
 
+  /** √ℓ. It is not saved, because the node's next plan sets it again. */
+  private double lengthFactor = 1;
+
   /**
    * @param stepsPerUpdate τ
    * @param minRateFactor f, in (0, 1]
@@ -56,6 +62,11 @@ public final class DriftLimit {
   public DriftLimit(AlgorithmSettings settings, int stepsPerUpdate, double minRateFactor) {
     maxDriftSteps = settings.getDouble(MAX_DRIFT) * Math.sqrt(stepsPerUpdate);
     this.minRateFactor = minRateFactor;
+  }
+
+  /** Sets ℓ, the updates that count as one; at least 1. See {@link Anchor#allowDrift}. */
+  void setUpdateLength(int updates) {
+    lengthFactor = Math.sqrt(updates);
   }
 
   void observeScale(double scale) {
@@ -81,7 +92,7 @@ public final class DriftLimit {
 
   /** Returns θ, in [0, 1]. */
   double excess() {
-    double allowed = maxDriftSteps * meanStepLength;
+    double allowed = maxDriftSteps * lengthFactor * meanStepLength;
     return maxDriftSteps > 0 && meanDrift > allowed ? 1 - allowed / meanDrift : 0;
   }
 

@@ -352,9 +352,11 @@ public final class Learner implements LearnerView, AutoCloseable {
   public void onPlan(GossipPlan plan, long nowNs, LearnerEffects effects) {
     peers.follow(plan);
     if (parts.anchor().isPresent()) {
-      parts.anchor().get().allowLag(plan.isLocal() ? plan.updateLength() : 0);
-      boolean sharesMoves = plan.isLocal() && !settings.updates().hasFormerMoves();
-      parts.anchor().get().shareMoves(sharesMoves ? plan.neighbours().length : 1);
+      Anchor anchor = parts.anchor().get();
+      anchor.allowLag(plan.isLocal() ? plan.updateLength() : 0);
+      boolean hasCurrentMoves = plan.isLocal() && !settings.updates().hasFormerMoves();
+      anchor.shareMoves(hasCurrentMoves ? plan.neighbours().length : 1);
+      anchor.allowDrift(hasCurrentMoves && plan.neighbours().length == 1 ? plan.updateLength() : 1);
     }
     updates.follow(plan);
     gossip.follow(plan, nowNs, effects);

@@ -194,6 +194,20 @@ class AnchorTest {
     assertThat(anchor.lagUpdates()).isCloseTo(1 / (0.02 * 4), within(1e-3));
   }
 
+  @Test
+  void shouldWidenTheDriftLimitOnlyForAStalenessWithinTheMaximalLag() {
+    DriftLimit limit = new DriftLimit(AlgorithmSettings.GOSSIP, 1, MIN_RATE_FACTOR);
+    limit.observe(4, 1);
+    anchor.close();
+    anchor = anchor(AlgorithmSettings.GOSSIP, limit);
+
+    anchor.allowDrift(16);
+    assertThat(anchor.rateFactor()).isEqualTo(1);
+
+    anchor.allowDrift(17);
+    assertThat(anchor.rateFactor()).isEqualTo(MIN_RATE_FACTOR);
+  }
+
   /** Lets the peers run far ahead of the anchor while the learner takes steps of length 1. */
   private void limitTheDrift() {
     anchor.close();
@@ -230,11 +244,15 @@ class AnchorTest {
   private static Anchor anchor(double maxDrift) {
     AlgorithmSettings settings =
         AlgorithmRegistry.get("anchored-gossip").configure(Map.of("max-drift", "" + maxDrift));
+    return anchor(settings, new DriftLimit(settings, 1, MIN_RATE_FACTOR));
+  }
+
+  private static Anchor anchor(AlgorithmSettings settings, DriftLimit limit) {
     return new Anchor(
         settings,
         16,
         0,
-        new DriftLimit(settings, 1, MIN_RATE_FACTOR),
+        limit,
         new int[] {STATISTIC},
         ParameterVector.allocate(LENGTH),
         ParameterVector::close);

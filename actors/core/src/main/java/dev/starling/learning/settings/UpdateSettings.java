@@ -19,7 +19,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param hasWholeRunSpeed whether the objective scale compares speeds over the whole run, and not
  *     over the latest updates; ignored in rounds and at fixed gossip rates
  * @param hasFormerMoves whether the anchor takes a move as if the learner were alone on its
- *     machine, and the drift correction ignores the run's length, as in behaviour version 5
+ *     machine, the drift limit ignores the update length, and the drift correction ignores the
+ *     run's length, as in behaviour version 5
  * @param mayStopEarly whether a target accuracy or early stopping may end the run before its limits
  */
 @RecordBuilder
