@@ -34,9 +34,9 @@ final class StalenessBoundRule {
   /**
    * The number of times that the models must cross the links in a run of automatic length. Under
    * strong label skew, 100 rounds cost more than a point of accuracy, also with synchronous
-   * averaging.
+   * averaging. On a full link, the run's time grows in proportion to this number.
    */
-  private static final double MIXING_ROUNDS = 250;
+  private static final double MIXING_ROUNDS = 225;
 
   /**
    * The distance by which a parameter may move before the other machines hear of it; about the size
