@@ -21,7 +21,9 @@ import java.util.function.IntToDoubleFunction;
  * <p><b>Shared lanes.</b> On a busy lane with several learners, pushes and moves queue behind the
  * other learners' steps, which costs more accuracy than the same staleness from a slow link does.
  * Where the run {@link ControlSettings#relievesLanes asks for it}, such learners therefore wait
- * while the staleness exceeds twice its target, for at most half of the lane's time.
+ * while the staleness exceeds twice its target, for at most half of the lane's time. Their gossip
+ * has no limit on its CPU time, as on one machine. That limit would cause the staleness for which
+ * they wait, above all while a new JVM has not compiled the code for gossip.
  *
  * <p><b>Cheap gossip.</b> IID data tolerate staleness. Where the run {@link
  * ControlSettings#savesCpu saves CPU time}, the limit is a twentieth of the time of training. That
@@ -227,7 +229,10 @@ public final class ExchangeController implements NodeController {
   private void adapt(NodeMeasurements measured) {
     double cpuNeed =
         settings.savesCpu() ? cheapLength() : gossipTimeRatio / MAX_GOSSIP_PER_STEP_TIME;
-    if (cpuNeed > cpuLength * (1 + HYSTERESIS) || cpuNeed < (cpuLength - 1) * (1 - HYSTERESIS)) {
+    if (relievesSharedLanes() && !settings.savesCpu()) {
+      cpuLength = 1;
+    } else if (cpuNeed > cpuLength * (1 + HYSTERESIS)
+        || cpuNeed < (cpuLength - 1) * (1 - HYSTERESIS)) {
       cpuLength = cpuLengthFor(cpuNeed);
     }
     if (measured.remote().count() > 0) {
@@ -315,12 +320,16 @@ public final class ExchangeController implements NodeController {
   /** Returns the updates per second that a learner may make while models are this old. */
   private double maxRate(double ageSeconds) {
     double bounded = settings.maxStaleness() / ageSeconds;
-    if (!settings.relievesLanes() || hosted <= threads || Double.isNaN(updateSeconds)) {
+    if (!relievesSharedLanes() || Double.isNaN(updateSeconds)) {
       return bounded;
     }
     double busyRate = threads / (hosted * updateSeconds);
     // The mean lies up to a half below a bound, so twice the target does not undercut the target.
     return Math.min(bounded, Math.max(2 * target / ageSeconds, MIN_BUSY_SHARE * busyRate));
+  }
+
+  private boolean relievesSharedLanes() {
+    return settings.relievesLanes() && hosted > threads;
   }
 
   /** Returns the update length at which the staleness that the link allows equals the target. */

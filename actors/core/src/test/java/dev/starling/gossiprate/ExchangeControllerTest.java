@@ -116,6 +116,21 @@ class ExchangeControllerTest {
   }
 
   @Test
+  void shouldKeepUpCostlyGossipOnALaneThatWaitsForFresherModels() {
+    ControlSettings bounded = ControlSettings.ofExchange(true, 8);
+
+    assertThat(lengthUnderCostlyGossip(bounded)).isEqualTo(5);
+    assertThat(lengthUnderCostlyGossip(bounded.relievingLanes())).isEqualTo(1);
+  }
+
+  /** Gossip takes ten times the CPU time of training, on a lane with four learners. */
+  private int lengthUnderCostlyGossip(ControlSettings settings) {
+    measured.addWork(UPDATES_PER_SECOND, SECOND / 20, SECOND / 2, SECOND);
+    measured.addLag(true, 1, 1);
+    return placed(settings, PARAMETERS, 3, 4).decide(measured, SECOND).plan().updateLength();
+  }
+
+  @Test
   void shouldNotRelieveALaneWithOneLearner() {
     ControlSettings bounded = ControlSettings.ofExchange(true, 8);
 
