@@ -193,11 +193,11 @@ public final class Anchor implements AutoCloseable {
   }
 
   /**
-   * Widens the {@link DriftLimit} of a learner that receives only moves. At a staleness beyond
-   * {@link #MAX_LAG}, as behind a very slow link or a stalled peer, the narrow limit applies again.
+   * Widens the {@link DriftLimit} of a learner that receives only moves. At an update length beyond
+   * {@link #MAX_LAG}, as behind a very slow link, the narrow limit applies again.
    *
-   * @param updates the staleness that the link has set; 1 if pushes also reach the learner, because
-   *     a large drift then shows that its neighbours stall
+   * @param updates the update length of the node's plan; 1 if pushes also reach the learner,
+   *     because a large drift then shows that its neighbours stall
    */
   public void allowDrift(int updates) {
     limit.setUpdateLength(updates <= maxLag ? updates : 1);

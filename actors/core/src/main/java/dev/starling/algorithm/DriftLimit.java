@@ -20,9 +20,9 @@ import dev.starling.params.StateWriter;
  *
  * <p>d and s are moving averages of the drift and of the length of a step, κ is {@link #MAX_DRIFT},
  * τ the number of steps per update, and ℓ the {@link #setUpdateLength update length}. About τ·ℓ
- * steps are unmixed at any time. Their noise alone gives a drift of √(τ·ℓ) steps, as in a random
- * walk, which is no overshoot. The learning rate falls because the anchor is what allows a high
- * one; f leaves the rate that suits plain gossip. Used by one thread.
+ * steps are unmixed at the default staleness target. Their noise alone gives a drift of √(τ·ℓ)
+ * steps, as in a random walk, which is no overshoot. The learning rate falls because the anchor is
+ * what allows a high one; f leaves the rate that suits plain gossip. Used by one thread.
  */
 public final class DriftLimit {
   public static final Setting MAX_DRIFT =

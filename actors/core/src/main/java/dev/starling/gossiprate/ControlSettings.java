@@ -16,7 +16,7 @@ package dev.starling.gossiprate;
  * @param maxStaleness the mean staleness, in configured updates, above which that controller slows
  *     the learners down; infinite for no bound
  * @param relievesLanes whether that controller also slows down learners that share a lane, to keep
- *     their models fresh
+ *     their models fresh; see "Shared lanes" at {@link ExchangeController}
  * @param hasFormerRules whether that controller acts as in behaviour version 5, for a stored run
  */
 public record ControlSettings(

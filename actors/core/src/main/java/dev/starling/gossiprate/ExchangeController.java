@@ -21,9 +21,10 @@ import java.util.function.IntToDoubleFunction;
  * <p><b>Shared lanes.</b> On a busy lane with several learners, pushes and moves queue behind the
  * other learners' steps, which costs more accuracy than the same staleness from a slow link does.
  * Where the run {@link ControlSettings#relievesLanes asks for it}, such learners therefore wait
- * while the staleness exceeds twice its target, for at most half of the lane's time. Their gossip
- * has no limit on its CPU time, as on one machine. That limit would cause the staleness for which
- * they wait, above all while a new JVM has not compiled the code for gossip.
+ * while the staleness exceeds twice its target, for at most half of the lane's time. Unless the run
+ * saves CPU time, their gossip has no limit on its CPU time, as on one machine. That limit would
+ * cause the staleness for which they wait, above all while a new JVM has not compiled the code for
+ * gossip.
  *
  * <p><b>Cheap gossip.</b> IID data tolerate staleness. Where the run {@link
  * ControlSettings#savesCpu saves CPU time}, the limit is a twentieth of the time of training. That
