@@ -93,9 +93,15 @@ public final class ProblemDetector {
     if (summary.learnersDiverged() > 0) {
       problems.add(diverged());
     }
+    Optional<Problem> ofStragglers =
+        problems.isEmpty() && summary.gossip() != null && !isIid(run)
+            ? StragglerDiagnosis.of(scoredRows())
+            : Optional.empty();
     if (!ofCluster.isEmpty()) {
       // Any further diagnosis would blame the settings for what the cluster did.
       problems.addAll(ofCluster);
+    } else if (ofStragglers.isPresent()) {
+      problems.add(ofStragglers.get());
     } else if (evaluationSet.target().isNumber()
         && evaluationSet.target().scale().deviation() == 0) {
       problems.add(constantTarget());

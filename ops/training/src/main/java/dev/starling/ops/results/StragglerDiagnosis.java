@@ -1,0 +1,55 @@
+package dev.starling.ops.results;
+
+import dev.starling.metrics.MetricsRow;
+import dev.starling.summary.NumberFormats;
+import dev.starling.summary.Problem;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Diagnoses a model that grew worse while stragglers completed a fixed number of updates. Finished
+ * learners only mix, so on non-IID partitions the model then forgets their data.
+ */
+final class StragglerDiagnosis {
+  /** A straggler has made less than this share of its updates when the first learner finishes. */
+  private static final double MAX_PROGRESS = 0.9;
+
+  /** The factor by which the validation loss must have risen since then. */
+  private static final double RISEN_LOSS_FACTOR = 1.1;
+
+  private StragglerDiagnosis() {}
+
+  /**
+   * @param scored the rows with a validation loss, in order, of a run that gossips on non-IID data
+   */
+  static Optional<Problem> of(List<MetricsRow> scored) {
+    if (scored.isEmpty()) {
+      return Optional.empty();
+    }
+    MetricsRow last = scored.get(scored.size() - 1);
+    long limit = last.updates().max();
+    if (last.updates().min() < limit) {
+      return Optional.empty();
+    }
+    return scored.stream()
+        .filter(row -> row.updates().max() == limit)
+        .findFirst()
+        .filter(row -> row.updates().min() < MAX_PROGRESS * limit)
+        .filter(row -> last.loss().median() > RISEN_LOSS_FACTOR * row.loss().median())
+        .map(row -> problem(row, last));
+  }
+
+  private static Problem problem(MetricsRow firstFinished, MetricsRow last) {
+    return new Problem(
+        "the validation loss rose from %s to %s after the first learner had finished"
+            .formatted(
+                NumberFormats.precise(firstFinished.loss().median()),
+                NumberFormats.precise(last.loss().median())),
+        ("slow learners trained on alone and pulled the model toward their data; the slowest had"
+                + " made only %s of %s updates by then")
+            .formatted(
+                NumberFormats.count(firstFinished.updates().min()),
+                NumberFormats.count(last.updates().max())),
+        "--seconds instead of a number for --updates, so that all learners stop together");
+  }
+}
