@@ -4,7 +4,7 @@ package dev.starling.gossiprate;
  * Detects back-pressure on a learner's pushes and limits its gossip rate to the achieved rate. It
  * uses only local observations, over windows of at least {@value #WINDOW_TICKS} ticks of the gossip
  * clock: how many ticks found a push still being sent (the link is full), whether all ticks ran
- * late (the lane is saturated), how many pushes were sent, and how long each took.
+ * late (the lane is saturated), and how many pushes were sent.
  *
  * <p>The limit engages when the achieved rate is below the requested rate and either more than a
  * quarter of a window's ticks were busy, or all of them were late by more than the clock's mean
@@ -48,17 +48,12 @@ public final class BackPressureLimiter {
   private int busy;
   private long leastLateNs;
   private int sent;
-  private double delaySum;
 
   private boolean holding;
-  private boolean hasHeld;
-  private double askedRate;
   private boolean byLane;
   private double ceiling;
   private double sentInWindow;
   private double secondsOfWindow;
-  private long transitNs;
-  private final PushDelay delay = new PushDelay();
 
   /** Returns the clock rate for a requested λ; 0 only if {@code asked} is 0. */
   public double limit(double asked) {
@@ -76,20 +71,6 @@ public final class BackPressureLimiter {
   }
 
   /**
-   * Returns the effective push delay: the send time plus, if the transport reports it, the transit
-   * time; see {@link PushDelay}. The estimate does not depend on the limit being engaged, because a
-   * learner's pushes can queue on a full link although it skips few ticks.
-   */
-  public double delaySeconds() {
-    return delay.seconds(spreadingRate());
-  }
-
-  /** Returns C, or the requested λ as long as C has not been measured. */
-  private double spreadingRate() {
-    return hasHeld ? carriedRate() : askedRate;
-  }
-
-  /**
    * Records a tick of the gossip clock.
    *
    * @param wasBusy whether the push was skipped because the previous one is still being sent
@@ -100,7 +81,6 @@ public final class BackPressureLimiter {
     if (!begun) {
       begin(nowNs);
     }
-    askedRate = asked;
     ticks++;
     busy += wasBusy ? 1 : 0;
     leastLateNs = Math.min(leastLateNs, lateNs);
@@ -121,23 +101,14 @@ public final class BackPressureLimiter {
     return (int) Math.max(HELD_WINDOW_TICKS, PUSHES_PER_WINDOW * ticksPerPush);
   }
 
-  /** Records that a push was handed to the transport completely, after {@code tookNs}. */
-  public void onSent(long tookNs) {
-    double seconds = (tookNs + transitNs) / NS_PER_SECOND;
-    transitNs = 0;
+  /** Records that a push was handed to the transport completely. */
+  public void onSent() {
     sent++;
-    delaySum += seconds;
-    delay.add(seconds, spreadingRate());
-  }
-
-  /** Records the remaining network delay of the push about to be reported as sent. */
-  public void onTransit(long laterNs) {
-    transitNs = laterNs;
   }
 
   /** Prefetches the fields that a tick reads; the result is meaningless. */
   public long prefetch() {
-    return ticks + transitNs;
+    return ticks;
   }
 
   private void begin(long nowNs) {
@@ -147,7 +118,6 @@ public final class BackPressureLimiter {
     busy = 0;
     leastLateNs = Long.MAX_VALUE;
     sent = 0;
-    delaySum = 0;
   }
 
   private void adjustLimit(double asked, double windowSeconds) {
@@ -169,12 +139,10 @@ public final class BackPressureLimiter {
     } else {
       sentInWindow = sent;
       secondsOfWindow = windowSeconds;
-      delay.begin(sent == 0 ? 0 : delaySum / sent, carriedRate());
     }
     byLane = laneFull;
     ceiling = laneFull ? sent / windowSeconds * RELIEF : carriedRate() * PROBE;
     holding = true;
-    hasHeld = true;
   }
 
   /**

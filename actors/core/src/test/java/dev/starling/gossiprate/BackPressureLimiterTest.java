@@ -14,19 +14,6 @@ class BackPressureLimiterTest {
   private long nowNs;
 
   @Test
-  void shouldEstimateTheDelayOfQueuedPushesWithoutEverLimiting() {
-    BackPressureLimiter limiter = new BackPressureLimiter();
-    for (long tick = 0; tick < 1_000; tick++) {
-      limiter.onTick(false, 0, 10, tick * 100_000_000);
-      limiter.onTransit(300_000_000);
-      limiter.onSent(0);
-    }
-
-    assertThat(limiter.isHolding()).isFalse();
-    assertThat(limiter.delaySeconds()).isCloseTo(0.3, within(0.01));
-  }
-
-  @Test
   void shouldLeaveALearnerAloneWhosePushesLeave() {
     tick(100, 10);
     assertThat(clamp.isHolding()).isFalse();
@@ -44,7 +31,6 @@ class BackPressureLimiterTest {
     tick(100, 2);
     assertThat(clamp.isHolding()).isTrue();
     assertThat(clamp.carriedRate()).as("every second of 4").isCloseTo(2, within(0.3));
-    assertThat(clamp.delaySeconds()).as("each of 0.1 s").isCloseTo(0.1, within(0.01));
     assertThat(clamp.limit(ASKED)).as("it goes on probing").isEqualTo(ASKED);
     assertThat(clamp.limit(200)).isCloseTo(16 * clamp.carriedRate(), within(1e-9));
   }
@@ -54,11 +40,6 @@ class BackPressureLimiterTest {
     tick(100, 2);
     tick(100, 1000);
     assertThat(clamp.isHolding()).isFalse();
-    assertThat(clamp.delaySeconds()).as("each still takes 0.1 s").isCloseTo(0.1, within(0.01));
-    for (int push = 0; push < 500; push++) {
-      clamp.onSent(0);
-    }
-    assertThat(clamp.delaySeconds()).as("after prompt pushes").isCloseTo(0, within(1e-3));
   }
 
   @Test
@@ -66,7 +47,7 @@ class BackPressureLimiterTest {
     // Asked for 4 ticks a second, the lane serves 2, ever later.
     for (int i = 1; i <= 100; i++) {
       clamp.onTick(false, i * SECOND / 2, ASKED, nowNs += SECOND / 2);
-      clamp.onSent(0);
+      clamp.onSent();
     }
     assertThat(clamp.isHolding()).isTrue();
     assertThat(clamp.carriedRate()).isCloseTo(2, within(0.2));
@@ -81,7 +62,7 @@ class BackPressureLimiterTest {
     for (int i = 40; i > 0; i--) {
       clamp.onTick(i != 40, i * SECOND / 4, ASKED, nowNs);
     }
-    clamp.onSent(0);
+    clamp.onSent();
     tick(50, 1000);
     assertThat(clamp.isHolding()).isFalse();
   }
@@ -101,7 +82,7 @@ class BackPressureLimiterTest {
       boolean busy = i % busyEach == 0;
       clamp.onTick(busy, 0, ASKED, nowNs += (long) (SECOND / ASKED));
       if (!busy) {
-        clamp.onSent(SECOND / 10);
+        clamp.onSent();
       }
     }
   }

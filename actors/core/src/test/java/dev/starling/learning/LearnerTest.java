@@ -139,6 +139,17 @@ class LearnerTest {
   }
 
   @Test
+  void shouldLeaveRefusedPushesOutOfTheAchievedRate() {
+    started(SETTINGS);
+    for (int tick = 0; tick < 100; tick++) {
+      learner.onGossipTick(effects.gossipAtNs, effects);
+      answerPush(tick % 2 == 0 ? Offer.PEER_FULL : Offer.SENT);
+    }
+    assertThat(learner.gossip().isClamped()).isFalse();
+    assertThat(learner.gossip().clampedRate()).as("half of 2").isCloseTo(1, within(0.05));
+  }
+
+  @Test
   void shouldRefuseAnAnswerToAPushThatItDidNotAskFor() {
     started(SETTINGS);
     assertThatThrownBy(() -> answerPush(Offer.SENT)).isInstanceOf(IllegalStateException.class);

@@ -27,9 +27,6 @@ public final class SendStream {
   /** Duration of continuous back-pressure after which the stream counts as stuck. */
   static final long STUCK_NS = TimeUnit.SECONDS.toNanos(3);
 
-  /** Minimum window over which the drain rate is averaged. */
-  private static final long RATE_NS = TimeUnit.SECONDS.toNanos(1);
-
   private static final long UNSENT_NS = TimeUnit.MILLISECONDS.toNanos(8);
 
   private final ExclusivePublication publication;
@@ -37,6 +34,7 @@ public final class SendStream {
   private final int udpBytesUnderWay;
   private final LongSupplier acknowledged;
   private final NanoClock clock;
+  private final DrainRate drain;
 
   /** Null unless the transport is TCP. */
   private final UnsentLimit unsent;
@@ -50,10 +48,6 @@ public final class SendStream {
   private boolean stuck;
   private boolean full;
   private long refusedSinceNs;
-  private long lastRefusalNs;
-  private long rateFromNs;
-  private long rateFromPosition;
-  private double nsPerByte;
 
   /**
    * @param udpBytesUnderWay bytes in flight to the receiver when a UDP stream is back-pressured
@@ -74,8 +68,7 @@ public final class SendStream {
         transport == LinkTransport.TCP
             ? new UnsentLimit(UNSENT_NS, publication.termBufferLength() / 2)
             : null;
-    rateFromNs = clock.nanoTime();
-    lastRefusalNs = rateFromNs - RATE_NS;
+    drain = new DrainRate(clock.nanoTime());
   }
 
   /**
@@ -149,7 +142,7 @@ public final class SendStream {
 
   private long onRefused(long nowNs) {
     full = true;
-    lastRefusalNs = nowNs;
+    drain.onRefused(publication.position(), nowNs);
     wasFull.setRelease(true);
     wasWanted.setRelease(true);
     if (unsent != null) {
@@ -170,8 +163,7 @@ public final class SendStream {
    * <p>A UDP stream is full if a claim was back-pressured since the previous call. Its unsent
    * window and its receiver window are then ahead of the frame, mostly queued before a slow link. A
    * TCP stream frees room in steps that can exceed a small push, so it counts as full for {@link
-   * #RATE_NS} after a refusal. Its limits vary, so the bytes that the receiver has not acknowledged
-   * count.
+   * DrainRate#WINDOW_NS} after a refusal.
    *
    * @return nanoseconds; 0 if there was no back-pressure
    */
@@ -179,23 +171,22 @@ public final class SendStream {
     if (transport == LinkTransport.SHARED_MEMORY || retired) {
       return 0;
     }
-    long nowNs = clock.nanoTime();
-    if (nowNs - rateFromNs >= RATE_NS) {
-      long position = publication.position();
-      long bytes = position - rateFromPosition;
-      nsPerByte = bytes > 0 ? (double) (nowNs - rateFromNs) / bytes : 0;
-      rateFromNs = nowNs;
-      rateFromPosition = position;
-    }
-    long bytesUnderWay;
-    if (unsent == null) {
-      bytesUnderWay = full ? udpBytesUnderWay : 0;
-    } else {
-      boolean isFull = nowNs - lastRefusalNs < RATE_NS;
-      bytesUnderWay = isFull ? Math.max(0, publication.position() - acknowledgedPosition()) : 0;
-    }
+    double nsPerByte = drain.nsPerByte(publication.position(), clock.nanoTime());
+    long udpBytesAhead = full ? udpBytesUnderWay : 0;
     full = false;
-    return (long) (bytesUnderWay * nsPerByte);
+    return nsPerByte == 0
+        ? 0
+        : (long) (nsPerByte * (unsent == null ? udpBytesAhead : tcpBytesAhead()));
+  }
+
+  /**
+   * Returns the unsent bytes plus half of those in flight. A byte stays unacknowledged for a round
+   * trip, of which only the first half delays the frame.
+   */
+  private long tcpBytesAhead() {
+    long unsentBytes = Math.max(0, unsentBytes());
+    long inFlightBytes = Math.max(0, publication.position() - acknowledgedPosition() - unsentBytes);
+    return unsentBytes + inFlightBytes / 2;
   }
 
   /** Returns the sealer that encrypts this stream's frames for a run, or null for plaintext. */

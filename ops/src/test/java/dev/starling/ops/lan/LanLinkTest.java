@@ -32,15 +32,10 @@ class LanLinkTest {
       for (int machine = 1; machine <= NODES; machine++) {
         lan.limitEgress(machine, (long) (0.5 * bytesPerSecondByTheLaw()), 100);
       }
-      LanRun run =
-          cluster.train(
-              1,
-              ("--learners "
-                      + LEARNERS
-                      + " --model mlp:64 --split iid --clock paced --update-rate "
-                      + UPDATE_RATE
-                      + " --seconds 30 --verbose")
-                  .split(" "));
+      // The prediction is for the steady state. On cold JVMs the first steps take seconds, and the
+      // paced clocks then catch up in a burst.
+      trainPaced(cluster, 5).awaitEnd(120);
+      LanRun run = trainPaced(cluster, 30);
       RunSummary summary = run.awaitEnd(120);
 
       String told = cluster + "\n" + SummaryJson.write(summary);
@@ -53,6 +48,9 @@ class LanLinkTest {
       assertThat(summary.gossip().rate())
           .as(told)
           .isBetween(0.35 * summary.gossip().required(), 0.65 * summary.gossip().required());
+      assertThat(summary.gossip().clamp().carriedRate())
+          .as(told)
+          .isCloseTo(summary.gossip().rate(), Percentage.withPercentage(10));
       assertThat(summary.gossip().clamp().predictedStaleness())
           .as(told)
           .isCloseTo(summary.staleness().mean(), Percentage.withPercentage(15));
@@ -107,6 +105,12 @@ class LanLinkTest {
       assertThat(summary.accuracy().min()).as(told).isGreaterThan(0.78);
       cluster.stop();
     }
+  }
+
+  private static LanRun trainPaced(LanCluster cluster, int seconds) {
+    String options =
+        "--learners %s --model mlp:64 --split iid --clock paced --update-rate %s --seconds %s --verbose";
+    return cluster.train(1, options.formatted(LEARNERS, UPDATE_RATE, seconds).split(" "));
   }
 
   /** Returns a node's egress at the gossip rate that the law gives for a staleness of 1. */

@@ -134,6 +134,9 @@ public final class CompressedPushProtocol implements GossipProtocol {
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
     if (sender.leaving().isPush() && outcome != Offer.SENT) {
       algorithm.onUnsent(sender.leaving().target());
+      if (outcome == Offer.PEER_FULL) {
+        model.gossip().onRefused();
+      }
     } else if (sender.leaving().isPush()) {
       int before = budget.choice();
       model.gossip().onSent(nowNs - leavingSinceNs);

@@ -3,6 +3,7 @@ package dev.starling.learning.mixing;
 import dev.starling.gossiprate.BackPressureLimiter;
 import dev.starling.gossiprate.CapacityController;
 import dev.starling.gossiprate.GossipPlan;
+import dev.starling.gossiprate.PushStatistics;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
@@ -31,6 +32,7 @@ public final class GossipProcess {
   private final boolean followsLaw;
   private final double readersPerEvent;
   private final BackPressureLimiter clamp = new BackPressureLimiter();
+  private final PushStatistics pushes = new PushStatistics();
   private RandomStream windows;
   private long windowEndNs;
 
@@ -118,6 +120,7 @@ public final class GossipProcess {
     if (busy) {
       counters.increment(LearnerCounter.PUSHES_BUSY);
     }
+    pushes.onTick(busy);
     clamp.onTick(busy, nowNs - clock.deadlineNs(), gossipRate, nowNs);
   }
 
@@ -134,15 +137,20 @@ public final class GossipProcess {
 
   /** Records that a push was sent completely, {@code tookNs} after it was requested. */
   public void onSent(long tookNs) {
-    clamp.onSent(tookNs);
+    clamp.onSent();
+    pushes.onSent(tookNs);
+  }
+
+  /** Records that a push was skipped because the stream to its target was full. */
+  public void onRefused() {
+    pushes.onRefused();
   }
 
   /**
-   * Records the remaining network delay of the last push; see {@link
-   * BackPressureLimiter#delaySeconds}.
+   * Records the remaining network delay of the last push; see {@link PushStatistics#delaySeconds}.
    */
   public void noteTransit(long transitNs) {
-    clamp.onTransit(transitNs);
+    pushes.onTransit(transitNs);
   }
 
   /** Schedules the next tick. */
@@ -167,7 +175,9 @@ public final class GossipProcess {
 
   /** Returns the achieved gossip rate, at most λ, in pushes per second. */
   public double clampedRate() {
-    return clamp.isHolding() ? Math.min(gossipRate, clamp.carriedRate()) : gossipRate;
+    return clamp.isHolding()
+        ? Math.min(gossipRate, clamp.carriedRate())
+        : gossipRate * (1 - pushes.skippedShare());
   }
 
   /**
@@ -182,7 +192,7 @@ public final class GossipProcess {
     }
     return relaysVersions()
         ? StalenessLaw.mean(
-            updateRate / plan.updateLength(), peers.count(), rate, clamp.delaySeconds())
+            updateRate / plan.updateLength(), peers.count(), rate, pushes.delaySeconds())
         : StalenessLaw.meanFirstHand(updateRate, peers.count(), rate);
   }
 
@@ -211,7 +221,7 @@ public final class GossipProcess {
 
   /** Prefetches the additional fields that a tick reads. */
   public long prefetchClock() {
-    return clock.prefetch() + clamp.prefetch();
+    return clock.prefetch() + clamp.prefetch() + pushes.prefetch();
   }
 
   /** Saves the clock and the integral term. A restarted learner measures its link again. */

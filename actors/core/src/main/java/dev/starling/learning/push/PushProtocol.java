@@ -113,6 +113,8 @@ public final class PushProtocol implements GossipProtocol {
     counters.count(outcome);
     if (outcome == Offer.SENT) {
       model.gossip().onSent(nowNs - askedNs);
+    } else if (outcome == Offer.PEER_FULL) {
+      model.gossip().onRefused();
     }
   }
 
