@@ -28,6 +28,13 @@ class SlowMachineSummaryTest {
     assertThat(simulate(options)).contains("\naccuracy ").doesNotContain("\nproblem ");
   }
 
+  @Test
+  void shouldNotDiagnoseModelsThatEarlyStoppingDiscards() {
+    assertThat(simulate("--updates 1000 --patience 1000"))
+        .contains("\naccuracy ")
+        .doesNotContain("\nproblem ");
+  }
+
   private String simulate(String options) {
     String command =
         "simulate --learners 3 --seed 1 --no-baselines --set virtual.bursts=[0.1,1,1]"

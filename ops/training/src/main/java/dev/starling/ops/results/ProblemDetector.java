@@ -2,6 +2,7 @@ package dev.starling.ops.results;
 
 import dev.starling.data.text.TextCell;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.run.BestModel;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ClassesSummary;
@@ -94,8 +95,8 @@ public final class ProblemDetector {
       problems.add(diverged());
     }
     Optional<Problem> ofStragglers =
-        problems.isEmpty() && summary.gossip() != null && !isIid(run)
-            ? StragglerDiagnosis.of(scoredRows())
+        problems.isEmpty() && summary.gossip() != null && !isIid(run) && !BestModel.isKeptIn(run)
+            ? StragglerDiagnosis.of(scoredRows(), run.limits(), run.privacy().isEnabled())
             : Optional.empty();
     if (!ofCluster.isEmpty()) {
       // Any further diagnosis would blame the settings for what the cluster did.

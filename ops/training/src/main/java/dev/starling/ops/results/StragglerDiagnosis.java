@@ -1,6 +1,7 @@
 package dev.starling.ops.results;
 
 import dev.starling.metrics.MetricsRow;
+import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Optional;
  */
 final class StragglerDiagnosis {
   /** A straggler has made less than this share of its updates when the first learner finishes. */
-  private static final double MAX_PROGRESS = 0.9;
+  private static final double MAX_PROGRESS = 0.5;
 
   /** The factor by which the validation loss must have risen since then. */
   private static final double RISEN_LOSS_FACTOR = 1.1;
@@ -21,25 +22,27 @@ final class StragglerDiagnosis {
 
   /**
    * @param scored the rows with a validation loss, in order, of a run that gossips on non-IID data
+   * @param isPrivate whether the run uses DP-SGD, which always limits each learner's updates
    */
-  static Optional<Problem> of(List<MetricsRow> scored) {
-    if (scored.isEmpty()) {
+  static Optional<Problem> of(
+      List<MetricsRow> scored, RunDescription.Limits limits, boolean isPrivate) {
+    long limit = limits.updates();
+    if (scored.size() < 2 || limit == 0 || limits.areUpdatesShared()) {
       return Optional.empty();
     }
     MetricsRow last = scored.get(scored.size() - 1);
-    long limit = last.updates().max();
-    if (last.updates().min() < limit) {
-      return Optional.empty();
-    }
+    // The last row scores the whole validation set and the others a sample, so a rise in the last
+    // row alone proves nothing.
+    double endLoss = Math.min(last.loss().median(), scored.get(scored.size() - 2).loss().median());
     return scored.stream()
-        .filter(row -> row.updates().max() == limit)
+        .filter(row -> row.updates().max() >= limit)
         .findFirst()
         .filter(row -> row.updates().min() < MAX_PROGRESS * limit)
-        .filter(row -> last.loss().median() > RISEN_LOSS_FACTOR * row.loss().median())
-        .map(row -> problem(row, last));
+        .filter(row -> endLoss > RISEN_LOSS_FACTOR * row.loss().median())
+        .map(row -> problem(row, last, isPrivate));
   }
 
-  private static Problem problem(MetricsRow firstFinished, MetricsRow last) {
+  private static Problem problem(MetricsRow firstFinished, MetricsRow last, boolean isPrivate) {
     return new Problem(
         "the validation loss rose from %s to %s after the first learner had finished"
             .formatted(
@@ -49,7 +52,9 @@ final class StragglerDiagnosis {
                 + " made only %s of %s updates by then")
             .formatted(
                 NumberFormats.count(firstFinished.updates().min()),
-                NumberFormats.count(last.updates().max())),
-        "--seconds instead of a number for --updates, so that all learners stop together");
+                NumberFormats.count(firstFinished.updates().max())),
+        isPrivate
+            ? "an --update-rate that the slowest machine can sustain"
+            : "--seconds as the only limit, so that all learners stop together");
   }
 }
