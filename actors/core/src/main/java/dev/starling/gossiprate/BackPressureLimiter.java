@@ -28,7 +28,7 @@ public final class BackPressureLimiter {
   /** Minimum expected pushes per window; as few as one tick in 16 may send one. */
   private static final double PUSHES_PER_WINDOW = 2;
 
-  private static final double BUSY_TO_HOLD = 0.25;
+  static final double BUSY_TO_HOLD = 0.25;
   private static final double BUSY_TO_KEEP = 0.1;
   private static final double PROBE = 16;
   private static final double RELIEF = 0.9;

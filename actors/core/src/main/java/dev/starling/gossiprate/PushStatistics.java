@@ -11,7 +11,7 @@ package dev.starling.gossiprate;
  * replace the slow ones. Used by one thread.
  */
 public final class PushStatistics {
-  /** Weight of the newest tick or push. */
+  /** Weight of the newest tick or push. The first pushes count equally. */
   private static final double SMOOTHING = 1.0 / 16;
 
   private static final double NS_PER_SECOND = 1e9;
@@ -19,15 +19,22 @@ public final class PushStatistics {
   private double skippedShare;
   private double delaySeconds;
   private long transitNs;
+  private long sent;
+  private boolean isBackPressured;
 
-  /** Records a tick; {@code wasBusy} means that the previous push is still being sent. */
-  public void onTick(boolean wasBusy) {
+  /**
+   * Records a tick of the gossip clock.
+   *
+   * @param wasBusy whether the previous push is still being sent
+   * @param isLimited whether the limiter is engaged after this tick
+   */
+  public void onTick(boolean wasBusy, boolean isLimited) {
+    isBackPressured =
+        isLimited || (isBackPressured && skippedShare > BackPressureLimiter.BUSY_TO_HOLD);
     skippedShare += SMOOTHING * ((wasBusy ? 1 : 0) - skippedShare);
   }
 
-  /**
-   * Records that the push of an earlier tick was skipped after all, because its stream was full.
-   */
+  /** Records that the push of an earlier tick was skipped after all, because of back-pressure. */
   public void onRefused() {
     skippedShare = Math.min(1, skippedShare + SMOOTHING);
   }
@@ -39,8 +46,18 @@ public final class PushStatistics {
 
   /** Records that a push was handed to the transport completely, after {@code tookNs}. */
   public void onSent(long tookNs) {
-    delaySeconds += SMOOTHING * ((tookNs + transitNs) / NS_PER_SECOND - delaySeconds);
+    sent++;
+    delaySeconds +=
+        Math.max(SMOOTHING, 1.0 / sent) * ((tookNs + transitNs) / NS_PER_SECOND - delaySeconds);
     transitNs = 0;
+  }
+
+  /**
+   * Returns whether the limiter is engaged, or more than a quarter of the ticks are skipped since
+   * it was.
+   */
+  public boolean isBackPressured() {
+    return isBackPressured;
   }
 
   /** Returns the share of ticks that sent nothing because of back-pressure, 0 to 1. */

@@ -27,10 +27,8 @@ class PushStatisticsTest {
 
   @Test
   void shouldAddTheTransitTimeToTheSendTimeOfOnePushOnly() {
-    for (int push = 0; push < 200; push++) {
-      pushes.onTransit(300_000_000);
-      pushes.onSent(100_000_000);
-    }
+    pushes.onTransit(300_000_000);
+    pushes.onSent(100_000_000);
     assertThat(pushes.delaySeconds()).isCloseTo(0.4, within(1e-3));
     for (int push = 0; push < 200; push++) {
       pushes.onSent(0);
@@ -41,13 +39,26 @@ class PushStatisticsTest {
   @Test
   void shouldCountBothBusyTicksAndRefusedPushesAsSkipped() {
     for (int round = 0; round < 100; round++) {
-      pushes.onTick(true);
-      pushes.onTick(false);
-      pushes.onTick(false);
+      pushes.onTick(true, false);
+      pushes.onTick(false, false);
+      pushes.onTick(false, false);
       pushes.onRefused();
-      pushes.onTick(false);
+      pushes.onTick(false, false);
     }
     assertThat(pushes.skippedShare()).isCloseTo(0.5, within(0.02));
+  }
+
+  @Test
+  void shouldReportBackPressureAfterTheLimitIsLiftedUntilPushesLeaveAgain() {
+    for (int tick = 0; tick < 100; tick++) {
+      pushes.onTick(false, tick == 50);
+      pushes.onRefused();
+      assertThat(pushes.isBackPressured()).as("tick %d", tick).isEqualTo(tick >= 50);
+    }
+    for (int tick = 0; tick < 30; tick++) {
+      pushes.onTick(false, false);
+    }
+    assertThat(pushes.isBackPressured()).isFalse();
   }
 
   @ParameterizedTest

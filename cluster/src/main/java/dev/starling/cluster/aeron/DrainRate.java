@@ -3,16 +3,18 @@ package dev.starling.cluster.aeron;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures the rate at which a back-pressured stream drains. Time without back-pressure is left
- * out, because the sender then sets the rate, and not the link. Pure; used by one thread.
+ * Measures the rate at which a back-pressured stream drains, from one refusal to a later one: the
+ * queue is full at both. After {@link #WINDOW_NS} without a refusal the measurement starts anew,
+ * because the sender has then set the rate, and not the link. Pure; used by one thread.
  */
 final class DrainRate {
-  /** The shortest time over which the rate is averaged, and the time for which a refusal counts. */
+  /** The time over which the rate is averaged, and the time for which a refusal counts. */
   static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(1);
 
   private long lastRefusalNs;
   private long windowStartNs;
   private long windowStartBytes;
+  private boolean isFirstWindow;
   private double nsPerByte;
 
   DrainRate(long nowNs) {
@@ -23,26 +25,26 @@ final class DrainRate {
   void onRefused(long positionBytes, long nowNs) {
     if (!isBackPressured(nowNs)) {
       nsPerByte = 0;
+      isFirstWindow = true;
       startWindow(positionBytes, nowNs);
     }
     lastRefusalNs = nowNs;
+    long bytes = positionBytes - windowStartBytes;
+    boolean isComplete = nowNs - windowStartNs >= WINDOW_NS;
+    if (bytes > 0 && (isComplete || isFirstWindow)) {
+      nsPerByte = (double) (nowNs - windowStartNs) / bytes;
+    }
+    if (isComplete) {
+      isFirstWindow = false;
+      startWindow(positionBytes, nowNs);
+    }
   }
 
   /**
-   * Ends the current window if it is long enough, and returns the time per byte in the last one.
-   *
-   * @return 0 unless the current back-pressure has lasted for a window
+   * Returns the time per byte in the last window, or so far in the first; 0 without back-pressure.
    */
-  double nsPerByte(long positionBytes, long nowNs) {
-    if (!isBackPressured(nowNs)) {
-      return 0;
-    }
-    if (nowNs - windowStartNs >= WINDOW_NS) {
-      long bytes = positionBytes - windowStartBytes;
-      nsPerByte = bytes > 0 ? (double) (nowNs - windowStartNs) / bytes : 0;
-      startWindow(positionBytes, nowNs);
-    }
-    return nsPerByte;
+  double nsPerByte(long nowNs) {
+    return isBackPressured(nowNs) ? nsPerByte : 0;
   }
 
   private boolean isBackPressured(long nowNs) {

@@ -171,7 +171,7 @@ public final class SendStream {
     if (transport == LinkTransport.SHARED_MEMORY || retired) {
       return 0;
     }
-    double nsPerByte = drain.nsPerByte(publication.position(), clock.nanoTime());
+    double nsPerByte = drain.nsPerByte(clock.nanoTime());
     long udpBytesAhead = full ? udpBytesUnderWay : 0;
     full = false;
     return nsPerByte == 0

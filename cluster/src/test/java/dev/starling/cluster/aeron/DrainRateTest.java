@@ -14,7 +14,7 @@ class DrainRateTest {
   @Test
   void shouldNotTakeIdleTimeForASlowLink() {
     nowNs += 600 * TENTH_NS;
-    assertThat(fill(5, 1000)).as("before a window has passed").isZero();
+    assertThat(fill(5, 1000)).as("before a window has passed").isEqualTo(1000);
     assertThat(fill(5, 1000)).isEqualTo(1000);
   }
 
@@ -28,19 +28,18 @@ class DrainRateTest {
   void shouldForgetTheRateOnceTheStreamHasRoom() {
     fill(10, 1000);
     nowNs += DrainRate.WINDOW_NS;
-    assertThat(drain.nsPerByte(positionBytes, nowNs)).isZero();
-    assertThat(fill(1, 1000)).as("after a single refusal").isZero();
+    assertThat(drain.nsPerByte(nowNs)).isZero();
+    assertThat(fill(0, 1000)).as("after a single refusal").isZero();
   }
 
   /** Keeps the stream full for some tenths of a window, and returns the last estimate. */
   private double fill(int tenths, long nsPerByte) {
-    double estimate = Double.NaN;
+    drain.onRefused(positionBytes, nowNs);
     for (int i = 0; i < tenths; i++) {
-      drain.onRefused(positionBytes, nowNs);
       nowNs += TENTH_NS;
       positionBytes += TENTH_NS / nsPerByte;
-      estimate = drain.nsPerByte(positionBytes, nowNs);
+      drain.onRefused(positionBytes, nowNs);
     }
-    return estimate;
+    return drain.nsPerByte(nowNs);
   }
 }

@@ -103,7 +103,7 @@ public final class CompressedPushProtocol implements GossipProtocol {
   @Override
   public void begin(int peer, long nowNs, LearnerEffects effects) {
     if (isJammed()) {
-      model.counters().increment(LearnerCounter.PUSHES_BUSY);
+      skipPush();
       return;
     }
     if (!sender.isSending()) {
@@ -112,8 +112,15 @@ public final class CompressedPushProtocol implements GossipProtocol {
     int waiting = sender.waiting();
     sender.add(peer, algorithm.takeKind(peer, kinds[budget.choice()]));
     // A push to that peer may already be queued.
-    model.counters().add(LearnerCounter.PUSHES_BUSY, sender.waiting() == waiting ? 1 : 0);
+    if (sender.waiting() == waiting) {
+      skipPush();
+    }
     sender.sendNext(effects);
+  }
+
+  private void skipPush() {
+    model.counters().increment(LearnerCounter.PUSHES_BUSY);
+    model.gossip().onRefused();
   }
 
   @Override

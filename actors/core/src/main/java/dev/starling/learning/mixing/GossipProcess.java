@@ -120,8 +120,8 @@ public final class GossipProcess {
     if (busy) {
       counters.increment(LearnerCounter.PUSHES_BUSY);
     }
-    pushes.onTick(busy);
     clamp.onTick(busy, nowNs - clock.deadlineNs(), gossipRate, nowNs);
+    pushes.onTick(busy, clamp.isHolding());
   }
 
   /**
@@ -141,7 +141,7 @@ public final class GossipProcess {
     pushes.onSent(tookNs);
   }
 
-  /** Records that a push was skipped because the stream to its target was full. */
+  /** Records that a push was skipped after its tick, because of back-pressure. */
   public void onRefused() {
     pushes.onRefused();
   }
@@ -168,9 +168,11 @@ public final class GossipProcess {
     return gossipRate;
   }
 
-  /** Whether the link or the lane sustains less than λ; see {@link BackPressureLimiter}. */
+  /**
+   * Whether the link or the lane sustains less than λ; see {@link PushStatistics#isBackPressured}.
+   */
   public boolean isClamped() {
-    return clamp.isHolding();
+    return pushes.isBackPressured();
   }
 
   /** Returns the achieved gossip rate, at most λ, in pushes per second. */
