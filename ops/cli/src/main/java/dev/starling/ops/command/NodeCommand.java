@@ -16,6 +16,7 @@ import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.keys.Keys;
 import dev.starling.ops.launch.LogLevels;
 import dev.starling.ops.launch.ParentWatch;
+import dev.starling.ops.launch.Signals;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.nodes.JitWarmUp;
 import dev.starling.ops.nodes.JoinList;
@@ -217,7 +218,7 @@ public final class NodeCommand implements Callable<Integer> {
       hidden = true,
       description =
           "Exits when standard input closes, so that a child process cannot outlive its"
-              + " parent.")
+              + " parent. Ignores SIGINT, SIGTERM and SIGHUP.")
   private boolean endsWithInput;
 
   public NodeCommand(Console console, Interruption interruption) {
@@ -231,6 +232,7 @@ public final class NodeCommand implements Callable<Integer> {
     LogLevels.ofNode();
     if (endsWithInput) {
       ParentWatch.start(System.in, interruption);
+      Signals.leaveToParent();
     }
     if (sharesData && data == null) {
       throw new IllegalArgumentException("--share-data needs --data DIR, the directory to share");

@@ -31,6 +31,16 @@ public final class Signals {
   }
 
   /**
+   * Ignores the signals from now on, in a child process that its parent stops. A terminal or {@code
+   * timeout} signals the whole process group, and the parent still needs the child's results then.
+   */
+  public static void leaveToParent() {
+    for (String name : ENDING) {
+      handle(name, () -> {});
+    }
+  }
+
+  /**
    * Registers a handler with {@code sun.misc.Signal}. A shutdown hook would not work: it cannot
    * distinguish a second Ctrl-C from the first, and plots cannot be drawn once shutdown has begun.
    * The class is accessed by reflection because compilers warn about every direct use. A platform

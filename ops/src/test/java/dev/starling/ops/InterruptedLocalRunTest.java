@@ -1,0 +1,50 @@
+package dev.starling.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.ops.process.ExitCode;
+import java.io.BufferedReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("system")
+@Tag("concurrent")
+class InterruptedLocalRunTest {
+  private static final String RUN =
+      "local --jvms 2 --learners 2 --data digits --model softmax --update-rate 20 --seconds 120"
+          + " --no-baselines --verbose --set output.report=false --out";
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldSaveTheModelsWhenCtrlCReachesTheWholeProcessGroup() throws Exception {
+    // A build in the background of a shell would pass an ignored SIGINT on.
+    List<String> command = new ArrayList<>(List.of("setsid", "env", "--default-signal=INT"));
+    command.addAll(StarlingJvm.command());
+    command.addAll(List.of(RUN.split(" ", -1)));
+    command.add(folder.toString());
+    Process local = new ProcessBuilder(command).redirectErrorStream(true).start();
+    try (BufferedReader output = local.inputReader(StandardCharsets.UTF_8)) {
+      StringBuilder printed = new StringBuilder();
+      List<ProcessHandle> nodes = List.of();
+      for (String line = output.readLine(); line != null; line = output.readLine()) {
+        printed.append(line).append('\n');
+        if (nodes.isEmpty() && line.contains(" left) ")) {
+          nodes = local.children().toList();
+          new ProcessBuilder("bash", "-c", "kill -INT -- -" + local.pid()).start().waitFor();
+        }
+      }
+
+      assertThat(local.waitFor()).as("%s", printed).isEqualTo(ExitCode.INTERRUPTED.number());
+      assertThat(folder.resolve("model.npy")).as("%s", printed).isNotEmptyFile();
+      assertThat(nodes).hasSize(2).noneMatch(ProcessHandle::isAlive);
+    } finally {
+      local.destroyForcibly();
+    }
+  }
+}
