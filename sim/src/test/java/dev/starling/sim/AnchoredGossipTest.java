@@ -102,7 +102,7 @@ class AnchoredGossipTest {
     assertLearnsAlternately("run.learners=2 virtual.bursts=[0.5,0.5]");
   }
 
-  /** Plain gossip is still a little better here, as docs/algorithms.md states. */
+  /** Plain gossip can be a little better here, as docs/algorithms.md states. */
   private static void assertLearnsAlternately(String machines) {
     String keys = "run.seed=1 measuring.evaluation=1h " + machines;
     double plain = worstAccuracy(keys + " algorithm.name=gossip");
