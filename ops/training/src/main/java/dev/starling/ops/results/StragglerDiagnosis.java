@@ -34,20 +34,26 @@ final class StragglerDiagnosis {
     // The last row scores the whole validation set and the others a sample, so a rise in the last
     // row alone proves nothing.
     double endLoss = Math.min(last.loss().median(), scored.get(scored.size() - 2).loss().median());
-    return scored.stream()
-        .filter(row -> row.updates().max() >= limit)
-        .findFirst()
-        .filter(row -> row.updates().min() < MAX_PROGRESS * limit)
-        .filter(row -> endLoss > RISEN_LOSS_FACTOR * row.loss().median())
-        .map(row -> problem(row, last, isPrivate));
+    int finishedAt = (int) scored.stream().takeWhile(row -> row.updates().max() < limit).count();
+    if (finishedAt == scored.size()) {
+      return Optional.empty();
+    }
+    MetricsRow firstFinished = scored.get(finishedAt);
+    // A few steps alone do the harm, so the loss may have risen by the first evaluation after them.
+    double startLoss =
+        Math.min(
+            firstFinished.loss().median(), scored.get(Math.max(0, finishedAt - 1)).loss().median());
+    return firstFinished.updates().min() < MAX_PROGRESS * limit
+            && endLoss > RISEN_LOSS_FACTOR * startLoss
+        ? Optional.of(problem(firstFinished, startLoss, endLoss, isPrivate))
+        : Optional.empty();
   }
 
-  private static Problem problem(MetricsRow firstFinished, MetricsRow last, boolean isPrivate) {
+  private static Problem problem(
+      MetricsRow firstFinished, double startLoss, double endLoss, boolean isPrivate) {
     return new Problem(
         "the validation loss rose from %s to %s after the first learner had finished"
-            .formatted(
-                NumberFormats.precise(firstFinished.loss().median()),
-                NumberFormats.precise(last.loss().median())),
+            .formatted(NumberFormats.precise(startLoss), NumberFormats.precise(endLoss)),
         ("slow learners trained on alone and pulled the model toward their data; the slowest had"
                 + " made only %s of %s updates by then")
             .formatted(

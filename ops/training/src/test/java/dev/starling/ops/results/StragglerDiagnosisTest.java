@@ -20,6 +20,18 @@ class StragglerDiagnosisTest {
   }
 
   @Test
+  void shouldSeeARiseThatPrecedesTheFirstEvaluationAfterALearnerHasFinished() {
+    List<MetricsRow> rows =
+        List.of(row(90, 900, 0.6), row(110, 0.94), row(900, 0.87), row(1000, 0.87));
+    assertThat(StragglerDiagnosis.of(rows, PER_LEARNER, false)).isPresent();
+  }
+
+  @Test
+  void shouldIgnoreARunInWhichNoLearnerHasFinished() {
+    assertThat(StragglerDiagnosis.of(SPOILED, new Limits(2000, 20, 0, 0), false)).isEmpty();
+  }
+
+  @Test
   void shouldSuggestPacingUnderDpSgd() {
     assertThat(StragglerDiagnosis.of(SPOILED, PER_LEARNER, true).orElseThrow().toString())
         .contains("--update-rate")
@@ -46,12 +58,16 @@ class StragglerDiagnosisTest {
 
   /** Returns a row of two learners, of which the faster has made 1,000 updates. */
   private static MetricsRow row(int slowestUpdates, double loss) {
+    return row(slowestUpdates, 1000, loss);
+  }
+
+  private static MetricsRow row(int slowestUpdates, int fastestUpdates, double loss) {
     return new MetricsRow(
         Map.of(
             MetricsColumn.SECONDS, slowestUpdates / 100.0,
             MetricsColumn.UPDATES_MIN, slowestUpdates,
-            MetricsColumn.UPDATES_MEAN, (slowestUpdates + 1000) / 2.0,
-            MetricsColumn.UPDATES_MAX, 1000,
+            MetricsColumn.UPDATES_MEAN, (slowestUpdates + fastestUpdates) / 2.0,
+            MetricsColumn.UPDATES_MAX, fastestUpdates,
             MetricsColumn.LOSS_MIN, loss,
             MetricsColumn.LOSS_MEDIAN, loss,
             MetricsColumn.LOSS_MAX, loss));
