@@ -71,7 +71,7 @@ public final class TrainOptions {
           "Resumes an interrupted run from its learners' checkpoints. With --cluster,"
               + " reattaches to the run that was submitted from RUN_DIR, if that is the"
               + " cluster's current or most recent run. Cannot be combined with options that"
-              + " change the run. Only for 'starling train'.")
+              + " change the run. Not for 'starling simulate'.")
   private Path resumed;
 
   @Option(
