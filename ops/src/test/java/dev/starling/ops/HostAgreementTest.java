@@ -43,7 +43,9 @@ class HostAgreementTest {
   private static final String COMMON =
       " --learners 6 --data digits --split iid --seed 7 --quiet --set output.report=false";
 
-  private static final String PACED = " --model softmax --update-rate 10 --updates 150";
+  /** With an automatic interval, real hosts write too few rows for a stable median. */
+  private static final String PACED =
+      " --model softmax --update-rate 10 --updates 150 --set measuring.evaluation=250ms";
 
   private static final String ONE_JVM = "train";
   private static final String THREE_JVMS = "local --jvms 3";
