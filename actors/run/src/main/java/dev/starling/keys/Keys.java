@@ -656,7 +656,7 @@ public final class Keys {
           .auto(
               "250ms",
               "250ms, or as much longer as keeps evaluation within a twentieth of a lane's time",
-              "Reports then still come every 250ms, with the latest scores. Simulations and sites"
+              "Reports then come every 250ms to 1s, with the latest scores. Simulations and sites"
                   + " evaluate every 250ms");
 
   public static final Key<Double> GRID =
