@@ -206,9 +206,11 @@ class HostAgreementTest {
   @Test
   void shouldAgreeOnARunWithStages() throws IOException {
     // Without gossip the three replicas stay apart, so their consensus distance is not just 0.
+    // After 500 updates they differ by 8 validation samples or more, so all hosts save the same
+    // replica as the median. After 600, one sample decides.
     assertAgreement(
         List.of(ONE_JVM, THREE_JVMS),
-        "--algorithm gossip --gossip-rate 0 --stages 2 --model mlp:16,16 --step-size 0.02 --updates 600 --no-bounds",
+        "--algorithm gossip --gossip-rate 0 --stages 2 --model mlp:16,16 --step-size 0.02 --updates 500 --no-bounds",
         OF_ONE_HOST + "|" + OF_STEP_TIME,
         "consensus.rms",
         "consensusRms",
