@@ -9,11 +9,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
 @Tag("concurrent")
+@EnabledOnOs(OS.LINUX)
 class InterruptedLocalRunTest {
   private static final String RUN =
       "local --jvms 2 --learners 2 --data digits --model softmax --update-rate 20 --seconds 120"
@@ -21,8 +25,9 @@ class InterruptedLocalRunTest {
 
   @TempDir private Path folder;
 
-  @Test
-  void shouldSaveTheModelsWhenCtrlCReachesTheWholeProcessGroup() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"INT", "TERM"})
+  void shouldSaveTheModelsWhenASignalReachesTheWholeProcessGroup(String signal) throws Exception {
     // A build in the background of a shell would pass an ignored SIGINT on.
     List<String> command = new ArrayList<>(List.of("setsid", "env", "--default-signal=INT"));
     command.addAll(StarlingJvm.command());
@@ -36,7 +41,9 @@ class InterruptedLocalRunTest {
         printed.append(line).append('\n');
         if (nodes.isEmpty() && line.contains(" left) ")) {
           nodes = local.children().toList();
-          new ProcessBuilder("bash", "-c", "kill -INT -- -" + local.pid()).start().waitFor();
+          // Like timeout, signal the process and then its group.
+          String kill = "kill -%s %d -%2$d".formatted(signal, local.pid());
+          new ProcessBuilder("bash", "-c", kill).start().waitFor();
         }
       }
 

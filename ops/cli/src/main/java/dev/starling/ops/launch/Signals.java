@@ -4,30 +4,52 @@ import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Forwards SIGINT (Ctrl-C), SIGTERM and SIGHUP to an {@link Interruption}. The first signal
- * requests a graceful stop; the second halts the JVM immediately.
+ * requests a graceful stop; a later one halts the JVM immediately.
  */
 public final class Signals {
   private static final String[] ENDING = {"INT", "TERM", "HUP"};
+
+  /**
+   * Signals this soon after the first are duplicates. {@code timeout} signals its child and then
+   * the process group, so the child can receive one request twice.
+   */
+  private static final long DUPLICATE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private Signals() {}
 
   /** Installs the signal handlers. Must be called once, from {@code main}. */
   public static void bringTo(Interruption interruption) {
-    AtomicInteger heard = new AtomicInteger();
     Runnable action =
-        () -> {
-          if (heard.getAndIncrement() > 0) {
-            Runtime.getRuntime().halt(ExitCode.INTERRUPTED.number());
-          }
-          interruption.request();
-        };
+        escalating(
+            SystemNanoClock.INSTANCE,
+            interruption::request,
+            () -> Runtime.getRuntime().halt(ExitCode.INTERRUPTED.number()));
     for (String name : ENDING) {
       handle(name, action);
     }
+  }
+
+  /**
+   * Returns a thread-safe handler that runs {@code stop} for the first signal, and {@code halt} for
+   * each later one that is no duplicate.
+   */
+  static Runnable escalating(NanoClock clock, Runnable stop, Runnable halt) {
+    AtomicReference<Long> firstNs = new AtomicReference<>();
+    return () -> {
+      long nowNs = clock.nanoTime();
+      if (firstNs.compareAndSet(null, nowNs)) {
+        stop.run();
+      } else if (nowNs - firstNs.get() >= DUPLICATE_NS) {
+        halt.run();
+      }
+    };
   }
 
   /**
