@@ -62,7 +62,7 @@ public final class SimulateCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (options.isResume()) {
       throw new IllegalArgumentException(
-          "--resume applies only to starling train; to repeat a simulated run, use"
+          "--resume does not apply to starling simulate; to repeat a simulated run, use"
               + " starling replay");
     }
     TrainRequest request = options.request(console);
