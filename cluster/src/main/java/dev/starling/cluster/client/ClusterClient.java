@@ -49,6 +49,9 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +63,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterClient implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(12);
   private static final int PROBE_MILLIS = 5_000;
+  private static final long POLL_MILLIS = 50;
   private static final long TERMINATION_SECONDS = 10;
 
   /** How often an unanswered request is sent within {@link #TIMEOUT}. */
@@ -226,6 +230,34 @@ public final class ClusterClient implements AutoCloseable {
       status = status();
     }
     return status;
+  }
+
+  /**
+   * Waits until the coordinator knows at least {@code count} reachable nodes. A run begins with the
+   * nodes that the coordinator knows, and a node's registration can reach the coordinator seconds
+   * after the node has become a member.
+   *
+   * @throws NodeException if nodes are still missing after the timeout
+   */
+  public void awaitNodes(int count, Duration timeout) {
+    IdleStrategy idle = new SleepingMillisIdleStrategy(POLL_MILLIS);
+    long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + timeout.toNanos();
+    for (List<String> names = reachableNames(); names.size() < count; names = reachableNames()) {
+      if (SystemNanoClock.INSTANCE.nanoTime() - deadlineNs >= 0) {
+        throw new NodeException(
+            "only %s of %s nodes (%s) reached the coordinator within %s s: see the logs of the others"
+                .formatted(names.size(), count, String.join(", ", names), timeout.toSeconds()),
+            null);
+      }
+      idle.idle();
+    }
+  }
+
+  private List<String> reachableNames() {
+    return awaitCoordinator().nodes().stream()
+        .filter(ClusterStatus.NodeStatus::isReachable)
+        .map(ClusterStatus.NodeStatus::name)
+        .toList();
   }
 
   public static NodeException noCoordinator(String where) {

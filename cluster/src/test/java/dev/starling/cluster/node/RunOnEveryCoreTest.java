@@ -1,6 +1,7 @@
 package dev.starling.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.client.ClusterClient;
@@ -9,6 +10,7 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.config.RunConfig;
 import dev.starling.run.RunDescription;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -66,6 +68,28 @@ class RunOnEveryCoreTest {
         assertThat(threadsOfLearners(third)).containsExactly("lane-0", "lane-1");
         client.endRun("joined");
         assertThat(TestRun.resultOf(run.awaitEnd()).test()).hasSize(4);
+      }
+    }
+  }
+
+  @Test
+  @Tag("system")
+  void shouldBeginOnAllAwaitedNodesAndSayIfOneIsMissing() {
+    try (ClusterNode first = start(standing("a", 1));
+        ClusterClient client =
+            ClusterClient.connect(
+                cluster, TestRun.addressOf(first), Optional.empty(), ConfigFactory.empty())) {
+      client.awaitNodes(1, Duration.ofMinutes(1));
+      assertThatThrownBy(() -> client.awaitNodes(2, Duration.ZERO))
+          .hasMessageStartingWith("only 1 of 2 nodes (a) reached the coordinator");
+
+      try (ClusterNode second = start(standing("b", 1, first))) {
+        client.awaitNodes(2, Duration.ofMinutes(1));
+        client.submit(primal("short", 2, 20), run.events::add);
+
+        assertThat(TestRun.resultOf(run.awaitEnd()).test()).hasSize(2);
+        assertThat(threadsOfLearners(second)).containsExactly("lane-0");
+        assertThat(run.attended).isEmpty();
       }
     }
   }

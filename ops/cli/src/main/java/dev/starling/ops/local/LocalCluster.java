@@ -12,6 +12,7 @@ import dev.starling.run.RunDescription;
 import dev.starling.timeline.JoinedTraces;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.agrona.CloseHelper;
 public final class LocalCluster implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
   private static final long MAX_LEAVING_SECONDS = 10;
+  private static final Duration REGISTRATION_TIMEOUT = Duration.ofMinutes(2);
 
   private final String name;
   private final List<LocalJvm> jvms = new ArrayList<>();
@@ -168,9 +170,21 @@ public final class LocalCluster implements AutoCloseable {
     return jvm;
   }
 
-  /** Connects a client to the cluster. */
+  /**
+   * Connects a client, and waits until a run would begin on all JVMs.
+   *
+   * @throws NodeException if a JVM does not register with the coordinator in time
+   */
   public ClusterClient connect() {
-    return ClusterClient.connect(name, first, Optional.empty(), ConfigFactory.empty());
+    ClusterClient client =
+        ClusterClient.connect(name, first, Optional.empty(), ConfigFactory.empty());
+    try {
+      client.awaitNodes(jvms.size(), REGISTRATION_TIMEOUT);
+      return client;
+    } catch (RuntimeException fault) {
+      CloseHelper.quietClose(client);
+      throw fault;
+    }
   }
 
   /** Asks all JVMs to leave, and kills any that takes over {@value #MAX_LEAVING_SECONDS} s. */
