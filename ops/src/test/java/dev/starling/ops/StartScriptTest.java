@@ -54,6 +54,25 @@ class StartScriptTest {
         .containsSubsequence(String.join(" ", thresholds), own);
   }
 
+  /** The JVM ignores a pattern that matches nothing, so a renaming would go unnoticed. */
+  @Test
+  void shouldKeepTheStagesOfTheDutyCycleFromBeingInlinedWithoutPrintingIt() throws Exception {
+    String command = start(Map.of(), "node");
+
+    for (String stage :
+        List.of(
+            "cluster.frames.FrameReceiver",
+            "cluster.frames.LaneExchanges",
+            "learning.exchange.MachineExchange")) {
+      Class<?> type = Class.forName("dev.starling." + stage);
+      assertThat(type).hasDeclaredMethods("poll");
+      assertThat(command).contains("dontinline," + type.getPackageName() + ".*::poll");
+    }
+    Class<?> cycle = Class.forName("dev.starling.cluster.lane.DutyCycle");
+    assertThat(command)
+        .contains("CompileCommand=quiet -XX:CompileCommand=dontinline," + cycle.getName() + "::*");
+  }
+
   @Test
   void shouldLeaveTheCollectorToWhoNamesOne() throws Exception {
     assertThat(start(Map.of())).contains(OURS);
