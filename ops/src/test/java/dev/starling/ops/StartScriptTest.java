@@ -74,6 +74,13 @@ class StartScriptTest {
   }
 
   @Test
+  void shouldKeepTheOptimizingCompilerForCommandsThatReadATable() throws Exception {
+    assertThat(start(Map.of(), "status")).contains("TieredStopAtLevel");
+    assertThat(start(Map.of(), "predict")).doesNotContain("TieredStopAtLevel");
+    assertThat(start(Map.of(), "evaluate")).doesNotContain("TieredStopAtLevel");
+  }
+
+  @Test
   void shouldLeaveTheCollectorToWhoNamesOne() throws Exception {
     assertThat(start(Map.of())).contains(OURS);
     assertThat(start(Map.of("STARLING_JAVA_OPTS", "-Xmx1g -XX:+UseSerialGC")))
