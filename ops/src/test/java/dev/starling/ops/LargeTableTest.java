@@ -52,7 +52,7 @@ class LargeTableTest {
   @Test
   void shouldTrainTwentyEpochsAndShortenTheBaselines() throws IOException {
     assertThat(run("simulate"))
-        .contains("baselines were cut to 16,000 updates")
+        .contains("baselines were cut to 16,000 updates", "from the longer training alone")
         .doesNotContain("too short");
     assertThat(summary().at("/updates/epochs").asDouble()).isBetween(20.0, 21.0);
   }

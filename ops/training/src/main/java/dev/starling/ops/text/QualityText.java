@@ -109,6 +109,7 @@ final class QualityText {
           "",
           "the baselines were cut to %s updates per learner; with --updates they are as long as the run",
           NumberFormats.count(bounds.shortenedTo()));
+      lines.add("", "a lead over these baselines may come from the longer training alone");
     }
   }
 
