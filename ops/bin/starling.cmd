@@ -34,6 +34,11 @@ set "_flags=%_flags% -Dsun.misc.unsafe.memory.access=allow"
 rem With the default thresholds, the C2 compiler competes with the lanes, for code that hardly matters.
 set "_flags=%_flags% -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000"
 set "_flags=%_flags% -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000"
+rem C2 would inline a lane's whole duty cycle into one method, and compile all of it again whenever a new branch is taken.
+set "_flags=%_flags% -XX:CompileCommand=quiet"
+set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.cluster.lane.DutyCycle::*"
+set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.cluster.frames.*::poll"
+set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.learning.exchange.*::poll"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.
 set "_flags=%_flags% -XX:MetaspaceSize=128m -Dsun.reflect.inflationThreshold=2000"
 

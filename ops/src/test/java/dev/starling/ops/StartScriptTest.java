@@ -289,7 +289,7 @@ class StartScriptTest {
     assertThat(batch.replace("\r\n", "")).doesNotContain("\n");
     List<String> flags =
         Stream.of(start(Map.of(), "simulate").split(" ", -1))
-            .filter(flag -> flag.startsWith("--add-") || flag.startsWith("-D"))
+            .filter(flag -> flag.matches("(--add-|-D|-XX:CompileCommand).*"))
             .toList();
     assertThat(batch).contains(flags).contains(OURS);
   }
