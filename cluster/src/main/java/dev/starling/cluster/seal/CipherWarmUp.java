@@ -12,7 +12,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * have a key of their own and are sent nowhere.
  */
 final class CipherWarmUp {
-  /** Three times the calls after which HotSpot queues a method for C2. */
+  /**
+   * Three times the calls after which HotSpot queues a method for C2 by default. The number also
+   * suffices under the launcher's higher thresholds, because loop iterations count too.
+   */
   private static final int QUICK_FRAMES = 15_000;
 
   /** HotSpot drops a queued method that has not run for 50 ms, so calls trickle on for 5 s. */
