@@ -76,7 +76,7 @@ public final class PredictCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "FILE",
-      description = "A table (CSV or Parquet), or a LIBSVM file; - reads standard input.")
+      description = "A CSV, Parquet or LIBSVM file, or a folder of parts; - is standard input.")
   private String file;
 
   @Option(
