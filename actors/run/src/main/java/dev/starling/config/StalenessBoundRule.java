@@ -34,9 +34,10 @@ final class StalenessBoundRule {
   /**
    * The number of times that the models must cross the links in a run of automatic length. Under
    * strong label skew, 100 rounds cost more than a point of accuracy, also with synchronous
-   * averaging. On a full link, the run's time grows in proportion to this number.
+   * averaging. The value is empirical: three real nodes with one learner each need about this many
+   * to end within a point of one machine. On a full link, the run's time grows in proportion to it.
    */
-  private static final double MIXING_ROUNDS = 225;
+  private static final double MIXING_ROUNDS = 333;
 
   /**
    * The distance by which a parameter may move before the other machines hear of it; about the size
