@@ -177,6 +177,7 @@ class ControlRulesTest {
     "run.seed=1, 6",
     "run.mean-updates=6660, 20",
     "run.mean-updates=10, 2",
+    "gossip.staleness-target=4, 8",
     "gossip.staleness-target=50, 100",
     "run.updates=2000, Infinity",
     "run.updates=0 run.seconds=5, Infinity",

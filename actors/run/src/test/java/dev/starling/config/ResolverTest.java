@@ -168,7 +168,9 @@ class ResolverTest {
   @ParameterizedTest
   @CsvSource({
     "gossip.staleness-target=0.5, gossip.staleness-target=1",
-    "gossip.staleness-target=1, gossip.staleness-target=4",
+    "gossip.staleness-target=1, gossip.staleness-target=3",
+    // A larger target also raises the default staleness bound, as ControlRulesTest checks.
+    "gossip.max-staleness=0 gossip.staleness-target=1, gossip.max-staleness=0 gossip.staleness-target=4",
     "run.updates=50, run.updates=2000",
     "gossip.capacity=fixed gossip.rate=0, gossip.capacity=fixed gossip.rate=80"
   })
