@@ -189,6 +189,19 @@ class ResolverTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"fashion-mini", "@/classes.csv", "@/words.svm run.model=logistic"})
+  void shouldChangeNoDefaultButTheStalenessBoundForALargeTarget(String data) {
+    String target = "data.source=" + data + " gossip.staleness-target=";
+    String expected =
+        load(target + 1)
+            .render()
+            .replace("staleness-target = 1", "staleness-target = 4")
+            .replace("# auto: 6; so that machines", "# auto: 8; so that machines");
+
+    assertThat(load(target + 4).render()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "run.updates=auto, 2000, true",
     "run.seconds=5, 2000, true",
