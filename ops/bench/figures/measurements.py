@@ -62,12 +62,13 @@ def read_summary(run: Path) -> Record:
 
 
 def read_bench(folder: Path) -> list[Record]:
-    """Reads each contender's median under its name, and Starling's ratio to it under `NAME.ratio`."""
+    """Reads each contender's median (`NAME`), range (`NAME.min`, `NAME.max`) and Starling's ratio (`NAME.ratio`)."""
     cases: dict[str, Record] = {}
     for row in read_csv(folder / "bench.csv"):
         name = row["contender"]
         cases.setdefault(row["case"], {"case": row["case"]}).update({
-            name: float(row["median"]), f"{name}.ratio": float(row["ratioMedian"]),
+            name: float(row["median"]), f"{name}.min": float(row["min"]), f"{name}.max": float(row["max"]),
+            f"{name}.ratio": float(row["ratioMedian"]),
             f"{name}.ratioMin": float(row["ratioMin"]), f"{name}.ratioMax": float(row["ratioMax"])})
     lines = (folder / "bench.txt").read_text(encoding="utf-8").splitlines()
     blas = next(line.removeprefix("blas").strip() for line in lines if line.startswith("blas"))
@@ -86,10 +87,8 @@ def read_notes(lines: list[str], records: list[Record]) -> None:
             if found := re.search(pattern, note):
                 record[f"{contender}.{key}"] = float(found[1])
         if pairs := SEED_TIMES.findall(note):
-            speed_ups = [float(baseline) / float(own) for own, baseline in pairs]
             record.update({
-                f"{contender}.seconds": float(pairs[0][0]), f"{contender}.min": min(speed_ups),
-                f"{contender}.max": max(speed_ups),
+                f"{contender}.seconds": float(pairs[0][0]),
                 f"{contender}.baselineSeconds": statistics.median(float(baseline) for _, baseline in pairs)})
         if costs := SEED_COST.findall(note):
             times = [float(seconds) for seconds, _ in costs]

@@ -31,10 +31,10 @@ def text(name, results):
     return tables.markdown(getattr(tables, name)(results))
 
 
-def lan_result(folder, notes):
+def lan_result(folder, notes, min_median_max="1.5,2,2.5"):
     """Returns what is saved of a run of `bench lan` that prints these notes below the contenders."""
-    rows = "".join(f'"IID","{name}",2,1,1,1\n' for name in notes)
-    (folder / "bench.csv").write_text("case,contender,median,ratioMin,ratioMedian,ratioMax\n" + rows)
+    rows = "".join(f'"IID","{name}",{min_median_max},1,1,1\n' for name in notes)
+    (folder / "bench.csv").write_text("case,contender,min,median,max,ratioMin,ratioMedian,ratioMax\n" + rows)
     lines = "".join(f"  {name}    2 (2 to 2)\n    {note}\n" for name, note in notes.items())
     (folder / "bench.txt").write_text("blas      OpenBLAS\nIID (seconds)\n" + lines)
     return result(*measurements.read_bench(folder))
@@ -106,6 +106,14 @@ def test_a_speed_up_has_its_times_its_range_and_the_tuned_values(tmp_path):
     assert "1 Gbit/s | not measured |" in table
 
 
+def test_the_range_of_a_speed_up_contains_its_median_although_the_printed_times_are_rounded(tmp_path):
+    # From a run of `bench scaling --rounds 3`. The printed 18.3 s / 12 s would round to 1.53.
+    note = "; ".join(f"seed {seed}: loss 0.3 in 12 s, for which one learner needs {seconds} s"
+                     for seed, seconds in enumerate((18.8, 18.3, 18.3), 1))
+    results = {"scaling": lan_result(tmp_path, {"starling": note}, "1.52200,1.52331,1.56556")}
+    assert "two cores | 1.52 (1.52 to 1.57) |" in text("speed_up", results)
+
+
 def test_the_headline_shows_time_and_bytes_beside_a_faster_rival(tmp_path):
     notes = {name: "seed 1: 9.00 s and 300.0 MB" for name in ["starling", *tables.LAN_METHODS]}
     notes["starling"] = "seed 1: 4.00 s and 20.0 MB; seed 2: 3.00 s and 30.0 MB; seed 3: 1.00 s and 70.0 MB"
@@ -131,9 +139,9 @@ def test_the_run_with_the_straggler_counts_and_a_timeout_gives_no_ratio(tmp_path
 
 def test_each_link_gets_the_figures_from_its_own_notes(tmp_path):
     (tmp_path / "bench.csv").write_text(
-        "case,contender,median,ratioMin,ratioMedian,ratioMax\n"
-        "plaintext,starling,6e8,1,1,1\nplaintext,plain TCP,1e9,0.5,0.6,0.7\n"
-        "encrypted,starling,4e8,1,1,1\nencrypted,plain TCP,1e9,0.3,0.4,0.5\n")
+        "case,contender,min,median,max,ratioMin,ratioMedian,ratioMax\n"
+        "plaintext,starling,6e8,6e8,6e8,1,1,1\nplaintext,plain TCP,1e9,1e9,1e9,0.5,0.6,0.7\n"
+        "encrypted,starling,4e8,4e8,4e8,1,1,1\nencrypted,plain TCP,1e9,1e9,1e9,0.3,0.4,0.5\n")
     (tmp_path / "bench.txt").write_text(
         "blas      OpenBLAS\nplaintext (bytes of model/s)\n  starling    600 M\n"
         "    2.5 CPU seconds per GB; age of a frame: median 3.1 ms, 99th percentile 12 ms\n"
