@@ -37,7 +37,7 @@ final class StalenessBoundRule {
    * averaging. The value is empirical: three real nodes with one learner each need about this many
    * to end within a point of one machine. On a full link, the run's time grows in proportion to it.
    */
-  private static final double MIXING_ROUNDS = 333;
+  private static final double MIXING_ROUNDS = 286;
 
   /**
    * The distance by which a parameter may move before the other machines hear of it; about the size

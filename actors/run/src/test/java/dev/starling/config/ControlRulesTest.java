@@ -59,7 +59,7 @@ class ControlRulesTest {
     assertThat(stored)
         .contains("tau = auto", "lead = auto", "compression = \"auto\"", "control = \"auto\"");
     assertThat(reload(stored).describe().gossip().control())
-        .isEqualTo(ControlSettings.ofExchange(true, 6).relievingLanes());
+        .isEqualTo(ControlSettings.ofExchange(true, 7).relievingLanes());
   }
 
   @Test
@@ -160,7 +160,7 @@ class ControlRulesTest {
   @Test
   void shouldExchangeWholeParametersWithoutCompression() {
     assertThat(control("algorithm.compression=none"))
-        .isEqualTo(ControlSettings.ofExchange(false, 6).relievingLanes());
+        .isEqualTo(ControlSettings.ofExchange(false, 7).relievingLanes());
   }
 
   @Test
@@ -174,8 +174,8 @@ class ControlRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "run.seed=1, 6",
-    "run.mean-updates=6660, 20",
+    "run.seed=1, 7",
+    "run.mean-updates=5720, 20",
     "run.mean-updates=10, 2",
     "gossip.staleness-target=4, 8",
     "gossip.staleness-target=50, 100",

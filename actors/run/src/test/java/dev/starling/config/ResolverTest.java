@@ -196,7 +196,7 @@ class ResolverTest {
         load(target + 1)
             .render()
             .replace("staleness-target = 1", "staleness-target = 4")
-            .replace("# auto: 6; so that machines", "# auto: 8; so that machines");
+            .replace("# auto: 7; so that machines", "# auto: 8; so that machines");
 
     assertThat(load(target + 4).render()).isEqualTo(expected);
   }
