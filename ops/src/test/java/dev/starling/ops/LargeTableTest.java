@@ -89,4 +89,25 @@ class LargeTableTest {
         .isEqualTo(again.get("accuracy").asDouble())
         .isGreaterThan(0.96);
   }
+
+  @Test
+  @Tag("system")
+  @Tag("concurrent")
+  void shouldSayHowToScoreTheTestSetOfAShardedTableThatHasMoved() throws IOException {
+    run("local --set data.sharded=on --epochs 2");
+    String run = folder.resolve("run").toString();
+    String moved = Files.move(parts, folder.resolve("moved")).toString();
+
+    assertThat(Capture.of("evaluate", run, "--data", moved, "--part", "test").err())
+        .contains("includes training rows", "set data.source in the run's config.conf");
+    assertThat(Capture.of("evaluate", run, "--data", moved).err()).doesNotContain("--part");
+
+    Path config = folder.resolve("run/config.conf");
+    Files.writeString(config, Files.readString(config).replace(parts.toString(), moved));
+    Capture evaluated = Capture.of("evaluate", run, "--format", "json");
+    assertThat(evaluated.err()).doesNotContain("changed", "training rows");
+    assertThat(new ObjectMapper().readTree(evaluated.out()).get("accuracy").asDouble())
+        .as("seed %d", SEED)
+        .isEqualTo(summary().at("/fit/test").asDouble());
+  }
 }

@@ -135,7 +135,15 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
         wanted.part() == null && isTable
             ? DataSources.like(source, known)
             : wanted.partOrTest().of(DataSources.like(source, run.seed(), null, known));
-    return new EvaluatedModel(model, samples, DataSources.unknownCategories(source, known));
+    List<String> warnings = new ArrayList<>(DataSources.unknownCategories(source, known));
+    if (wanted.part() != null && run.data().isSharded()) {
+      warnings.add(
+          ("--part splits %s differently from the run's sharded table, so every set of a copy"
+                  + " includes training rows; if the table has moved, set data.source in the"
+                  + " run's %s and remove --data")
+              .formatted(wanted.data(), CONFIG));
+    }
+    return new EvaluatedModel(model, samples, warnings);
   }
 
   private static DataSet heldOut(RunDescription run, DataPart part, DataSchema known) {
