@@ -116,6 +116,35 @@ class EvaluateEndToEndTest {
   }
 
   @Test
+  void shouldSayHowToScoreTheHeldOutRowsOfATableThatHasMoved() throws IOException {
+    Path table = Files.copy(plants, folder.resolve("before.csv"));
+    Path grouped =
+        simulated("grouped", table, "--model", "softmax", "--holdout-by", "group:height");
+    String[] arguments = {"evaluate", grouped.toString(), "--part", "test", "--format", "json"};
+    String ownScore = output(arguments);
+    String moved = Files.move(table, folder.resolve("after.csv")).toString();
+
+    assertThat(Capture.of("evaluate", grouped.toString(), "--data", moved, "--part", "test").err())
+        .contains("may include training rows", "replace its path in data.source");
+
+    Path config = grouped.resolve("config.conf");
+    Files.writeString(config, Files.readString(config).replace(table.toString(), moved));
+    assertThat(output(arguments)).isEqualTo(ownScore);
+    assertThat(Capture.of(arguments).err()).isEmpty();
+  }
+
+  @Test
+  void shouldWarnOfANewSplitForAModelOutsideItsRunDirectory(@TempDir Path elsewhere)
+      throws IOException {
+    Files.copy(run.resolve("model.json"), elsewhere.resolve("model.json"));
+    String model = Files.copy(run.resolve("model.npy"), elsewhere.resolve("model.npy")).toString();
+
+    assertThat(Capture.of("evaluate", model, "--data", plants.toString(), "--part", "test").err())
+        .contains("may include training rows");
+    assertThat(Capture.of("evaluate", model, "--data", plants.toString()).err()).isEmpty();
+  }
+
+  @Test
   void shouldPredictAndEvaluateWithNumberedFeatures() throws IOException {
     Path words =
         Files.writeString(

@@ -99,7 +99,7 @@ class LargeTableTest {
     String moved = Files.move(parts, folder.resolve("moved")).toString();
 
     assertThat(Capture.of("evaluate", run, "--data", moved, "--part", "test").err())
-        .contains("includes training rows", "set data.source in the run's config.conf");
+        .contains("may include training rows", "data.source in the run's config.conf");
     assertThat(Capture.of("evaluate", run, "--data", moved).err()).doesNotContain("--part");
 
     Path config = folder.resolve("run/config.conf");

@@ -136,11 +136,12 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
             ? DataSources.like(source, known)
             : wanted.partOrTest().of(DataSources.like(source, run.seed(), null, known));
     List<String> warnings = new ArrayList<>(DataSources.unknownCategories(source, known));
-    if (wanted.part() != null && run.data().isSharded()) {
+    // The run's split also depends on its options, its sharding and the order of the rows.
+    if (wanted.part() != null && isTable) {
       warnings.add(
-          ("--part splits %s differently from the run's sharded table, so every set of a copy"
-                  + " includes training rows; if the table has moved, set data.source in the"
-                  + " run's %s and remove --data")
+          ("--part draws a new split of %s, so any set may include training rows; for the run's"
+                  + " own sets, evaluate the run directory without --data, and if the table has"
+                  + " moved, replace its path in data.source in the run's %s")
               .formatted(wanted.data(), CONFIG));
     }
     return new EvaluatedModel(model, samples, warnings);
