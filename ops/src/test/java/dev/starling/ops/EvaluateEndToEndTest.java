@@ -142,6 +142,11 @@ class EvaluateEndToEndTest {
     assertThat(Capture.of("evaluate", model, "--data", plants.toString(), "--part", "test").err())
         .contains("may include training rows");
     assertThat(Capture.of("evaluate", model, "--data", plants.toString()).err()).isEmpty();
+
+    Files.delete(elsewhere.resolve("model.json"));
+    assertThat(
+            Capture.of("evaluate", model, "--data", plants.toString(), "--model", "softmax").err())
+        .contains("may include training rows");
   }
 
   @Test

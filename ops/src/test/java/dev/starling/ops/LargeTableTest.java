@@ -100,7 +100,7 @@ class LargeTableTest {
 
     assertThat(Capture.of("evaluate", run, "--data", moved, "--part", "test").err())
         .contains("may include training rows", "data.source in the run's config.conf");
-    assertThat(Capture.of("evaluate", run, "--data", moved).err()).doesNotContain("--part");
+    assertThat(Capture.of("evaluate", run, "--data", moved).err()).doesNotContain("training rows");
 
     Path config = folder.resolve("run/config.conf");
     Files.writeString(config, Files.readString(config).replace(parts.toString(), moved));

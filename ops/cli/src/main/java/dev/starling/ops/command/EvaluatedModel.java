@@ -136,15 +136,18 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
             ? DataSources.like(source, known)
             : wanted.partOrTest().of(DataSources.like(source, run.seed(), null, known));
     List<String> warnings = new ArrayList<>(DataSources.unknownCategories(source, known));
-    // The run's split also depends on its options, its sharding and the order of the rows.
     if (wanted.part() != null && isTable) {
-      warnings.add(
-          ("--part draws a new split of %s, so any set may include training rows; for the run's"
-                  + " own sets, evaluate the run directory without --data, and if the table has"
-                  + " moved, replace its path in data.source in the run's %s")
-              .formatted(wanted.data(), CONFIG));
+      warnings.add(newSplitWarning(wanted.data()));
     }
     return new EvaluatedModel(model, samples, warnings);
+  }
+
+  /** A run's split depends on its seed, its options, its sharding and the order of the rows. */
+  private static String newSplitWarning(String table) {
+    return ("the split of %s may differ from the run's, so the score may include training rows;"
+            + " for the run's own sets, evaluate the run directory without --data, and if the"
+            + " table has moved, replace its path in data.source in the run's %s")
+        .formatted(table, CONFIG);
   }
 
   private static DataSet heldOut(RunDescription run, DataPart part, DataSchema known) {
@@ -185,7 +188,11 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
                   description.parameters()));
     }
     return new EvaluatedModel(
-        new SavedModel(theta, description, values), wanted.partOrTest().of(split));
+        new SavedModel(theta, description, values),
+        wanted.partOrTest().of(split),
+        wanted.data() != null && DataSources.isTable(wanted.data())
+            ? List.of(newSplitWarning(wanted.data()))
+            : List.of());
   }
 
   /** Reads the data as training does: with the model's normalizer, if the model has one. */
