@@ -245,25 +245,8 @@ class StartScriptTest {
   @Test
   @Timeout(60)
   void shouldWaitForTheBuildOfAnotherLauncher() throws Exception {
-    Path tree = folder.resolve("tree");
-    Path script = Files.createDirectories(tree.resolve("ops/bin")).resolve("starling");
-    Files.copy(Path.of("bin", "starling"), script);
-    Files.createFile(tree.resolve("pom.xml"));
     // This build writes its jar at once, but ends only when its input is closed.
-    String build =
-        """
-        #!/bin/sh
-        mkdir -p ops/target/lib
-        touch ops/target/starling-ops.jar
-        echo packaged
-        cat
-        """;
-    Path tools = folder.resolve("java/bin");
-    assertThat(Files.writeString(tools.resolve("mvn"), build).toFile().setExecutable(true))
-        .isTrue();
-    Files.createSymbolicLink(tools.resolve("javac"), tools.resolve("java"));
-    ProcessBuilder starling =
-        launcher(script, Map.of("PATH", tools + ":" + System.getenv("PATH")), "status");
+    ProcessBuilder starling = launcherOfUnbuiltTree("echo packaged; cat");
 
     Process first = starling.start();
     Process second;
@@ -280,6 +263,38 @@ class StartScriptTest {
     assertThat(second.inputReader(StandardCharsets.UTF_8).readLine()).endsWith("Starling status");
     assertThat(first.waitFor()).isZero();
     assertThat(second.waitFor()).isZero();
+  }
+
+  @Test
+  @Timeout(60)
+  void shouldStartTheOutputOfACommandOnANewLineAfterABuild() throws Exception {
+    Process starling = launcherOfUnbuiltTree("printf unterminated").start();
+    starling.getOutputStream().close();
+
+    assertThat(starling.inputReader(StandardCharsets.UTF_8).lines())
+        .anyMatch(line -> line.startsWith("unterminated"))
+        .anyMatch(line -> line.endsWith("Starling status") && !line.contains("unterminated"));
+    assertThat(starling.waitFor()).isZero();
+  }
+
+  /** Creates a source tree whose fake Maven writes the jar and then runs {@code lastCommands}. */
+  private ProcessBuilder launcherOfUnbuiltTree(String lastCommands) throws Exception {
+    Path tree = folder.resolve("tree");
+    Path script = Files.createDirectories(tree.resolve("ops/bin")).resolve("starling");
+    Files.copy(Path.of("bin", "starling"), script);
+    Files.createFile(tree.resolve("pom.xml"));
+    String build =
+        """
+        #!/bin/sh
+        mkdir -p ops/target/lib
+        touch ops/target/starling-ops.jar
+        """
+            + lastCommands;
+    Path tools = folder.resolve("java/bin");
+    assertThat(Files.writeString(tools.resolve("mvn"), build).toFile().setExecutable(true))
+        .isTrue();
+    Files.createSymbolicLink(tools.resolve("javac"), tools.resolve("java"));
+    return launcher(script, Map.of("PATH", tools + ":" + System.getenv("PATH")), "status");
   }
 
   /** With line feeds alone, cmd.exe can miss the labels of a batch file. */
