@@ -57,10 +57,14 @@ class MachineExchangesTest {
 
   @Test
   void shouldLoseLittleToOneMachineWithSeveralLearnersOnEach() {
-    String twelve = "algorithm.name=anchored-gossip run.learners=12 run.updates=2000";
+    String twelve = "algorithm.name=anchored-gossip run.learners=12 run.updates=2000 run.seed=";
+    double onThree =
+        seeds()
+            .mapToDouble(seed -> worstLoss(twelve + seed + " machines.count=3 machines.cores=4"))
+            .sum();
+    double onOne = seeds().mapToDouble(seed -> worstLoss(twelve + seed)).sum();
 
-    assertThat(worstLoss(twelve + " machines.count=3 machines.cores=4"))
-        .isLessThan(1.015 * worstLoss(twelve));
+    assertThat(onThree).isLessThan(1.015 * onOne);
   }
 
   /** If the overshoot limit ignores the link's staleness, it lowers the learning rate in vain. */

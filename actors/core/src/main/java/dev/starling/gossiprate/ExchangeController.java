@@ -1,5 +1,6 @@
 package dev.starling.gossiprate;
 
+import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice.Bottleneck;
 import java.util.function.IntToDoubleFunction;
 
@@ -315,7 +316,8 @@ public final class ExchangeController implements NodeController {
         updateRate > SATURATED * maxRate,
         length > cpuLength ? linkBytesPerSecond : Double.POSITIVE_INFINITY,
         target,
-        settings.hasFormerRules() ? Long.MAX_VALUE : SECOND_MOMENT_STEPS);
+        settings.hasFormerRules() ? Long.MAX_VALUE : SECOND_MOMENT_STEPS,
+        bits == Float.SIZE || settings.hasFormerRules() ? bits : SliceQuantizer.DIFFERENCE_BITS);
   }
 
   /** Returns the updates per second that a learner may make while models are this old. */

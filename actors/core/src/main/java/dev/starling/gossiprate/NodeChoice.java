@@ -15,6 +15,7 @@ package dev.starling.gossiprate;
  *     single machine
  * @param secondMomentSteps steps after which the next exchange carries Adam's second moment in any
  *     case
+ * @param moveBits per parameter of the move that answers an exchange: {@code bits}, or 4
  */
 public record NodeChoice(
     GossipPlan plan,
@@ -25,9 +26,13 @@ public record NodeChoice(
     boolean isSlowed,
     double linkBudget,
     double predicted,
-    long secondMomentSteps) {
+    long secondMomentSteps,
+    int moveBits) {
 
-  /** Creates a choice without a limit on the steps between two second moments. */
+  /**
+   * Creates a choice without a limit on the steps between two second moments, and with one
+   * precision.
+   */
   public NodeChoice(
       GossipPlan plan,
       int bits,
@@ -46,7 +51,8 @@ public record NodeChoice(
         isSlowed,
         linkBudget,
         predicted,
-        Long.MAX_VALUE);
+        Long.MAX_VALUE,
+        bits);
   }
 
   /** The choice of a node that has no link to any other learner. */

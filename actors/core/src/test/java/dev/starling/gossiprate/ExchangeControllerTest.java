@@ -78,6 +78,15 @@ class ExchangeControllerTest {
   }
 
   @Test
+  void shouldGiveMovesFourBitsUnlessTheRunIsStoredOrModelsAreExact() {
+    ControlSettings exact = ControlSettings.ofExchange(false, UNBOUNDED);
+
+    assertThat(settle(placed(DEFAULT), 1, 100).moveBits()).isEqualTo(4);
+    assertThat(settle(placed(DEFAULT.withFormerRules()), 1, 100).moveBits()).isEqualTo(8);
+    assertThat(settle(placed(exact), 1, 100).moveBits()).isEqualTo(32);
+  }
+
+  @Test
   void shouldAskForMoreExchangesWhileTheStalenessIsAboveItsTarget() {
     assertThat(settle(placed(DEFAULT), 0.1, 1.1).exchangesPerSecond())
         .isGreaterThan(settle(placed(DEFAULT), 0.1, 0.9).exchangesPerSecond());

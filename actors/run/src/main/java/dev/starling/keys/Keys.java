@@ -165,7 +165,7 @@ public final class Keys {
       integer("run.behaviour", "6", "[5, 6]")
           .help(
               "Version of the learners' rules that have no key of their own. A stored run keeps its version; a run directory without this key means 5.",
-              "Under 5, clock.lead = 0 and divergence.recovery = stay-out also make a learner estimate its speed from its last 16 to 32 updates, instead of the whole run. Machines then also exchange 32 bits on an idle link, send Adam's second moment less often, give a learner's own model more weight in its anchor, apply algorithm.max-drift regardless of the staleness, and correct their drift at the full gain however long the run is.");
+              "Under 5, clock.lead = 0 and divergence.recovery = stay-out also make a learner estimate its speed from its last 16 to 32 updates, instead of the whole run. Machines then also exchange 32 bits on an idle link, reply with 8 bits instead of 4, send Adam's second moment less often, give a learner's own model more weight in its anchor, apply algorithm.max-drift regardless of the staleness, and correct their drift at the full gain however long the run is.");
 
   // data
 

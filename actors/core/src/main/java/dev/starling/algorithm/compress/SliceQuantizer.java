@@ -15,15 +15,26 @@ import org.agrona.UnsafeApi;
  * model y, and gets y + Q(x) − Q(y). That is unbiased too, and equal models stay equal instead of
  * drifting.
  *
+ * <p>The difference of two models needs only {@value #DIFFERENCE_BITS} bits, because its grid
+ * shrinks as the models converge. It is rounded to the nearest code without a dither: the rounding
+ * error remains in the models' difference, and so is part of the next one, as with error feedback.
+ * A zero stays zero, and no value changes its sign or more than doubles.
+ *
  * <pre>
  *   word 0     bits per value in the lowest byte, the number of values above it
  *   32 bits    the float32 values
  *   otherwise  per block: the grid's spacing as float32, then the codes, padded to a whole word
+ *   4 bits     the first half of a block's codes is in the low nibbles, the rest in the high ones
  * </pre>
  *
  * <p>Holds scratch memory, so it is used by one thread. Allocates nothing per call.
  */
 public final class SliceQuantizer {
+  /** Bits per value for a difference of models; too few for a model. */
+  public static final int DIFFERENCE_BITS = 4;
+
+  private static final int MAX_DIFFERENCE_CODE = (1 << (DIFFERENCE_BITS - 1)) - 1;
+
   private static final int BLOCK = 128;
 
   /** Adding 1.5·2²³ to a small float leaves it, rounded, in the low bits of the sum. */
@@ -56,12 +67,27 @@ public final class SliceQuantizer {
     return Math.min(MAX_VALUES, (words - 1) / blockWords * BLOCK + rest * perWord);
   }
 
-  /** Returns the number of values in {@code encoded}, or −1 if it is not a valid encoding. */
+  /**
+   * Returns the number of values in {@code encoded}, or −1 if it is not a valid slice of a model.
+   */
   public static int count(ParameterView encoded) {
+    return count(encoded, false);
+  }
+
+  /**
+   * Returns the number of values in {@code encoded}, or −1 if it is not a valid encoding.
+   *
+   * @param isDifference whether {@link #DIFFERENCE_BITS} are valid too
+   */
+  public static int count(ParameterView encoded, boolean isDifference) {
     int head = encoded.length() == 0 ? 0 : UnsafeApi.getInt(encoded.address());
     int bits = head & 0xff;
     int count = head >> Byte.SIZE;
-    boolean isKnown = bits == Byte.SIZE || bits == Short.SIZE || bits == Float.SIZE;
+    boolean isKnown =
+        bits == Byte.SIZE
+            || bits == Short.SIZE
+            || bits == Float.SIZE
+            || (isDifference && bits == DIFFERENCE_BITS);
     return isKnown && count > 0 && words(count, bits) == encoded.length() ? count : -1;
   }
 
@@ -79,7 +105,7 @@ public final class SliceQuantizer {
    * Encodes {@code count} values of {@code model}, starting at {@code offset}. A frame of values
    * that are not all finite must be discarded.
    *
-   * @param bits 8, 16 or 32
+   * @param bits 8, 16 or 32, or {@link #DIFFERENCE_BITS}
    * @param target exactly {@link #words} long
    */
   public void encode(ParameterVector model, int offset, int count, int bits, ParameterView target) {
@@ -101,7 +127,11 @@ public final class SliceQuantizer {
     for (int from = 0; from < count; from += BLOCK) {
       int length = Math.min(BLOCK, count - from);
       model.copyTo(offset + from, values, 0, length);
-      encodeBlock(length, bits, address);
+      if (bits == DIFFERENCE_BITS) {
+        encodeDifferences(length, address);
+      } else {
+        encodeBlock(length, bits, address);
+      }
       address += Float.BYTES + BLOCK * bits / Byte.SIZE;
     }
   }
@@ -111,12 +141,13 @@ public final class SliceQuantizer {
    * the caller must check those.
    *
    * @param encoded must have a {@link #count} of 1 or more
-   * @param model the receiver's model; null if there is no usable one
+   * @param model the receiver's model; null if there is no usable one, and for a difference
    * @param offset the slice's position in {@code model}
+   * @return the number of values
    */
-  public void decode(
+  public int decode(
       ParameterView encoded, ParameterVector model, int offset, ParameterVector target) {
-    int count = count(encoded);
+    int count = count(encoded, model == null);
     if (count < 0 || count > target.length()) {
       throw new IllegalArgumentException(
           "cannot decode " + count + " values into " + target.length());
@@ -125,31 +156,67 @@ public final class SliceQuantizer {
     long address = encoded.address() + Integer.BYTES;
     if (bits == Float.SIZE) {
       UnsafeApi.copyMemory(address, target.address(), (long) count * Float.BYTES);
-      return;
+      return count;
     }
     for (int from = 0; from < count; from += BLOCK) {
       int length = Math.min(BLOCK, count - from);
-      float spacing = decodeBlock(length, bits, address);
-      if (model == null) {
-        subtractDither(length, spacing);
+      if (bits == DIFFERENCE_BITS) {
+        decodeDifferences(length, address);
+      } else if (model == null) {
+        subtractDither(length, decodeBlock(length, bits, address));
       } else {
         model.copyTo(offset + from, own, 0, length);
-        subtractOwnError(length, spacing);
+        subtractOwnError(length, decodeBlock(length, bits, address));
       }
       target.copyFrom(from, values, 0, length);
       address += Float.BYTES + BLOCK * bits / Byte.SIZE;
     }
+    return count;
   }
 
-  private void encodeBlock(int length, int bits, long address) {
+  /** Returns the spacing at which the block's largest magnitude has the code {@code maxCode}. */
+  private float spacing(int length, int maxCode) {
     // The magnitudes of finite floats are ordered like their bits.
     int largest = 0;
     for (int i = 0; i < length; i++) {
       largest = Math.max(largest, Float.floatToRawIntBits(values[i]) & Integer.MAX_VALUE);
     }
+    return Math.max(Float.MIN_NORMAL, Float.intBitsToFloat(largest) / maxCode);
+  }
+
+  private void encodeDifferences(int length, long address) {
+    float spacing = spacing(length, MAX_DIFFERENCE_CODE);
+    float inverse = 1 / spacing;
+    UnsafeApi.putFloat(address, spacing);
+    long codes = address + Float.BYTES;
+    for (int i = 0; i < length; i++) {
+      values[i] = values[i] * inverse + ROUNDER;
+    }
+    if (length % 2 == 1) {
+      values[length] = 0;
+    }
+    int half = (length + 1) / 2;
+    for (int i = 0; i < half; i++) {
+      int low = Float.floatToRawIntBits(values[i]) & 0xf;
+      int high = Float.floatToRawIntBits(values[half + i]) << DIFFERENCE_BITS;
+      UnsafeApi.putByte(codes + i, (byte) (high | low));
+    }
+  }
+
+  private void decodeDifferences(int length, long address) {
+    float spacing = UnsafeApi.getFloat(address);
+    long codes = address + Float.BYTES;
+    int half = (length + 1) / 2;
+    for (int i = 0; i < half; i++) {
+      byte pair = UnsafeApi.getByte(codes + i);
+      values[i] = ((byte) (pair << DIFFERENCE_BITS) >> DIFFERENCE_BITS) * spacing;
+      values[half + i] = (pair >> DIFFERENCE_BITS) * spacing;
+    }
+  }
+
+  private void encodeBlock(int length, int bits, long address) {
     // One code is spared for the dither.
-    float spacing =
-        Math.max(Float.MIN_NORMAL, Float.intBitsToFloat(largest) / ((1 << (bits - 1)) - 2));
+    float spacing = spacing(length, (1 << (bits - 1)) - 2);
     float inverse = 1 / spacing;
     float dither = dither(spacing);
     UnsafeApi.putFloat(address, spacing);

@@ -35,7 +35,8 @@ final class ExchangeContext implements AutoCloseable {
   /** Null until the host knows the placement. */
   Delegates delegates;
 
-  int bits = Float.SIZE;
+  int modelBits = Float.SIZE;
+  int moveBits = Float.SIZE;
   long secondMomentSteps = Long.MAX_VALUE;
 
   private final SliceQuantizer quantizer = new SliceQuantizer();
@@ -77,7 +78,7 @@ final class ExchangeContext implements AutoCloseable {
   }
 
   /** Returns the most values of a slice whose frame has a payload of {@code maxBytes}. */
-  int capacity(int maxBytes) {
+  int capacity(int maxBytes, int bits) {
     return Math.min(sliceValues, SliceQuantizer.capacity(maxBytes / Float.BYTES, bits));
   }
 
@@ -116,7 +117,7 @@ final class ExchangeContext implements AutoCloseable {
   }
 
   /** Quantizes a slice; the result is valid until the next call. */
-  ParameterView encode(ParameterVector vector, int offset, int count) {
+  ParameterView encode(ParameterVector vector, int offset, int count, int bits) {
     long startNs = host.cpuNs();
     words.wrap(encoded, 0, SliceQuantizer.words(count, bits));
     quantizer.encode(vector, offset, count, bits, words);
@@ -133,8 +134,8 @@ final class ExchangeContext implements AutoCloseable {
    * @return whether the values are finite and within the model's bound
    */
   boolean decode(ParameterView from, ParameterVector similar, int offset) {
-    quantizer.decode(from, similar, offset, values);
-    return model.guard().isSane(view(values, 0, SliceQuantizer.count(from)));
+    int count = quantizer.decode(from, similar, offset, values);
+    return model.guard().isSane(view(values, 0, count));
   }
 
   /** Returns 1/T, where T is the number of steps between two moves plus a round trip. */

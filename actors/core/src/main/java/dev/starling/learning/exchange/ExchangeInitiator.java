@@ -21,8 +21,8 @@ final class ExchangeInitiator {
   private static final int BURST = 2;
 
   /**
-   * Most exchanges per second moment of Adam, whose 32 bits triple the 8-bit exchange that carries
-   * it.
+   * Most exchanges per second moment of Adam, whose 32 bits more than triple the quantized exchange
+   * that carries it.
    */
   private static final int SECOND_MOMENT_PERIOD = 16;
 
@@ -268,7 +268,7 @@ final class ExchangeInitiator {
       return context.sendVersions(request, FrameKind.EXCHANGE_VERSIONS, slice(), maxBytes);
     }
     int offset = request.nextOffset();
-    int count = request.nextCount(context.capacity(maxBytes));
+    int count = request.nextCount(context.capacity(maxBytes, context.modelBits));
     ParameterVector theta = context.machineModel(offset, count);
     if (!context.model.guard().isSane(context.view(theta, offset, count))) {
       context.count(LearnerCounter.PUSHES_ABANDONED);
@@ -276,7 +276,10 @@ final class ExchangeInitiator {
       return false;
     }
     ExchangeFrame frame = request.aim(context.frame, own, context.moveRate());
-    frame.carry(FrameKind.EXCHANGE_PARAMETERS, offset, context.encode(theta, offset, count));
+    frame.carry(
+        FrameKind.EXCHANGE_PARAMETERS,
+        offset,
+        context.encode(theta, offset, count, context.modelBits));
     if (!context.host.send(frame)) {
       return false;
     }

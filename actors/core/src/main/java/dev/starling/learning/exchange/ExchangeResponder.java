@@ -140,7 +140,7 @@ final class ExchangeResponder implements AutoCloseable {
     int offset = reply.nextOffset();
     int index = slot.indexOf(reply);
     int stored = Math.min(slot.unanswered(), slot.values.length() - index);
-    int count = reply.nextCount(Math.min(stored, context.capacity(maxBytes)));
+    int count = reply.nextCount(Math.min(stored, context.capacity(maxBytes, context.moveBits)));
     if (context.model.needsModel()) {
       return acknowledge(slot, offset, count);
     }
@@ -158,7 +158,7 @@ final class ExchangeResponder implements AutoCloseable {
     }
     // Both machines must correct their drift by the same amount.
     double moveRate = Math.min(slot.moveRate, context.moveRate());
-    ParameterView words = context.encode(move, 0, count);
+    ParameterView words = context.encode(move, 0, count, context.moveBits);
     ExchangeFrame frame = reply.aim(context.frame, own, moveRate);
     if (!context.host.send(frame.carry(FrameKind.REPLY_MOVE, offset, words))) {
       return false;
@@ -182,7 +182,8 @@ final class ExchangeResponder implements AutoCloseable {
   private boolean acknowledge(Slot slot, int offset, int count) {
     Kernels.clear(context.values, 0, count);
     ExchangeFrame frame = slot.reply.aim(context.frame, context.model.versions(), slot.moveRate);
-    frame.carry(FrameKind.REPLY_MOVE, offset, context.encode(context.values, 0, count));
+    frame.carry(
+        FrameKind.REPLY_MOVE, offset, context.encode(context.values, 0, count, context.moveBits));
     if (!context.host.send(frame)) {
       return false;
     }

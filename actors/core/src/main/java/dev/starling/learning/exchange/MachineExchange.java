@@ -78,6 +78,7 @@ public final class MachineExchange implements AutoCloseable {
   public void follow(Delegates delegates, NodeChoice choice, long nowNs) {
     context.secondMomentSteps = choice.secondMomentSteps();
     follow(delegates, choice.bits(), choice.exchangesPerSecond(), nowNs);
+    context.moveBits = choice.moveBits();
   }
 
   /**
@@ -88,7 +89,8 @@ public final class MachineExchange implements AutoCloseable {
    */
   public void follow(Delegates delegates, int bits, double exchangesPerSecond, long nowNs) {
     context.delegates = delegates;
-    context.bits = bits;
+    context.modelBits = bits;
+    context.moveBits = bits;
     initiator.setRate(exchangesPerSecond, nowNs);
   }
 
@@ -145,7 +147,7 @@ public final class MachineExchange implements AutoCloseable {
       boolean isValid = FrameValidator.isValidMetadata(frame, known);
       return isValid ? null : LearnerCounter.FRAMES_MALFORMED;
     }
-    int count = SliceQuantizer.count(frame.parameters());
+    int count = countOf(frame);
     boolean fits =
         count > 0
             && count <= context.values.length()
@@ -153,6 +155,10 @@ public final class MachineExchange implements AutoCloseable {
             && frame.offset() <= context.parameters - count;
     boolean hasMoveRate = frame.capacityIntegral() > 0 && frame.capacityIntegral() <= 1;
     return fits && hasMoveRate ? null : LearnerCounter.FRAMES_MALFORMED;
+  }
+
+  private static int countOf(FrameView frame) {
+    return SliceQuantizer.count(frame.parameters(), frame.kind() == FrameKind.REPLY_MOVE);
   }
 
   private LearnerCounter take(FrameView frame, long nowNs) {
@@ -167,7 +173,7 @@ public final class MachineExchange implements AutoCloseable {
     if (frame.carriesVersions()) {
       return takeVersions(message, frame);
     }
-    int count = SliceQuantizer.count(frame.parameters());
+    int count = countOf(frame);
     if (!message.expects(frame, count) || (isRequest && !responder.hasRoom(message, count))) {
       return LearnerCounter.FRAMES_STALE;
     }

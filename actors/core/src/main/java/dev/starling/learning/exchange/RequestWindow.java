@@ -33,7 +33,8 @@ final class RequestWindow {
   /**
    * Estimates the time in which the link carries one model, from an exchange that took {@code
    * durationNs}. A link that sends in bursts shows no dispersion, so the time that the delay does
-   * not explain counts too. A link carries two models per exchange: a request and a reply.
+   * not explain counts too. A link carries two messages per exchange, a request and a reply; if
+   * their sizes differ, that estimate is their mean.
    */
   long transferNs(long durationNs) {
     return (long) Math.max(Double.isNaN(modelNs) ? 0 : modelNs, (durationNs - delayNs()) / 2);

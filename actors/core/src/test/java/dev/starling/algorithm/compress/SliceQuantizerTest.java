@@ -47,6 +47,41 @@ class SliceQuantizerTest {
   }
 
   @Test
+  void shouldRoundADifferenceToTheNearestCodeWithoutOvershoot() {
+    for (int count = 1; count <= LENGTH; count++) {
+      RandomStream random = RandomStream.named(count, "differences", 0);
+      int offset = random.nextInt(LENGTH - count + 1);
+      float largest = Math.scalb(1f, -random.nextInt(40));
+      try (ParameterVector sent = ParameterVector.allocate(LENGTH)) {
+        for (int i = 0; i < LENGTH; i++) {
+          sent.set(i, (random.nextInt(3) - 1) * largest * (float) random.nextDouble());
+        }
+
+        float[] decoded = roundTrip(sent, null, offset, count, SliceQuantizer.DIFFERENCE_BITS);
+
+        for (int i = 0; i < count; i++) {
+          float exact = sent.get(offset + i);
+          // The codes run from −7 to 7, so half a grid step is at most 1/14 of the largest value.
+          float error = Math.min(Math.abs(exact), largest / 14) * (1 + 1e-5f);
+
+          assertThat(decoded[i]).as("seed %d, value %d", count, i).isCloseTo(exact, within(error));
+        }
+      }
+    }
+  }
+
+  @Test
+  void shouldAcceptFourBitsOnlyForADifference() {
+    try (ParameterVector words = ParameterVector.allocate(3)) {
+      words.copyBitsFrom(new int[] {8 << 8 | 4, 0, 0});
+      ParameterView encoded = new ParameterView().wrap(words, 0, 3);
+
+      assertThat(SliceQuantizer.count(encoded, true)).isEqualTo(8);
+      assertThat(SliceQuantizer.count(encoded)).isEqualTo(-1);
+    }
+  }
+
+  @Test
   void shouldDecodeZerosWhateverTheReceiverHolds() {
     try (ParameterVector zeros = ParameterVector.allocate(LENGTH);
         ParameterVector own = ParameterVector.allocate(LENGTH)) {
@@ -77,7 +112,7 @@ class SliceQuantizerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {8, 16, 32})
+  @ValueSource(ints = {4, 8, 16, 32})
   void shouldFillAFrameAsFarAsItGoes(int bits) {
     for (int words = 3; words < 400; words++) {
       int count = SliceQuantizer.capacity(words, bits);

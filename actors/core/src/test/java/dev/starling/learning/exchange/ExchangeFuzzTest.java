@@ -149,7 +149,7 @@ class ExchangeFuzzTest {
   }
 
   private ParameterView encoded(int count) {
-    int bits = Byte.SIZE << random.nextInt(3);
+    int bits = SliceQuantizer.DIFFERENCE_BITS << random.nextInt(4);
     int length = SliceQuantizer.words(count, bits);
     ParameterView view = new ParameterView().wrap(words, 0, length);
     quantizer.encode(values, 0, count, bits, view);

@@ -41,6 +41,7 @@ final class FakeMachines implements AutoCloseable {
 
   final int parameters;
   final int bits;
+  final int moveBits;
   final List<Member> members = new ArrayList<>();
 
   /** Probability that a frame is lost. */
@@ -72,6 +73,8 @@ final class FakeMachines implements AutoCloseable {
     random = RandomStream.named(seed, "machines", 0);
     parameters = MODEL_SIZES[(int) (seed % MODEL_SIZES.length)];
     bits = Byte.SIZE << (seed % 3);
+    // Groups and stored runs answer 8 bits with 8 bits.
+    moveBits = bits == Byte.SIZE && seed % 9 != 6 ? SliceQuantizer.DIFFERENCE_BITS : bits;
     maxPayloadBytes = Math.max(16, (parameters * bits / Byte.SIZE) >> random.nextInt(5));
     maxDelayTicks = random.nextInt(6);
     backPressure = 0.3 * random.nextInt(3);
@@ -206,7 +209,17 @@ final class FakeMachines implements AutoCloseable {
         new Delegates(placement, members.size(), id -> members.get(id).isLive).weighted(weights);
     NodeChoice none = NodeChoice.NONE;
     NodeChoice choice =
-        new NodeChoice(none.plan(), bits, rate, none.demand(), none.bottleneck(), false, 1, 1);
+        new NodeChoice(
+            none.plan(),
+            bits,
+            rate,
+            none.demand(),
+            none.bottleneck(),
+            false,
+            1,
+            1,
+            Long.MAX_VALUE,
+            moveBits);
     live().forEach(member -> member.exchange.follow(delegates, choice, nowNs));
   }
 
@@ -349,8 +362,14 @@ final class FakeMachines implements AutoCloseable {
       if (bytes <= 0 || bytes > offeredBytes) {
         throw new AssertionError(bytes + " bytes of " + offeredBytes + ", " + FakeMachines.this);
       }
+      if (frame.kind() == FrameKind.REPLY_MOVE) {
+        assertThat(frame.length())
+            .as("the words of a move, %s", FakeMachines.this)
+            .isEqualTo(
+                SliceQuantizer.words(SliceQuantizer.count(frame.parameters(), true), moveBits));
+      }
       if (readVersions != null && !frame.carriesVersions()) {
-        assertThat(versionAt(frame.offset(), SliceQuantizer.count(frame.parameters())))
+        assertThat(versionAt(frame.offset(), SliceQuantizer.count(frame.parameters(), true)))
             .as("the version of the values in a frame, %s", FakeMachines.this)
             .isGreaterThan(Version.NONE)
             .isGreaterThanOrEqualTo(frame.sourceVersion());

@@ -104,7 +104,7 @@ final class GossipText {
   private void exchange(ControlSummary control) {
     lines.add(
         "network",
-        "machines averaged in pairs, at %.0f bits per parameter; %s",
+        "machines averaged in pairs, sending models at %.0f bits per parameter; %s",
         control.bits(),
         limitOfExchange(control));
     if (control.madeLearnersWait()) {
