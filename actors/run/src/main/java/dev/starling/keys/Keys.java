@@ -523,7 +523,7 @@ public final class Keys {
               "Stronger compression leaves the received models staler or coarser.")
           .auto(
               "auto",
-              "none, unless the algorithm declares another; between machines, gossip.control may quantize pushes to 16 or 8 bits");
+              "none, unless the algorithm declares another; between machines, gossip.control may quantize models to 16 or 8 bits, and the replies of exchanges to 4");
 
   // gossip
 

@@ -177,7 +177,9 @@ final class ExchangeInitiator {
       context.onRoundTrip(context.steps() - begunSteps);
     } else if (answered < train && reply.done >= train) {
       window.onTrain(
-          nowNs - firstReplyNs, (double) (reply.done - firstReplied) / context.parameters);
+          nowNs - firstReplyNs,
+          (double) (reply.done - firstReplied) / context.parameters,
+          (double) context.modelBits / context.moveBits);
     }
     answered = reply.done;
     activeNs = nowNs;

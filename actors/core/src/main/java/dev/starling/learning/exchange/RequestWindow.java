@@ -51,11 +51,14 @@ final class RequestWindow {
    *
    * @param dispersionNs the time from the first reply to the last
    * @param modelShare the share of the model in the replies after the first, above 0
+   * @param requestPerReplyBits the ratio of the two messages' precisions. Small replies that have
+   *     queued arrive closer together than the link can carry requests (ACK compression), which
+   *     would widen the window.
    */
-  void onTrain(long dispersionNs, double modelShare) {
+  void onTrain(long dispersionNs, double modelShare, double requestPerReplyBits) {
     double latest = dispersionNs / modelShare;
     modelNs = Double.isNaN(modelNs) ? latest : modelNs + SMOOTHING * (latest - modelNs);
-    share = Math.max(MIN_SHARE, delayNs() / Math.max(1, modelNs));
+    share = Math.max(MIN_SHARE, delayNs() / Math.max(1, requestPerReplyBits * modelNs));
   }
 
   private double delayNs() {
