@@ -53,7 +53,8 @@ final class RequestWindow {
    * @param modelShare the share of the model in the replies after the first, above 0
    * @param requestPerReplyBits the ratio of the two messages' precisions. Small replies that have
    *     queued arrive closer together than the link can carry requests (ACK compression), which
-   *     would widen the window.
+   *     would widen the window. If the replies have not queued, the window is too small by this
+   *     ratio, which costs round trips but builds no queue.
    */
   void onTrain(long dispersionNs, double modelShare, double requestPerReplyBits) {
     double latest = dispersionNs / modelShare;
