@@ -282,7 +282,7 @@ FORTY_EIGHT = ("--learners 48 --update-rate 6 --updates 180", "--learners 6 --up
 MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
     "archive": (Archive(), 10),
     "lan-iid": (Bench("lan", "100 Mbit/s, IID", LAN), 800),
-    "lan-skew": (Bench("lan", "100 Mbit/s, label skew", "--rounds 5 --seconds 40"), 1300),
+    "lan-skew": (Bench("lan", "100 Mbit/s, label skew", "--rounds 15 --seconds 40"), 3900),
     "lan-straggler": (Bench("lan", "straggler", LAN), 700),
     "scaling": (Bench("scaling", "", "--rounds 3"), 1800),
     "mlp-32": (Bench("sgd", "hidden, batch 32"), 90),
