@@ -73,7 +73,8 @@ class LargeTableTest {
   @Tag("system")
   @Tag("concurrent")
   void shouldScoreAShardedRunAsEvaluateDoes() throws IOException {
-    assertThat(run("local --set data.sharded=on")).contains("the table is sharded");
+    assertThat(run("local --set data.sharded=on"))
+        .contains("the table is sharded", "validation set is reduced to a sample");
 
     Capture evaluated =
         Capture.of("evaluate", folder.resolve("run").toString(), "--format", "json");

@@ -80,7 +80,7 @@ final class LengthRules {
             MAX_BATCH,
             Integer.highestOneBit(in.data().trainingRows().orElse(0) / MIN_STEPS_PER_EPOCH));
     return batch > Integer.parseInt(BATCH.defaultText())
-        ? Choice.of(batch, "larger for the epochs of a large training set").announced()
+        ? Choice.of(batch, "larger batches shorten the epochs of a large training set").announced()
         : null;
   }
 

@@ -187,7 +187,8 @@ final class RunRules {
       }
     }
     if (in.is(LEARNERS, 1) && !in.statesSettingOf(AlgorithmSettings.PRIMAL_GOSSIP)) {
-      return Choice.of(plain, "selected by run.learners: a single learner has no use for an anchor")
+      return Choice.of(
+              plain, "selected by run.learners: a single learner has no peers to average with")
           .announced();
     }
     if (PrimalRules.applies(in)) {

@@ -28,7 +28,7 @@ public record Split(String text, String shown, SplitTable table, List<String> no
     }
     if (assembly.shards().isPresent()) {
       String line =
-          "the table is sharded: a node holds about %,d random rows for each of its learners, and there are no baselines"
+          "the table is sharded: a node holds about %,d random rows for each of its learners, a large validation set is reduced to a sample, and there are no baselines"
               .formatted(assembly.trainingRows() / assembly.description().learners());
       return new Split(line, line, null, assembly.data().notes());
     }
