@@ -1,6 +1,7 @@
 package dev.starling.api;
 
 import dev.starling.data.DataException;
+import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.ops.predict.Predictor;
 import dev.starling.ops.predict.Threshold;
@@ -117,7 +118,7 @@ public final class TrainedModel {
     float[] features = SampleFeatures.of(saved.description().data(), cells);
     try (Predictor predictor = new Predictor(saved.description(), saved.theta())) {
       predictor.decideBy(threshold);
-      predictor.take(features, 1);
+      predictor.take(new DataSet("the sample", features.length, 0, features, new float[1]));
       if (!predictor.classifies()) {
         return new Prediction("", Map.of(), predictor.number(0));
       }

@@ -1,7 +1,11 @@
 package dev.starling.data.sample;
 
 import dev.starling.data.DataException;
+import dev.starling.data.DataSet;
+import dev.starling.data.parquet.ParquetType;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Input rows for inference, each as preprocessed features together with its original cells. The
@@ -21,6 +25,28 @@ public interface PredictionInput {
    *     column
    */
   void forEach(Sink sink);
+
+  /** Passes all rows to {@code sink}, in order and on the calling thread. */
+  default void forEachBlock(Consumer<Block> sink) {
+    RowBlocks blocks = new RowBlocks(sink);
+    forEach(blocks::add);
+    blocks.flush();
+  }
+
+  /** Returns the type that the file declares for a column; empty for a text file. */
+  default Optional<ParquetType> declaredType(int column) {
+    return Optional.empty();
+  }
+
+  /**
+   * Consecutive rows. A block stays valid, and several threads may read it at once.
+   *
+   * @param rows the features; the targets are meaningless
+   */
+  record Block(DataSet rows, List<Cells> columns) {}
+
+  /** A column of a block, in which row i holds {@code values.get(codes[i])}. Values may repeat. */
+  record Cells(List<Cell> values, int[] codes) {}
 
   /**
    * Returns warnings about values that the model could not use in the rows read so far, one line

@@ -33,7 +33,10 @@ public final class CsvText {
 
   private static String quoted(String text, char separator) {
     boolean isPlain =
-        text.chars().noneMatch(c -> c == separator || c == '"' || c == '\r' || c == '\n');
+        text.indexOf(separator) < 0
+            && text.indexOf('"') < 0
+            && text.indexOf('\r') < 0
+            && text.indexOf('\n') < 0;
     return isPlain ? text : '"' + text.replace("\"", "\"\"") + '"';
   }
 }

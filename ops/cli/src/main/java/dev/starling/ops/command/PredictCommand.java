@@ -8,18 +8,17 @@ import dev.starling.data.text.TextCell;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.predict.DecimalMark;
 import dev.starling.ops.predict.OutputFile;
+import dev.starling.ops.predict.PredictionFormat;
 import dev.starling.ops.predict.Predictions;
 import dev.starling.ops.predict.ResultStream;
 import dev.starling.ops.predict.Threshold;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.StandardOutput;
 import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.saved.SavedModel;
-import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,7 @@ import picocli.CommandLine.Parameters;
           + " columns must be in the positions that they had in training.",
       "",
       "Missing values are imputed as in training. An unseen category is encoded as all zeros, or is"
-          + " pooled with the rare ones if the column has any. Rows are streamed, so the file need not fit"
+          + " pooled with the rare ones if the column has any. All cores are used, and the rows keep their order. They are streamed, so the file need not fit"
           + " in memory. In CSV output, text that a spreadsheet would run as a formula gets a leading"
           + " apostrophe.",
       ""
@@ -55,13 +54,13 @@ import picocli.CommandLine.Parameters;
       "  starling predict runs/20261120-071500-seed7 new.csv --out predictions.csv",
       "  starling predict runs/20261120-071500-seed7 new.csv --out predictions.csv"
           + " --decimal comma",
+      "  starling predict runs/20261120-071500-seed7 parts --out predictions.parquet",
       "  zcat log.csv.gz | starling predict model.npy - --format json",
       "",
       "Other programs can use the run's model.onnx instead."
     })
 public final class PredictCommand implements Callable<Integer> {
   private static final String STANDARD_INPUT = "-";
-  private static final int BUFFER_CHARS = 1 << 16;
 
   private final Console console;
 
@@ -84,15 +83,17 @@ public final class PredictCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "Writes to FILE instead of standard output; the file appears once all rows are"
-              + " predicted.")
+              + " predicted. Without --format, the extension .parquet selects Parquet, and .gz, .bz2, .xz or .zst compressed CSV.")
   private Path out;
 
   @Option(
       names = "--format",
-      paramLabel = "csv|json",
-      description = "json: one object per row (JSON Lines). Default: csv",
-      defaultValue = "csv")
-  private Predictions.Format format;
+      paramLabel = "csv|json|parquet",
+      description = "json: one object per row (JSON Lines). Default: by the name of --out, or csv")
+  private PredictionFormat.Kind kind;
+
+  @Option(names = "--quiet", description = "Prints no progress.")
+  private boolean quiet;
 
   @Option(
       names = "--decimal",
@@ -128,33 +129,55 @@ public final class PredictCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (format == Predictions.Format.JSON && decimal == DecimalMark.COMMA) {
-      throw new IllegalArgumentException(
-          "--decimal comma applies only to CSV: JSON numbers always use a decimal point");
-    }
+    Optional<Path> target = Optional.ofNullable(out);
+    PredictionFormat format = PredictionFormat.of(Optional.ofNullable(kind), target, decimal);
     JvmFlags.require();
     SavedModel saved = SavedModel.open(model);
     Optional<Threshold> decision = decision(saved);
     PredictionInput input = input(saved);
     input.notes().forEach(note -> console.people().println("starling: " + note));
+    target
+        .flatMap(format::warningOn)
+        .ifPresent(warning -> console.people().println("starling: " + warning));
+    Predictions predictions =
+        new Predictions(saved, decision, Runtime.getRuntime().availableProcessors());
     if (out != null) {
-      OutputFile.write(
-          out, rows -> Predictions.write(saved, input, format, decimal, decision, rows));
+      OutputFile.write(out, rows -> write(predictions, input, format, rows));
     } else {
-      Writer rows =
-          new BufferedWriter(
-              new OutputStreamWriter(
-                  new ResultStream(console.result(), StandardOutput::hasReader),
-                  StandardCharsets.UTF_8),
-              BUFFER_CHARS);
       try {
-        Predictions.write(saved, input, format, decimal, decision, rows);
+        write(
+            predictions,
+            input,
+            format,
+            new ResultStream(console.result(), StandardOutput::hasReader));
       } catch (ResultStream.ReaderLeftException enough) {
         return ExitCode.OK.number();
       }
     }
     input.warnings().forEach(warning -> console.people().println("starling: " + warning));
     return ExitCode.OK.number();
+  }
+
+  private void write(
+      Predictions predictions, PredictionInput input, PredictionFormat format, OutputStream rows)
+      throws IOException {
+    boolean wouldMixWithRows = out == null && console.isOneFile();
+    Optional<IOException> failure =
+        LoadingLines.during(
+            console,
+            quiet || wouldMixWithRows,
+            predictions::activity,
+            () -> {
+              try {
+                predictions.write(input, format, rows);
+                return Optional.empty();
+              } catch (IOException fault) {
+                return Optional.of(fault);
+              }
+            });
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
   }
 
   private Optional<Threshold> decision(SavedModel saved) {

@@ -3,8 +3,7 @@ package dev.starling.ops.predict;
 import dev.starling.platform.Platform;
 import dev.starling.saved.IoErrors;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -16,13 +15,13 @@ import java.nio.file.Path;
 public final class OutputFile {
   private OutputFile() {}
 
-  /** Produces the text of the file. */
+  /** Produces the bytes of the file. */
   public interface Content {
-    void writeTo(Writer out) throws IOException;
+    void writeTo(OutputStream out) throws IOException;
   }
 
   /**
-   * Writes UTF-8, replacing any existing file.
+   * Writes the file, replacing any existing one.
    *
    * @throws IOException with the file's name, if it cannot be written
    */
@@ -40,6 +39,8 @@ public final class OutputFile {
 
   private static void replace(Path file, Content content) throws IOException {
     Path unfinished = file.resolveSibling("." + file.getFileName() + ".tmp");
+    // SIGTERM and Ctrl-C end the JVM without running the finally block.
+    unfinished.toFile().deleteOnExit();
     try {
       fill(unfinished, content);
       Platform.current().replace(unfinished, file);
@@ -49,7 +50,7 @@ public final class OutputFile {
   }
 
   private static void fill(Path file, Content content) throws IOException {
-    try (Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
+    try (OutputStream out = Files.newOutputStream(file)) {
       content.writeTo(out);
     }
   }

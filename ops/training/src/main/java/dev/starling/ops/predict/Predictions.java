@@ -1,103 +1,104 @@
 package dev.starling.ops.predict;
 
+import dev.starling.data.parquet.OutputColumn;
 import dev.starling.data.sample.PredictionInput;
-import dev.starling.data.sample.PredictionInput.Cell;
 import dev.starling.saved.SavedModel;
+import dev.starling.summary.NumberFormats;
 import java.io.IOException;
-import java.io.Writer;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.OutputStream;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.agrona.CloseHelper;
+import org.agrona.LangUtil;
 
 /**
- * Streaming batch inference: writes each input row with its prediction, buffering at most {@value
- * Predictor#MAX_ROWS} rows. Not thread-safe.
+ * Streaming batch inference on several threads: writes each input row with its prediction, in the
+ * order of the input. The output does not depend on the number of threads. Used by one thread.
  */
 public final class Predictions {
-  /** The output format. */
-  public enum Format {
-    CSV,
-    JSON
-  }
+  private static final int CHUNK_CELLS = 1 << 18;
+
+  /** The heap that is reserved for the chunks of one thread, if all their cells differ. */
+  private static final long THREAD_BYTES = 256L * CHUNK_CELLS;
+
+  private final SavedModel model;
+  private final Optional<Threshold> threshold;
+  private final int threads;
+  private final Queue<Predictor> idle = new ConcurrentLinkedQueue<>();
+  private long rows;
+  private boolean hasReadAll;
 
   /**
-   * Carries a write error through the input reader, which would mistake an {@link IOException} for
-   * a read error.
+   * @param threshold decides between two classes, if given
+   * @param cores the most threads; fewer are used if memory is short, since each has a copy of θ
    */
-  private static final class UnwrittenException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-    private final IOException reason;
-
-    UnwrittenException(IOException reason) {
-      super(reason);
-      this.reason = reason;
-    }
+  public Predictions(SavedModel model, Optional<Threshold> threshold, int cores) {
+    this.model = model;
+    this.threshold = threshold;
+    long bytes = THREAD_BYTES + (long) Float.BYTES * model.theta().length;
+    threads = (int) Math.max(1, Math.min(cores, Runtime.getRuntime().maxMemory() / 2 / bytes));
   }
 
-  private final Predictor predictor;
-  private final PredictionWriter writer;
-  private final Writer out;
-  private final List<List<Cell>> rows = new ArrayList<>();
-  private final float[] features;
-  private final int width;
-
-  private Predictions(Predictor predictor, PredictionWriter writer, Writer out, int width) {
-    this.predictor = predictor;
-    this.writer = writer;
-    this.out = out;
-    this.width = width;
-    features = new float[predictor.maxRows() * width];
+  /** Describes how far {@link #write} has come, for a progress line. */
+  public String activity() {
+    return (hasReadAll ? "writing %s rows" : "predicting, at row %s")
+        .formatted(NumberFormats.count(rows));
   }
 
   /**
-   * Predicts and writes all rows, deciding between two classes by {@code threshold} if given.
+   * Predicts and writes all rows.
    *
-   * @param decimal the decimal separator for CSV; JSON always uses a point
-   * @param out flushed after each batch, and left open
+   * @param out left open
    * @throws IOException if writing to {@code out} fails
    */
-  public static void write(
-      SavedModel model,
-      PredictionInput input,
-      Format format,
-      DecimalMark decimal,
-      Optional<Threshold> threshold,
-      Writer out)
+  public void write(PredictionInput input, PredictionFormat format, OutputStream out)
       throws IOException {
-    PredictionWriter writer =
-        format == Format.CSV
-            ? new CsvPredictions(out, input.columns(), decimal)
-            : new JsonPredictions(out, input.columns());
-    try (Predictor predictor = new Predictor(model.description(), model.theta())) {
-      int width = model.description().data().features();
-      Predictions predictions = new Predictions(predictor, writer, out, width);
-      predictor.decideBy(threshold);
-      writer.begin(predictor);
-      input.forEach(predictions::add);
-      predictions.answer();
-    } catch (UnwrittenException fault) {
-      throw fault.reason;
-    }
-  }
-
-  private void add(List<Cell> cells, float[] ofRow) {
-    System.arraycopy(ofRow, 0, features, rows.size() * width, width);
-    rows.add(cells);
-    if (rows.size() == predictor.maxRows()) {
-      try {
-        answer();
-      } catch (IOException fault) {
-        throw new UnwrittenException(fault);
+    Predictor first = newPredictor();
+    idle.add(first);
+    int columns = input.columns().size() + 1 + first.classes().size();
+    long cells =
+        Math.min(CHUNK_CELLS, CHUNK_CELLS * Runtime.getRuntime().maxMemory() / 2 / THREAD_BYTES);
+    int chunkRows = (int) Math.min(OutputColumn.MAX_ROWS, cells / columns);
+    try (PredictionWriter writer = format.writer(input, first.classes(), out)) {
+      try (OrderedWrites writes = new OrderedWrites(threads)) {
+        Chunker chunker =
+            new Chunker(
+                first.maxRows(), chunkRows, chunk -> writes.submit(() -> encode(chunk, writer)));
+        input.forEachBlock(
+            block -> {
+              rows += block.rows().size();
+              chunker.add(block);
+            });
+        chunker.flush();
       }
+      hasReadAll = true;
+      writer.finish();
+    } catch (CompletionException failure) {
+      // Unwrapped only here, because the reader would take a write error for a read error.
+      LangUtil.rethrowUnchecked(failure.getCause());
+    } finally {
+      CloseHelper.closeAll(idle);
+      idle.clear();
     }
   }
 
-  private void answer() throws IOException {
-    predictor.take(features, rows.size());
-    for (int row = 0; row < rows.size(); row++) {
-      writer.write(rows.get(row), predictor, row);
+  private PredictionWriter.Encoded encode(RowChunk chunk, PredictionWriter writer) {
+    Predictor predictor = Objects.requireNonNullElseGet(idle.poll(), this::newPredictor);
+    try {
+      predictor.take(chunk);
+      return writer.encode(chunk, predictor);
+    } finally {
+      idle.add(predictor);
     }
-    rows.clear();
-    out.flush();
+  }
+
+  /** Synchronized, because the constructor of a custom model need not be thread-safe. */
+  private synchronized Predictor newPredictor() {
+    Predictor predictor = new Predictor(model.description(), model.theta());
+    predictor.decideBy(threshold);
+    return predictor;
   }
 }

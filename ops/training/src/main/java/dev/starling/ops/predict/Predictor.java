@@ -1,13 +1,17 @@
 package dev.starling.ops.predict;
 
 import dev.starling.data.DataException;
+import dev.starling.data.DataSet;
+import dev.starling.data.sample.PredictionInput.Block;
+import dev.starling.data.sample.PredictionInput.Cell;
+import dev.starling.data.sample.PredictionInput.Cells;
 import dev.starling.model.Batch;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.params.ParameterVector;
 import dev.starling.saved.ModelDescription;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.agrona.CloseHelper;
@@ -23,15 +27,14 @@ public final class Predictor implements AutoCloseable {
   /** Limits the batches of wide data to 16 MB. */
   private static final int MAX_VALUES = 1 << 22;
 
-  /** Approximate resolution of float32 near 1. */
-  private static final double FLOAT_STEP = 1e-7;
-
   private final ModelDescription description;
   private final List<String> classes;
   private final Model model;
   private final ParameterVector theta;
   private final Batch batch;
-  private final float[] outputs;
+  private final float[] batchOutputs;
+  private float[] outputs = new float[0];
+  private int predictedRows;
   private Optional<Threshold> threshold = Optional.empty();
 
   /**
@@ -48,7 +51,7 @@ public final class Predictor implements AutoCloseable {
     this.theta = ParameterVector.allocate(theta.length);
     this.theta.copyFrom(theta);
     batch = Batch.allocate(rows, width);
-    outputs = new float[rows * model.outputs()];
+    batchOutputs = new float[rows * model.outputs()];
   }
 
   private void requireAllClasses() {
@@ -83,26 +86,50 @@ public final class Predictor implements AutoCloseable {
   }
 
   /**
-   * Runs inference on a batch, replacing the previous batch's results.
-   *
-   * @param features row-major, standardized like the model's training data
-   * @param rows at most {@link #maxRows}
+   * Runs inference on samples that are encoded by the model's schema, replacing earlier results.
    */
-  public void take(float[] features, int rows) {
+  public void take(DataSet samples) {
+    take(
+        new RowChunk(
+            List.of(new RowChunk.Slice(new Block(samples, List.of()), 0, samples.size()))));
+  }
+
+  void take(RowChunk chunk) {
+    outputs = new float[Math.multiplyExact(chunk.rows(), model.outputs())];
+    predictedRows = 0;
     batch.clear();
-    batch.addUnlabelled(features, rows);
-    if (rows > 0) {
-      model.predict(theta, batch, outputs);
+    for (RowChunk.Slice slice : chunk.slices()) {
+      int added = 0;
+      while (added < slice.count()) {
+        if (batch.rows() == batch.capacity()) {
+          predictBatch();
+        }
+        int count = Math.min(slice.count() - added, batch.capacity() - batch.rows());
+        batch.addRange(slice.block().rows(), slice.first() + added, count);
+        added += count;
+      }
     }
+    predictBatch();
+  }
+
+  private void predictBatch() {
+    model.predict(theta, batch, batchOutputs);
+    System.arraycopy(
+        batchOutputs, 0, outputs, predictedRows * model.outputs(), batch.rows() * model.outputs());
+    predictedRows += batch.rows();
+    batch.clear();
   }
 
   /** Returns the predicted class of sample {@code row}; "" if the model has diverged. */
   public String label(int row) {
-    int answer =
-        threshold.isPresent()
-            ? threshold.get().decide(probability(row, threshold.get().label()))
-            : Evaluator.predictedClass(outputs, row, model.outputs());
+    int answer = classIndex(row);
     return answer < 0 ? "" : classes.get(answer);
+  }
+
+  private int classIndex(int row) {
+    return threshold.isPresent()
+        ? threshold.get().decide(probability(row, threshold.get().label()))
+        : Evaluator.predictedClass(outputs, row, model.outputs());
   }
 
   /** Returns the probability, from 0 to 1, that sample {@code row} belongs to a class. */
@@ -118,22 +145,22 @@ public final class Predictor implements AutoCloseable {
     return description.data().target().scale().undo(outputs[row]);
   }
 
-  /** Returns the prediction for sample {@code row} as text; "" if the model has diverged. */
-  String prediction(int row) {
+  /** Returns the predictions of all samples as text; "" where the model has diverged. */
+  Cells predictions() {
+    List<Cell> values = new ArrayList<>();
+    int[] codes = new int[predictedRows];
     if (classifies()) {
-      return label(row);
+      values.add(new Cell("", false));
+      classes.forEach(name -> values.add(new Cell(name, false)));
+      Arrays.setAll(codes, row -> 1 + classIndex(row));
+    } else {
+      TargetDigits digits = new TargetDigits(description.data().target().scale().deviation());
+      for (int row = 0; row < predictedRows; row++) {
+        values.add(new Cell(Float.isFinite(outputs[row]) ? digits.format(number(row)) : "", true));
+        codes[row] = row;
+      }
     }
-    return Float.isFinite(outputs[row]) ? plain(number(row)) : "";
-  }
-
-  /** Formats a value with as many digits as float32 resolves at the target's scale. */
-  private String plain(double number) {
-    double step = FLOAT_STEP * description.data().target().scale().deviation();
-    BigDecimal exact = BigDecimal.valueOf(number);
-    BigDecimal smallest = BigDecimal.valueOf(step);
-    int decimals = Math.max(0, smallest.scale() - smallest.precision() + 1);
-    BigDecimal rounded = step == 0 ? exact : exact.setScale(decimals, RoundingMode.HALF_EVEN);
-    return rounded.stripTrailingZeros().toPlainString();
+    return new Cells(values, codes);
   }
 
   @Override

@@ -12,16 +12,22 @@ public final class LoadingLines {
   private static final long INTERVAL_NS = 3_000_000_000L;
 
   private final Console console;
-  private final String activity;
+  private final Supplier<String> activity;
   private long lastNs = SystemNanoClock.INSTANCE.nanoTime();
 
-  private LoadingLines(Console console, String activity) {
+  private LoadingLines(Console console, Supplier<String> activity) {
     this.console = console;
     this.activity = activity;
   }
 
   /** Runs {@code reader}, and shows the progress of the data that it reads. */
   public static <T> T during(Console console, boolean quiet, String activity, Supplier<T> reader) {
+    return during(console, quiet, () -> activity, reader);
+  }
+
+  /** Shows the progress with a label that changes, such as one with a count. */
+  public static <T> T during(
+      Console console, boolean quiet, Supplier<String> activity, Supplier<T> reader) {
     return quiet
         ? reader.get()
         : new LoadProgress(new LoadingLines(console, activity)::show).during(reader);
@@ -38,7 +44,7 @@ public final class LoadingLines {
     long nowNs = SystemNanoClock.INSTANCE.nanoTime();
     if (nowNs - lastNs >= INTERVAL_NS) {
       lastNs = nowNs;
-      console.people().println(line(activity, share));
+      console.people().println(line(activity.get(), share));
     }
   }
 }

@@ -8,6 +8,7 @@ import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
@@ -101,7 +102,7 @@ class OnnxFileTest {
     }
     try (Predictor ours = new Predictor(model, theta);
         OrtSession.Result theirs = run(model, theta, Map.of("features", image))) {
-      ours.take(scaled, 1);
+      ours.take(new DataSet("image", scaled.length, 0, scaled, new float[1]));
       float[][] probabilities = (float[][]) theirs.get("probabilities").orElseThrow().getValue();
       assertNear(probabilities[0][2], ours.probability(0, 2));
     }
@@ -160,7 +161,8 @@ class OnnxFileTest {
       }
     }
     Predictor ours = new Predictor(model, theta);
-    ours.take(features, PLANTS.size());
+    ours.take(
+        new DataSet("plants", model.data().features(), 0, features, new float[PLANTS.size()]));
     return ours;
   }
 

@@ -103,7 +103,7 @@ class PreprocessingPropertyTest {
             .containsExactly(SampleEncoder.encode(model.data(), cells))
             .containsExactly(
                 Arrays.copyOfRange(asInTraining.featureArray(), row * width, (row + 1) * width));
-        predictor.take(asInPredict.get(row), 1);
+        predictor.take(new DataSet("row", width, 0, asInPredict.get(row), new float[1]));
         assertThat(byOnnx[row][1])
             .as("seed %d, %s", seed, cells)
             .isCloseTo(predictor.probability(0, 1), within(1e-5f));

@@ -5,27 +5,38 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
+import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.source.PredictionInputs;
+import dev.starling.data.text.DataFile;
+import dev.starling.data.text.OutputCodec;
+import dev.starling.ops.predict.PredictionFormat.Kind;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.SavedModel;
+import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.PrintStream;
-import java.io.StringWriter;
-import java.io.Writer;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PredictionsTest {
   private static final List<FeatureColumn> HEIGHT =
@@ -39,31 +50,28 @@ class PredictionsTest {
   private static final SavedModel KIND =
       model("logistic", Target.ofClasses("kind", List.of("elm", "=HYPERLINK(1)")), 200, -100);
 
+  private static final PredictionFormat CSV = stated(Kind.CSV);
+  private static final PredictionFormat JSON = stated(Kind.JSON);
+
   @TempDir private Path folder;
 
   @Test
   void shouldWriteNumbersInTheUnitOfTheirColumnWithoutNoise() throws IOException {
-    assertThat(told(WEIGHT, "id,height\n007,0.1\n-8,2\n", Predictions.Format.CSV))
+    assertThat(told(WEIGHT, "id,height\n007,0.1\n-8,2\n", CSV))
         .isEqualTo("id,height,prediction\n007,0.1,71.25\n-8,2,95\n");
   }
 
   @Test
   void shouldWriteDecimalCommasForSpreadsheetsThatWantThem() throws IOException {
-    StringWriter out = new StringWriter();
-    PredictionInput rows =
-        input(WEIGHT, "note;height\n1.5 m, or so;-0,1\na;b;0\n".replace("a;b", "\"a;b\""));
-    Predictions.write(
-        WEIGHT, rows, Predictions.Format.CSV, DecimalMark.COMMA, Optional.empty(), out);
-    assertThat(out).hasToString("note;height;prediction\n1.5 m, or so;-0,1;68,75\n\"a;b\";0;70\n");
+    String rows = "note;height\n1.5 m, or so;-0,1\n\"a;b\";0\n";
+    assertThat(
+            told(WEIGHT, rows, new PredictionFormat(Kind.CSV, DecimalMark.COMMA, OutputCodec.NONE)))
+        .isEqualTo("note;height;prediction\n1.5 m, or so;-0,1;68,75\n\"a;b\";0;70\n");
   }
 
   @Test
   void shouldWriteTextThatASpreadsheetWouldRunAsText() throws IOException {
-    assertThat(
-            told(
-                KIND,
-                "@note,height\n=1+1,1\n-2,0\n+49 30,0\n\"-a, \"\"b\"\"\",0\n",
-                Predictions.Format.CSV))
+    assertThat(told(KIND, "@note,height\n=1+1,1\n-2,0\n+49 30,0\n\"-a, \"\"b\"\"\",0\n", CSV))
         .isEqualTo(
             """
             '@note,height,prediction,probability elm,probability =HYPERLINK(1)
@@ -76,7 +84,7 @@ class PredictionsTest {
 
   @Test
   void shouldWriteAnObjectForEachRow() throws IOException {
-    assertThat(told(KIND, "id,height,prediction\n007,1,=1+1\n8,0,\n", Predictions.Format.JSON))
+    assertThat(told(KIND, "id,height,prediction\n007,1,=1+1\n8,0,\n", JSON))
         .isEqualTo(
             """
             {"id":"007","height":1,"prediction":"=1+1","prediction_":"=HYPERLINK(1)","probabilities":{"elm":0.0,"=HYPERLINK(1)":1.0}}
@@ -85,11 +93,87 @@ class PredictionsTest {
   }
 
   @Test
-  void shouldTellMoreRowsThanItHolds() throws IOException {
-    String rows = "0.5\n".repeat(2 * Predictor.MAX_ROWS + 1);
-    assertThat(told(WEIGHT, "height\n" + rows, Predictions.Format.CSV).lines())
-        .hasSize(2 * Predictor.MAX_ROWS + 2)
-        .endsWith("0.5,76.25");
+  void shouldKeepTheOrderOfManyRows() throws IOException {
+    StringBuilder rows = new StringBuilder("id,height\n");
+    StringBuilder expected = new StringBuilder("id,height,prediction\n");
+    for (int row = 0; row < 20_001; row++) {
+      rows.append(row + "," + 2 * (row % 7) + "\n");
+      expected.append(row + "," + 2 * (row % 7) + "," + (70 + 25 * (row % 7)) + "\n");
+    }
+    assertThat(told(WEIGHT, rows.toString(), CSV)).isEqualTo(expected.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a.csv.gz", "A.CSV.BZ2", "a.xz", "a.csv.zst"})
+  void shouldCompressAsTheNameSays(String name) throws IOException {
+    String rows = "height\n" + "0.5\n".repeat(600);
+    Path file = written(WEIGHT, rows, name);
+    assertThat(Files.size(file)).isLessThan(600);
+    try (InputStream in =
+        name.endsWith("zst")
+            ? new ZstdInputStream(Files.newInputStream(file))
+            : DataFile.open(file)) {
+      assertThat(in).hasContent(told(WEIGHT, rows, CSV));
+    }
+  }
+
+  @Test
+  void shouldWriteParquetWithoutApostrophes() throws IOException {
+    Path file = written(KIND, "@id,height\n-x7,1\n007,0\n", "a.parquet");
+    assertThat(ParquetFile.isParquet(file)).isTrue();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    on(1, WEIGHT)
+        .write(PredictionInputs.open(file.toString(), WEIGHT.description().data()), JSON, out);
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .isEqualTo(
+            """
+            {"@id":"-x7","height":1,"prediction":"=HYPERLINK(1)","probability elm":0.0,"probability =HYPERLINK(1)":1.0,"prediction_":82.5}
+            {"@id":"007","height":0,"prediction":"elm","probability elm":1.0,"probability =HYPERLINK(1)":0.0,"prediction_":70}
+            """);
+  }
+
+  @Test
+  void shouldPreferAStatedFormatToTheNameAndWarn() {
+    for (String name : List.of("a.parquet", "a.csv.gz", "a.jsonl", "a.xlsx")) {
+      Path file = Path.of(name);
+      assertThat(PredictionFormat.of(Optional.of(Kind.CSV), Optional.of(file), DecimalMark.POINT))
+          .isEqualTo(CSV);
+      assertThat(CSV.warningOn(file)).isPresent();
+    }
+    assertThat(CSV.warningOn(Path.of("a.csv"))).isEmpty();
+    assertThat(JSON.warningOn(Path.of("a.jsonl"))).isEmpty();
+  }
+
+  @Test
+  void shouldFormWholeBatchesWhereverTheBlocksEnd() {
+    List<Integer> sizes = new ArrayList<>();
+    Chunker chunker = new Chunker(4, 10, chunk -> sizes.add(chunk.rows()));
+    for (int rows : new int[] {1, 2, 19, 2, 3}) {
+      chunker.add(
+          new PredictionInput.Block(
+              new DataSet("d", 1, 0, new float[rows], new float[rows]), List.of()));
+    }
+    chunker.flush();
+    assertThat(sizes).containsExactly(8, 8, 4, 4, 3);
+  }
+
+  @Test
+  void shouldRoundAsDecimalArithmeticDoes() {
+    long seed = 7;
+    Random random = new Random(seed);
+    TargetDigits sixDecimals = new TargetDigits(12.5);
+    for (int i = 0; i < 20_000; i++) {
+      double nearTie = (random.nextInt() + 0.5) / 1e6;
+      double number =
+          i % 2 == 0 ? nearTie : Math.scalb(random.nextGaussian(), random.nextInt(100) - 30);
+      assertThat(sixDecimals.format(number))
+          .as("seed %d", seed)
+          .isEqualTo(
+              BigDecimal.valueOf(number)
+                  .setScale(6, RoundingMode.HALF_EVEN)
+                  .stripTrailingZeros()
+                  .toPlainString());
+    }
   }
 
   @Test
@@ -115,14 +199,7 @@ class PredictionsTest {
   }
 
   private static void predictTo(ResultStream results, String rows) throws IOException {
-    Writer out = new OutputStreamWriter(results, StandardCharsets.UTF_8);
-    Predictions.write(
-        WEIGHT,
-        input(WEIGHT, rows),
-        Predictions.Format.CSV,
-        DecimalMark.POINT,
-        Optional.empty(),
-        out);
+    on(2, WEIGHT).write(input(WEIGHT, rows), CSV, results);
   }
 
   @Test
@@ -130,18 +207,7 @@ class PredictionsTest {
     Path file = folder.resolve("told.csv");
     Files.writeString(file, "old");
     PredictionInput wrong = input(WEIGHT, "height\n1\n2\ntall\n");
-    assertThatThrownBy(
-            () ->
-                OutputFile.write(
-                    file,
-                    out ->
-                        Predictions.write(
-                            WEIGHT,
-                            wrong,
-                            Predictions.Format.CSV,
-                            DecimalMark.POINT,
-                            Optional.empty(),
-                            out)))
+    assertThatThrownBy(() -> OutputFile.write(file, out -> on(2, WEIGHT).write(wrong, CSV, out)))
         .isInstanceOf(DataException.class)
         .hasMessageContaining("row 4, height contains 'tall'");
     assertThat(file).hasContent("old");
@@ -151,7 +217,7 @@ class PredictionsTest {
   @Test
   void shouldNameAFileThatCannotBeWritten() {
     Path file = folder.resolve("nowhere/told.csv");
-    assertThatThrownBy(() -> OutputFile.write(file, out -> out.write("x")))
+    assertThatThrownBy(() -> OutputFile.write(file, out -> out.write('x')))
         .isInstanceOf(IOException.class)
         .hasMessage("cannot write " + file + ": no such file or directory");
   }
@@ -168,10 +234,26 @@ class PredictionsTest {
         model.description().data());
   }
 
-  private static String told(SavedModel model, String text, Predictions.Format format)
+  private static Predictions on(int cores, SavedModel model) {
+    return new Predictions(model, Optional.empty(), cores);
+  }
+
+  private static PredictionFormat stated(Kind kind) {
+    return PredictionFormat.of(Optional.of(kind), Optional.empty(), DecimalMark.POINT);
+  }
+
+  private Path written(SavedModel model, String text, String name) throws IOException {
+    Path file = folder.resolve(name);
+    PredictionFormat format =
+        PredictionFormat.of(Optional.empty(), Optional.of(file), DecimalMark.POINT);
+    OutputFile.write(file, out -> on(3, model).write(input(model, text), format, out));
+    return file;
+  }
+
+  private static String told(SavedModel model, String text, PredictionFormat format)
       throws IOException {
-    StringWriter out = new StringWriter();
-    Predictions.write(model, input(model, text), format, DecimalMark.POINT, Optional.empty(), out);
-    return out.toString();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    on(4, model).write(input(model, text), format, out);
+    return out.toString(StandardCharsets.UTF_8);
   }
 }
