@@ -16,6 +16,7 @@ import dev.starling.measure.StalenessGrid;
 import dev.starling.measure.StalenessSummary;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -25,6 +26,11 @@ import org.agrona.concurrent.SystemNanoClock;
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
 class ArchitectureTest {
   private static final String HOUSE = "dev.starling.";
+
+  private static final Pattern VERSION_NUMBER =
+      Pattern.compile(
+          "[.](Behaviour|ReadingVersion)[.](number|defaultReading|equals)"
+              + "|[.]Change[.](isInReading|compareTo|ordinal)|[.]Keys[.](BEHAVIOUR|READING)$");
 
   /** Where learners run and frames travel. */
   private static final String[] DATA_PLANE = {
@@ -37,6 +43,22 @@ class ArchitectureTest {
 
   @ArchTest static final ArchRule randomShouldSeeNothingOfOurs = mayOnlySee("random");
   @ArchTest static final ArchRule platformShouldSeeNothingOfOurs = mayOnlySee("platform");
+
+  @ArchTest static final ArchRule changesShouldSeeNothingOfOurs = mayOnlySee("change");
+
+  /** Code that can reach neither a version's number nor its key has to ask for a change by name. */
+  @ArchTest
+  static final ArchRule versionNumbersShouldBeComparedOnlyByTheTableOfChanges =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(HOUSE + "change")
+          .and()
+          .haveNameNotMatching(".*[.](ReadingVersion|VersionKeys|Keys)")
+          .should()
+          .accessTargetWhere(
+              DescribedPredicate.describe(
+                  "the target is a version number",
+                  access -> VERSION_NUMBER.matcher(access.getTarget().getFullName()).find()));
 
   @ArchTest static final ArchRule paramsShouldSeeOnlyThePlatform = mayOnlySee("params", "platform");
 
@@ -91,7 +113,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule keysShouldSeeOnlyWhatTheyConfigure =
-      mayOnlySee("keys", "algorithm", "learning");
+      mayOnlySee("keys", "data", "algorithm", "learning");
 
   @ArchTest
   static final ArchRule runsShouldBePutTogetherBelowTheHosts =
@@ -257,7 +279,9 @@ class ArchitectureTest {
   }
 
   private static ArchRule mayOnlySee(String room, String... below) {
-    String[] allowed = new String[below.length + 1];
+    String[] allowed = new String[below.length + 2];
+    // Any package may ask for a change.
+    allowed[below.length + 1] = HOUSE + "change";
     allowed[0] = HOUSE + room + "..";
     Arrays.setAll(below, i -> HOUSE + below[i] + "..");
     System.arraycopy(below, 0, allowed, 1, below.length);

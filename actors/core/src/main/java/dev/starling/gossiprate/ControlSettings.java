@@ -1,5 +1,7 @@
 package dev.starling.gossiprate;
 
+import dev.starling.change.Behaviour;
+
 /**
  * The choices that a run leaves to its {@link NodeController}s.
  *
@@ -17,7 +19,7 @@ package dev.starling.gossiprate;
  *     the learners down; infinite for no bound
  * @param relievesLanes whether that controller also slows down learners that share a lane, to keep
  *     their models fresh; see "Shared lanes" at {@link ExchangeController}
- * @param hasFormerRules whether that controller acts as in behaviour version 5, for a stored run
+ * @param behaviour the version of that controller's rules
  */
 public record ControlSettings(
     boolean isOn,
@@ -29,7 +31,7 @@ public record ControlSettings(
     boolean exchanges,
     double maxStaleness,
     boolean relievesLanes,
-    boolean hasFormerRules) {
+    Behaviour behaviour) {
 
   /** With non-IID data, longer updates let the machines drift apart, which costs accuracy. */
   public static final int MAX_NON_IID_LENGTH = 4;
@@ -64,7 +66,7 @@ public record ControlSettings(
         false,
         Double.POSITIVE_INFINITY,
         false,
-        false);
+        Behaviour.LATEST);
   }
 
   /** Returns the settings of an {@link ExchangeController}. */
@@ -76,18 +78,27 @@ public record ControlSettings(
   public static ControlSettings ofExchange(
       boolean choosesBits, int maxUpdateLength, double maxStaleness) {
     return new ControlSettings(
-        true, choosesBits, maxUpdateLength, false, true, false, true, maxStaleness, false, false);
+        true,
+        choosesBits,
+        maxUpdateLength,
+        false,
+        true,
+        false,
+        true,
+        maxStaleness,
+        false,
+        Behaviour.LATEST);
   }
 
   public ControlSettings relievingLanes() {
-    return withRules(true, false);
+    return withRules(true, behaviour);
   }
 
-  public ControlSettings withFormerRules() {
-    return withRules(false, true);
+  public ControlSettings withBehaviour(Behaviour version) {
+    return withRules(relievesLanes, version);
   }
 
-  private ControlSettings withRules(boolean relieves, boolean isFormer) {
+  private ControlSettings withRules(boolean relieves, Behaviour version) {
     return new ControlSettings(
         isOn,
         choosesBits,
@@ -98,7 +109,7 @@ public record ControlSettings(
         exchanges,
         maxStaleness,
         relieves,
-        isFormer);
+        version);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.starling.gossiprate;
 
 import dev.starling.algorithm.compress.SliceQuantizer;
+import dev.starling.change.Change;
 import dev.starling.gossiprate.NodeChoice.Bottleneck;
 import java.util.function.IntToDoubleFunction;
 
@@ -244,7 +245,8 @@ public final class ExchangeController implements NodeController {
     if (choosesBits && measured.exchanges() > 0) {
       double load = exchangeRate * exchangeSeconds;
       double nsPerByte = NS_PER_SECOND * exchangeSeconds / modelBytes.applyAsDouble(bits);
-      if (!quantization.savesTime(nsPerByte) || (load < AMPLE && settings.hasFormerRules())) {
+      if (!quantization.savesTime(nsPerByte)
+          || (load < AMPLE && lacks(Change.QUANTIZED_IDLE_LINKS))) {
         bits = Float.SIZE;
       } else if (load > SATURATED) {
         bits = MIN_BITS;
@@ -299,7 +301,7 @@ public final class ExchangeController implements NodeController {
     }
     int length = Math.max(cpuLength, linkLength());
     double assumedSeconds =
-        settings.hasFormerRules()
+        lacks(Change.CAPPED_UNMEASURED_STALENESS)
             ? unmeasuredSeconds
             : Math.min(MAX_UNMEASURED_SECONDS, unmeasuredSeconds);
     double seconds = Double.isNaN(stalenessSeconds) ? assumedSeconds : stalenessSeconds;
@@ -316,8 +318,14 @@ public final class ExchangeController implements NodeController {
         updateRate > SATURATED * maxRate,
         length > cpuLength ? linkBytesPerSecond : Double.POSITIVE_INFINITY,
         target,
-        settings.hasFormerRules() ? Long.MAX_VALUE : SECOND_MOMENT_STEPS,
-        bits == Float.SIZE || settings.hasFormerRules() ? bits : SliceQuantizer.DIFFERENCE_BITS);
+        lacks(Change.FREQUENT_SECOND_MOMENT) ? Long.MAX_VALUE : SECOND_MOMENT_STEPS,
+        bits == Float.SIZE || lacks(Change.FOUR_BIT_REPLIES)
+            ? bits
+            : SliceQuantizer.DIFFERENCE_BITS);
+  }
+
+  private boolean lacks(Change change) {
+    return !settings.behaviour().has(change);
   }
 
   /** Returns the updates per second that a learner may make while models are this old. */

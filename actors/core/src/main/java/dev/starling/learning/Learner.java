@@ -2,6 +2,8 @@ package dev.starling.learning;
 
 import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.PrimalAveraging;
+import dev.starling.change.Behaviour;
+import dev.starling.change.Change;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameView;
@@ -354,9 +356,12 @@ public final class Learner implements LearnerView, AutoCloseable {
     if (parts.anchor().isPresent()) {
       Anchor anchor = parts.anchor().get();
       anchor.allowLag(plan.isLocal() ? plan.updateLength() : 0);
-      boolean hasCurrentMoves = plan.isLocal() && !settings.updates().hasFormerMoves();
-      anchor.shareMoves(hasCurrentMoves ? plan.neighbours().length : 1);
-      anchor.allowDrift(hasCurrentMoves && plan.neighbours().length == 1 ? plan.updateLength() : 1);
+      Behaviour behaviour = settings.updates().behaviour();
+      boolean isAlone = plan.isLocal() && plan.neighbours().length == 1;
+      anchor.shareMoves(
+          plan.isLocal() && behaviour.has(Change.SHARED_MOVES) ? plan.neighbours().length : 1);
+      anchor.allowDrift(
+          isAlone && behaviour.has(Change.DRIFT_FOLLOWS_STALENESS) ? plan.updateLength() : 1);
     }
     updates.follow(plan);
     gossip.follow(plan, nowNs, effects);

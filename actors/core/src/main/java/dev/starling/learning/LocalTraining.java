@@ -5,6 +5,7 @@ import dev.starling.algorithm.DriftCorrection;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.algorithm.RoundAlgorithm;
+import dev.starling.change.Change;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -195,7 +196,7 @@ final class LocalTraining implements AutoCloseable {
       double ratio = Math.min(peerSpeed, 1 / peerSpeed);
       return primal.localWeight() * ratio * ratio * Math.min(1, peerSpeed);
     }
-    return updateSettings.hasFormerMoves()
+    return !updateSettings.behaviour().has(Change.CORRECTION_FOLLOWS_LENGTH)
         ? 1
         : DriftCorrection.weightInRun(moveRate, runUpdates * updateSettings.stepsPerUpdate());
   }

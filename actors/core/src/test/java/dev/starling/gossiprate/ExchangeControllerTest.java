@@ -3,6 +3,7 @@ package dev.starling.gossiprate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.starling.change.Behaviour;
 import dev.starling.gossiprate.NodeChoice.Bottleneck;
 import dev.starling.random.RandomStream;
 import java.util.stream.IntStream;
@@ -60,14 +61,15 @@ class ExchangeControllerTest {
   @Test
   void shouldSendTheSecondMomentByStepsExceptInAStoredRun() {
     assertThat(placed(DEFAULT).choice().secondMomentSteps()).isEqualTo(32);
-    assertThat(placed(DEFAULT.withFormerRules()).choice().secondMomentSteps())
+    assertThat(placed(DEFAULT.withBehaviour(new Behaviour(5))).choice().secondMomentSteps())
         .isEqualTo(Long.MAX_VALUE);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldReturnToShortUpdatesAndInAStoredRunToWholeModelsWhenTheLinkRecovers(boolean isStored) {
-    ExchangeController controller = placed(isStored ? DEFAULT.withFormerRules() : DEFAULT);
+    ExchangeController controller =
+        placed(isStored ? DEFAULT.withBehaviour(new Behaviour(5)) : DEFAULT);
     assertThat(settle(controller, 1, 100).bits()).isEqualTo(Byte.SIZE);
 
     NodeChoice choice = settle(controller, 0.01, 1);
@@ -82,7 +84,8 @@ class ExchangeControllerTest {
     ControlSettings exact = ControlSettings.ofExchange(false, UNBOUNDED);
 
     assertThat(settle(placed(DEFAULT), 1, 100).moveBits()).isEqualTo(4);
-    assertThat(settle(placed(DEFAULT.withFormerRules()), 1, 100).moveBits()).isEqualTo(8);
+    assertThat(settle(placed(DEFAULT.withBehaviour(new Behaviour(5))), 1, 100).moveBits())
+        .isEqualTo(8);
     assertThat(settle(placed(exact), 1, 100).moveBits()).isEqualTo(32);
   }
 

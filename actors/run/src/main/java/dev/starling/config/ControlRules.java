@@ -2,7 +2,6 @@ package dev.starling.config;
 
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.ATOMIC;
-import static dev.starling.keys.Keys.BEHAVIOUR;
 import static dev.starling.keys.Keys.BETWEEN_MACHINES;
 import static dev.starling.keys.Keys.CAPACITY;
 import static dev.starling.keys.Keys.CLOCK;
@@ -32,6 +31,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
+import dev.starling.change.Change;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.gossiprate.ControlSettings;
@@ -102,15 +102,16 @@ final class ControlRules {
     if (betweenMachines.equals(EXCHANGE)) {
       ControlSettings current =
           ControlSettings.ofExchange(
-              settings.unlessAuto(COMPRESSION).isEmpty(),
-              choosesLength(settings)
-                  ? longestOfRun(settings, ControlSettings.MAX_EXCHANGE_LENGTH)
-                  : 1,
-              maxStalenessSteps == 0
-                  ? Double.POSITIVE_INFINITY
-                  : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1));
-      if (settings.get(BEHAVIOUR) <= 5) {
-        return current.withFormerRules();
+                  settings.unlessAuto(COMPRESSION).isEmpty(),
+                  choosesLength(settings)
+                      ? longestOfRun(settings, ControlSettings.MAX_EXCHANGE_LENGTH)
+                      : 1,
+                  maxStalenessSteps == 0
+                      ? Double.POSITIVE_INFINITY
+                      : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1))
+              .withBehaviour(VersionKeys.behaviour(settings));
+      if (!settings.has(Change.RELIEVED_LANES)) {
+        return current;
       }
       // A run of automatic length takes no further steps that would make up for staleness.
       boolean isBoundedForLength =

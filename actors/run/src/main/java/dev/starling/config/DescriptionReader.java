@@ -6,6 +6,7 @@ import dev.starling.algorithm.async.CompressedPush;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.algorithm.robust.RobustRules;
+import dev.starling.change.Change;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
@@ -188,7 +189,7 @@ final class DescriptionReader {
     return new RunDescription.Steps(
         new UpdateSettings(resolver.get(Keys.TAU), 0, settings.get(Keys.ATOMIC), UpdatePace.NATURAL)
             .withHasWholeRunSpeed(hasWholeRunSpeed())
-            .withHasFormerMoves(settings.get(Keys.BEHAVIOUR) <= 5),
+            .withBehaviour(VersionKeys.behaviour(settings)),
         settings.get(Keys.BATCH),
         new OptimizerSettings(
             optimizerRule(),
@@ -198,9 +199,9 @@ final class DescriptionReader {
         settings.get(Keys.OBJECTIVE).equals("pooled"));
   }
 
-  /** Up to behaviour version 5, only runs with a staleness bound had this estimate. */
+  /** Before the change, only runs with a staleness bound had this estimate. */
   private boolean hasWholeRunSpeed() {
-    return settings.get(Keys.BEHAVIOUR) > 5
+    return settings.has(Change.WHOLE_RUN_SPEED)
         || (resolver.get(Keys.LEAD) > 0 && divergence().restartsFromPush());
   }
 

@@ -8,15 +8,14 @@ import static dev.starling.keys.Keys.LEARNERS;
 import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.PLACEMENT;
-import static dev.starling.keys.Keys.READING;
 import static dev.starling.keys.Keys.STAGES;
 import static dev.starling.keys.Keys.STEP_SIZE;
 import static dev.starling.keys.Keys.TAU;
 
 import dev.starling.algorithm.Setting;
+import dev.starling.change.Change;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
-import dev.starling.data.ReadingVersion;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -27,7 +26,7 @@ import java.util.Optional;
 final class LengthRules {
   static final Rule<Long> RULE =
       Rule.of(MEAN_UPDATES, LengthRules::meanUpdates)
-          .reads(EPOCHS, LEARNERS, BATCH, TAU, READING)
+          .reads(EPOCHS, LEARNERS, BATCH, TAU)
           .reads(PrimalRules.KEYS);
 
   private static final long MIN_DEFAULT_UPDATES = 2000;
@@ -62,7 +61,7 @@ final class LengthRules {
 
   private static boolean followsData(Inputs in) {
     return in.is(PLACEMENT, "shared")
-        && in.get(READING) >= ReadingVersion.V5.number()
+        && in.has(Change.LENGTH_FOLLOWS_DATA)
         && in.is(CLOCK, "natural")
         && (in.data().isTable() || PrimalRules.applies(in));
   }

@@ -3,6 +3,7 @@ package dev.starling.config;
 import com.typesafe.config.Config;
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.change.Change;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
@@ -89,7 +90,7 @@ final class Resolver {
 
   /** Returns the user's settings with the derived values in place. */
   Settings settings() {
-    Settings settings = given;
+    Settings settings = VersionKeys.resolved(given);
     for (DerivedValue each : derived()) {
       settings = settings.with(each.key(), each.value());
     }
@@ -145,6 +146,11 @@ final class Resolver {
 
     <T> boolean is(Key<T> key, T value) {
       return get(key).equals(value);
+    }
+
+    /** Returns whether the run's versions have a change; every rule may ask. */
+    boolean has(Change change) {
+      return given.has(change);
     }
 
     /** Returns whether a key with a fixed default has that value. */

@@ -5,8 +5,12 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.change.Behaviour;
+import dev.starling.change.Change;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSources;
+import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.run.LearningRates;
@@ -31,35 +35,12 @@ import java.util.stream.Stream;
  * {@code versions.txt} records the behaviour version. Stateless.
  */
 public final class RunMigration {
-  /**
-   * The behaviour version of new runs. Versions 4 and 5 changed only defaults; 5 introduced the
-   * exchange between machines. Version 6 introduced primal gossip, and corrected two cases in which
-   * exchanges kept learners from training. {@link Keys#BEHAVIOUR} selects the other rules that it
-   * changed.
-   */
-  public static final int CURRENT_VERSION = 6;
 
   /** Precedes the behaviour version in its line. */
   public static final String VERSION_PREFIX = "behaviour-version ";
 
-  /** Values that reproduce the behaviour of the releases before each key existed. */
-  private static final Config BEFORE_THE_KEYS =
-      ConfigFactory.parseString(
-          """
-          data.reading = 1
-          clock.lead = 0
-          run.behaviour = 5
-          run.normalizer = ignore
-          run.stage-layers = balanced
-          algorithm.name = gossip
-          gossip.control = off
-          gossip.between-machines = push
-          """);
-
   /** Version 3 fitted the weight decay to no larger table. */
   private static final long SMALL_TABLE_BYTES = 2_000_000;
-
-  private static final String WARMUP = "algorithm.warmup";
 
   private RunMigration() {}
 
@@ -73,32 +54,40 @@ public final class RunMigration {
   }
 
   /**
-   * Adds what the stored configuration took for granted. Behaviour version 1 had fixed timeouts,
-   * and computed LeNet in DL4J. Versions 1 and 2 had no drift limit in anchored gossip. Up to
-   * version 3, simulated machines used UDP. Up to version 5, anchored gossip had no warm-up.
+   * Adds what the stored configuration took for granted: the former default of each key that it
+   * lacks, and the former meaning of the values that it has.
    */
   static Config migrate(Config stored, RunDirectory directory) {
-    Config config = stored.withFallback(BEFORE_THE_KEYS);
+    Map<String, String> absent = VersionKeys.beforeTheKeys();
+    Settings settings =
+        new Settings(SettingLayers.merge(List.of(ConfigFactory.parseMap(absent), stored)));
     // An interrupted run has no versions.txt; gossip.timeout came with version 2.
     boolean isFinished = Files.exists(directory.versions());
-    int version =
+    Behaviour version =
         isFinished
             ? version(directory.versions())
-            : stored.hasPath(Keys.GOSSIP_TIMEOUT.name()) ? 2 : 1;
-    Settings settings = new Settings(SettingLayers.merge(List.of(config)));
+            : stored.hasPath(Keys.GOSSIP_TIMEOUT.name())
+                ? Behaviour.introducing(Change.ADAPTIVE_TIMEOUTS)
+                : Behaviour.FIRST;
     String algorithm = settings.get(Keys.ALGORITHM);
+    AlgorithmSpec spec =
+        settings.checked(
+            AlgorithmKeys.NAME,
+            () ->
+                AlgorithmKeys.lookUp(
+                    algorithm.equals(Key.AUTO) ? AlgorithmSettings.GOSSIP.name() : algorithm));
+    absent.keySet().removeIf(key -> AlgorithmKeys.isSetting(key) && !hasSetting(spec, key));
+    if (settings.get(Keys.MACHINES) == 0) {
+      // A key without effect would cause a warning.
+      absent.remove(Keys.MACHINE_TRANSPORT.name());
+    }
     Map<String, Object> former = new HashMap<>();
-    if (version <= 2
+    if (!version.has(Change.DRIFT_LIMIT)
         && algorithm.equals(AlgorithmSettings.ANCHORED_GOSSIP)
         && !stored.hasPath("algorithm.max-drift")) {
       former.put("algorithm.max-drift", 0);
     }
-    if (algorithm.equals(AlgorithmSettings.ANCHORED_GOSSIP) && !stored.hasPath(WARMUP)) {
-      former.put(WARMUP, 0);
-    }
-    if (version == 1 && settings.get(Keys.GOSSIP_TIMEOUT) == 0) {
-      AlgorithmSpec spec =
-          settings.checked(AlgorithmKeys.NAME, () -> AlgorithmKeys.lookUp(algorithm));
+    if (!version.has(Change.ADAPTIVE_TIMEOUTS) && settings.get(Keys.GOSSIP_TIMEOUT) == 0) {
       if (spec.timing() == Timing.SYNCHRONOUS) {
         former.put(Keys.GOSSIP_TIMEOUT.name(), "50ms");
       } else if (spec.has(AlgorithmSpec.Capability.PAIRWISE_EXCHANGE)
@@ -106,38 +95,48 @@ public final class RunMigration {
         former.put(Keys.GOSSIP_TIMEOUT.name(), "1s");
       }
     }
-    if (version == 1 && settings.get(Keys.MODEL).equals("lenet")) {
+    if (!version.has(Change.BUILT_IN_LENET) && settings.get(Keys.MODEL).equals("lenet")) {
       former.put(Keys.MODEL.name(), "lenet:dl4j");
     }
-    if (settings.get(Keys.MACHINES) > 0 && !stored.hasPath(Keys.MACHINE_TRANSPORT.name())) {
-      former.put(Keys.MACHINE_TRANSPORT.name(), "udp");
-    }
-    return ConfigFactory.parseMap(former).withFallback(config);
+    return ConfigFactory.parseMap(former)
+        .withFallback(stored)
+        .withFallback(ConfigFactory.parseMap(absent));
+  }
+
+  private static boolean hasSetting(AlgorithmSpec algorithm, String key) {
+    return algorithm.setting(key.substring(AlgorithmKeys.BLOCK.length() + 1)).isPresent();
   }
 
   /**
    * Resolves the keys of an experiment's run as a behaviour version did. An experiment stores no
    * resolved configuration, so its remaining runs need the defaults of its finished ones.
    */
-  public static RunConfig withDefaultsOf(int version, List<String> overrides) {
+  public static RunConfig withDefaultsOf(Behaviour version, List<String> overrides) {
+    // Still older experiments resume with a warning that their results may differ.
+    Map<String, String> defaults = VersionKeys.defaultsOf(version.nearestWith(Change.DRIFT_LIMIT));
     List<String> all = new ArrayList<>(overrides);
-    if (version <= 5) {
-      all.add(0, "run.behaviour=5");
-    }
-    if (version == 4 || version == 5) {
-      all.add(0, "data.reading=4");
-    }
+    defaults.forEach(
+        (key, value) -> {
+          if (!AlgorithmKeys.isSetting(key)) {
+            all.add(0, key + "=" + value);
+          }
+        });
     keepFormerAlgorithm(all);
-    if (version == 5) {
-      all.add(0, "gossip.max-staleness=0");
-      if (resolverOf(all).get(Keys.ALGORITHM).equals(AlgorithmSettings.ANCHORED_GOSSIP)) {
-        all.add(0, WARMUP + "=0");
-      }
-    }
-    if (version <= 4) {
-      all.add(0, "gossip.between-machines=push");
-    }
-    return version <= 3 ? withDefaultsOfVersion3(all) : RunConfig.load(Optional.empty(), all);
+    defaults.forEach(
+        (key, value) -> {
+          if (AlgorithmKeys.isSetting(key) && hasSetting(algorithmOf(all), key)) {
+            all.add(0, key + "=" + value);
+          }
+        });
+    return version.has(Change.WIDER_FITTED_DEFAULTS)
+        ? RunConfig.load(Optional.empty(), all)
+        : withDefaultsOfVersion3(all);
+  }
+
+  private static AlgorithmSpec algorithmOf(List<String> overrides) {
+    Resolver resolver = resolverOf(overrides);
+    String name = resolver.get(Keys.ALGORITHM);
+    return resolver.given().checked(AlgorithmKeys.NAME, () -> AlgorithmKeys.lookUp(name));
   }
 
   /**
@@ -157,15 +156,14 @@ public final class RunMigration {
   }
 
   private static RunConfig withDefaultsOfVersion3(List<String> overrides) {
-    List<String> all = new ArrayList<>(List.of("data.reading=3", "machines.transport=udp"));
-    all.addAll(overrides);
+    List<String> all = new ArrayList<>(overrides);
     Settings given = new Settings(SettingLayers.merge(SettingLayers.read(Optional.empty(), all)));
     RunConfig current = RunConfig.load(Optional.empty(), all);
     if (given.get(Keys.DP_EPSILON) > 0 || keepsCurrentSteps(given, current.describe())) {
       return current;
     }
-    // Version 2 of the reading fits no default to the rows.
-    List<String> unfitted = Stream.concat(all.stream(), Stream.of("data.reading=2")).toList();
+    String reading = "data.reading=" + ReadingVersion.before(Change.FITTED_DEFAULTS);
+    List<String> unfitted = Stream.concat(all.stream(), Stream.of(reading)).toList();
     OptimizerSettings former =
         RunConfig.load(Optional.empty(), unfitted).describe().steps().optimizer();
     double plainRate =
@@ -205,12 +203,12 @@ public final class RunMigration {
   }
 
   /** Returns the behaviour version that a file records; 1 if it records none or does not exist. */
-  public static int version(Path file) {
+  public static Behaviour version(Path file) {
     return lines(file).stream()
         .filter(line -> line.matches(VERSION_PREFIX + "\\d{1,9}"))
-        .mapToInt(line -> Integer.parseInt(line.substring(VERSION_PREFIX.length())))
+        .map(line -> new Behaviour(Integer.parseInt(line.substring(VERSION_PREFIX.length()))))
         .findFirst()
-        .orElse(1);
+        .orElse(Behaviour.FIRST);
   }
 
   private static List<String> lines(Path file) {

@@ -15,7 +15,6 @@ import static dev.starling.keys.Keys.MODEL;
 import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.PROTOCOL;
-import static dev.starling.keys.Keys.READING;
 import static dev.starling.keys.Keys.SCHEMA;
 import static dev.starling.keys.Keys.SOURCE;
 import static dev.starling.keys.Keys.SPLIT;
@@ -56,14 +55,12 @@ final class RunRules {
           Rule.of(UPDATES, RunRules::updates)
               .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES, MEAN_UPDATES)
               .alsoFor("0"),
-          Rule.of(BATCH, RunRules::batch)
-              .reads(STEP_SIZE, READING, OPTIMIZER)
-              .reads(PrimalRules.KEYS),
+          Rule.of(BATCH, RunRules::batch).reads(STEP_SIZE, OPTIMIZER).reads(PrimalRules.KEYS),
           Rule.of(CLOCK, RunRules::clock),
           Rule.of(EVALUATION, RunRules::evaluation),
           Rule.of(UPDATE_RATE, RunRules::updateRate).reads(CLOCK, DP_EPSILON),
           Rule.of(ALGORITHM, RunRules::algorithm)
-              .reads(SOURCE, READING, MODEL, FROM)
+              .reads(SOURCE, MODEL, FROM)
               .reads(LEARNERS)
               .reads(PrimalRules.KEYS));
 

@@ -25,27 +25,17 @@ public final class SiteConfig {
   /** Files that the submitter reads, and sends as content. */
   private static final Set<String> FILES = Set.of(Keys.FROM.name(), Keys.SCHEMA.name());
 
-  private static final Map<String, String> FORMER_DEFAULTS =
-      Map.of(
-          Keys.READING.name(),
-          "4",
-          Keys.MAX_STALENESS.name(),
-          "0",
-          Keys.BEHAVIOUR.name(),
-          "5",
-          "algorithm.warmup",
-          "0");
-
   /** Each site trains on its own table; the source only says that the data are one. */
   private static final Config FIXED =
       ConfigFactory.parseMap(
-          Map.of(
-              "data.source",
-              "csv:train.csv",
-              "data.placement",
-              "local",
-              "measuring.grid",
-              "100ms"));
+              Map.of(
+                  "data.source",
+                  "csv:train.csv",
+                  "data.placement",
+                  "local",
+                  "measuring.grid",
+                  "100ms"))
+          .withFallback(ConfigFactory.parseMap(VersionKeys.amongSites()));
 
   /**
    * The size of a run among sites.
@@ -88,16 +78,20 @@ public final class SiteConfig {
       // The same as unset, and an older site may not know auto for this key.
       return false;
     }
-    // The template of 0.4 states its own default.
+    // The template of an earlier release states its own defaults.
     boolean wasDefault = isFormerDefault(key, String.valueOf(value.unwrapped()));
+    if (wasDefault && VersionKeys.isVersion(key)) {
+      // Sites apply no version, and an older site refuses a number that it does not know.
+      return false;
+    }
     return layers.stream()
         .filter(layer -> !((isDefault || wasDefault) && SettingLayers.listsEveryKey(layer)))
         .anyMatch(layer -> SettingLayers.textIn(layer, key).isPresent());
   }
 
-  /** Returns whether a value stands for the default of 0.4, for a key that sites do not apply. */
+  /** Returns whether a value stands for a default of 0.4 or later that a change has replaced. */
   public static boolean isFormerDefault(String key, String value) {
-    return value.equals(FORMER_DEFAULTS.get(key));
+    return VersionKeys.isDefaultOfARelease(key, value);
   }
 
   /** Returns the keys that the user has set for the run, which each site checks. */

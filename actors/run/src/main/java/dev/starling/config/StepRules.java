@@ -8,7 +8,6 @@ import static dev.starling.keys.Keys.MODEL;
 import static dev.starling.keys.Keys.MOMENTUM;
 import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.PLACEMENT;
-import static dev.starling.keys.Keys.READING;
 import static dev.starling.keys.Keys.SOURCE;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STEP_SIZE;
@@ -16,9 +15,9 @@ import static dev.starling.keys.Keys.WEIGHT_DECAY;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
+import dev.starling.change.Change;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
-import dev.starling.data.ReadingVersion;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.run.LearningRates;
 import java.math.BigDecimal;
@@ -38,14 +37,14 @@ final class StepRules {
   static final List<Rule<?>> RULES =
       List.of(
           Rule.of(OPTIMIZER, StepRules::optimizer)
-              .reads(SOURCE, READING, SPLIT, PLACEMENT, MODEL)
+              .reads(SOURCE, SPLIT, PLACEMENT, MODEL)
               .reads(FROM, ALGORITHM, STEP_SIZE, MOMENTUM, DP_EPSILON),
           Rule.of(STEP_SIZE, StepRules::learningRate)
-              .reads(SOURCE, READING, MODEL, FROM, ALGORITHM)
+              .reads(SOURCE, MODEL, FROM, ALGORITHM)
               .reads(OPTIMIZER, MOMENTUM, BATCH, DP_EPSILON),
           Rule.of(MOMENTUM, StepRules::momentum).reads(SPLIT, PLACEMENT, ALGORITHM, OPTIMIZER),
           Rule.of(WEIGHT_DECAY, StepRules::weightDecay)
-              .reads(SOURCE, READING, SPLIT, PLACEMENT, MODEL)
+              .reads(SOURCE, SPLIT, PLACEMENT, MODEL)
               .reads(FROM, ALGORITHM, OPTIMIZER, DP_EPSILON));
 
   private static final Set<String> LINEAR_MODELS = Set.of("linear", "logistic", "softmax");
@@ -250,9 +249,7 @@ final class StepRules {
   /** Returns the floor of AdamW's decay, which fades out where a table is too large to overfit. */
   private static double minAdamDecay(Inputs in, DataPreview.Table table) {
     double share =
-        in.get(READING) >= ReadingVersion.V5.number()
-            ? Math.min(1, FULL_FLOOR_ROWS / table.samples())
-            : 1;
+        in.has(Change.FADING_DECAY_FLOOR) ? Math.min(1, FULL_FLOOR_ROWS / table.samples()) : 1;
     return MIN_ADAM_DECAY * share * share;
   }
 
@@ -262,7 +259,7 @@ final class StepRules {
 
   /** Returns whether the defaults may follow the rows, which a run among sites never reads. */
   private static boolean isFittedToData(Inputs in) {
-    return in.sites().isEmpty() && in.is(FROM, "") && in.get(READING) >= ReadingVersion.V3.number();
+    return in.sites().isEmpty() && in.is(FROM, "") && in.has(Change.FITTED_DEFAULTS);
   }
 
   private static boolean isAnchoredAdamOnNonIidData(Inputs in) {

@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.change.Change;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSources;
@@ -48,14 +49,14 @@ final class TableKeys {
     }
     options.put("by", Partitioners.siteColumn(settings.text(Keys.SPLIT.name())));
     if (settings.text(Keys.SPLIT.name()).equals("sites")
-        && settings.get(Keys.READING) >= ReadingVersion.V5.number()
+        && settings.has(Change.PART_FILES)
         && settings.checked(SOURCE, () -> DataSources.hasParts(source))) {
       options.put(DataSources.PARTS, "clients");
     }
     options.put(ShardedTable.OPTION, settings.text(Keys.SHARDED.name()).equals("on") ? "yes" : "");
-    int reading = settings.get(Keys.READING);
-    if (reading != ReadingVersion.LATEST.number() && DataSources.isTable(source)) {
-      options.put(ReadingVersion.OPTION, Integer.toString(reading));
+    String reading = VersionKeys.reading(settings).optionValue();
+    if (!reading.isEmpty() && DataSources.isTable(source)) {
+      options.put(ReadingVersion.OPTION, reading);
     }
     return settings.checked(SOURCE, () -> DataSources.with(source, options));
   }

@@ -1,5 +1,7 @@
 package dev.starling.keys;
 
+import dev.starling.change.Behaviour;
+import dev.starling.data.ReadingVersion;
 import dev.starling.learning.settings.OptimizerSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -162,10 +164,11 @@ public final class Keys {
                   + " together.");
 
   public static final Key<Integer> BEHAVIOUR =
-      integer("run.behaviour", "6", "[5, 6]")
+      integer("run.behaviour", "auto", "[5, " + Behaviour.LATEST + "]")
           .help(
-              "Version of the learners' rules that have no key of their own. A stored run keeps its version; a run directory without this key means 5.",
-              "Under 5, clock.lead = 0 and divergence.recovery = stay-out also make a learner estimate its speed from its last 16 to 32 updates, instead of the whole run. Machines then also exchange 32 bits on an idle link, reply with 8 bits instead of 4, send Adam's second moment less often, give a learner's own model more weight in its anchor, apply algorithm.max-drift regardless of the staleness, and correct their drift at the full gain however long the run is.");
+              "Version of the learners' rules that have no key of their own.",
+              "A stored run keeps its version; a run directory without this key means 5. The manual's page on compatibility describes the versions.")
+          .auto(Behaviour.LATEST.toString(), "the latest version, or 6 among sites");
 
   // data
 
@@ -272,12 +275,13 @@ public final class Keys {
                   + " multiply the class weights. Scaling and scores are not weighted.");
 
   public static final Key<Integer> READING =
-      integer("data.reading", "5", "[1, 5]")
+      integer("data.reading", "auto", "[1, " + ReadingVersion.LATEST + "]")
           .help(
               "Version of the parsing and scaling of tables.",
               "A stored run keeps its version, and so its results. A run directory without this key means 1."
                   + " 'starling evaluate' reads a file by the run's version, or by the latest for a model outside"
-                  + " its run directory; FILE?reading=N chooses another.");
+                  + " its run directory; FILE?reading=N chooses another.")
+          .auto(ReadingVersion.LATEST.toString(), "the latest version");
 
   public static final Key<String> SPLIT =
       text("data.split", "auto")

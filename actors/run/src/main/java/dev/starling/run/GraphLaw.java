@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.change.Change;
 import dev.starling.topology.EdgeRates;
 import dev.starling.topology.GraphStaleness;
 import dev.starling.topology.Topology;
@@ -41,7 +42,7 @@ final class GraphLaw {
         && !run.gossip().isOpportunistic()
         && !losesUnevenly
         // The prediction sets the burn-in, which a stored run or experiment must keep.
-        && !run.hasFormerBehaviour();
+        && run.behaviour().has(Change.GRAPH_LAW);
   }
 
   private Optional<Topology> graph() {

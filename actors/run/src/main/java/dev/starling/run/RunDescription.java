@@ -3,6 +3,7 @@ package dev.starling.run;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
+import dev.starling.change.Behaviour;
 import dev.starling.data.Fnv;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.gossiprate.CapacitySettings;
@@ -134,9 +135,9 @@ public record RunDescription(
     return stages > 1;
   }
 
-  /** Returns whether the run keeps the rules of behaviour version 5, as a stored run does. */
-  boolean hasFormerBehaviour() {
-    return steps.updates().hasFormerMoves();
+  /** Returns the version that {@code run.behaviour} selects. */
+  public Behaviour behaviour() {
+    return steps.updates().behaviour();
   }
 
   /** Returns the mini-batches that each learner trains on; 0 if the updates have no limit. */

@@ -245,7 +245,13 @@ class ResolverTest {
                 .filter(
                     key -> key.defaultText().equals(Key.AUTO) && !Resolver.RULES.containsKey(key)))
         .containsExactlyInAnyOrder(
-            Keys.HEADER, Keys.SHARDED, Keys.LANES, Keys.AERON_DIRECTORY, Keys.OUTPUT_DIRECTORY);
+            Keys.HEADER,
+            Keys.SHARDED,
+            Keys.BEHAVIOUR,
+            Keys.READING,
+            Keys.LANES,
+            Keys.AERON_DIRECTORY,
+            Keys.OUTPUT_DIRECTORY);
   }
 
   @Test

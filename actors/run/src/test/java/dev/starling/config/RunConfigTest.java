@@ -3,6 +3,7 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.change.Behaviour;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.run.Checkpoints;
@@ -223,7 +224,7 @@ class RunConfigTest {
               from = ""
               topology = "complete"
               init = "common"
-              behaviour = 6
+              behaviour = %s
             }
 
             data {
@@ -246,7 +247,8 @@ class RunConfigTest {
               placement = "shared"
               sharded = "auto"
             }
-            """)
+            """
+                .formatted(Behaviour.LATEST))
         .contains("  speeds = [1.0]\n")
         .endsWith("output {\n  directory = \"auto\"\n  report = true\n}\n");
   }

@@ -3,6 +3,7 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.change.Behaviour;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
@@ -44,7 +45,7 @@ class RunMigrationTest {
     assertThat(run.data().source()).isEqualTo("csv:a.csv?reading=1");
     assertThat(run.clock().lead()).isZero();
     assertThat(run.steps().updates().hasWholeRunSpeed()).isFalse();
-    assertThat(run.steps().updates().hasFormerMoves()).isTrue();
+    assertThat(run.behaviour()).isEqualTo(new Behaviour(5));
     assertThat(run.gossip().timeoutSeconds()).isEqualTo(1);
     assertThat(RunConfig.open(RunDirectory.at(folder)).describe()).isEqualTo(run);
   }
@@ -129,7 +130,8 @@ class RunMigrationTest {
   @ParameterizedTest
   @CsvSource({"1, false", "3, false", "4, false", "5, true"})
   void shouldExchangeOnlyInAnExperimentThatBeganWithTheExchange(int version, boolean exchanges) {
-    RunConfig config = RunMigration.withDefaultsOf(version, List.of("machines.count=4"));
+    RunConfig config =
+        RunMigration.withDefaultsOf(new Behaviour(version), List.of("machines.count=4"));
 
     assertThat(config.describe().gossip().control().exchanges()).isEqualTo(exchanges);
   }
@@ -138,7 +140,8 @@ class RunMigrationTest {
   @CsvSource({"3, 0, false", "5, 0, false", "5, auto, true", "6, 0, true"})
   void shouldKeepTheSpeedEstimateOfAnExperiment(int version, String lead, boolean isWhole) {
     RunDescription run =
-        RunMigration.withDefaultsOf(version, List.of("clock.lead=" + lead)).describe();
+        RunMigration.withDefaultsOf(new Behaviour(version), List.of("clock.lead=" + lead))
+            .describe();
 
     assertThat(run.steps().updates().hasWholeRunSpeed()).isEqualTo(isWhole);
   }
@@ -180,7 +183,8 @@ class RunMigrationTest {
             .map(each -> each.replace("@", table.toString()))
             .toList();
 
-    RunDescription.Steps steps = RunMigration.withDefaultsOf(3, overrides).describe().steps();
+    RunDescription.Steps steps =
+        RunMigration.withDefaultsOf(new Behaviour(3), overrides).describe().steps();
 
     assertThat(steps.stepSize()).isEqualTo(rate);
     assertThat(steps.optimizer().weightDecay()).isEqualTo(weightDecay);

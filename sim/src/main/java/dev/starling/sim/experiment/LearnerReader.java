@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigValueType;
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.change.Change;
 import dev.starling.config.AlgorithmKeys;
 import dev.starling.config.RunConfigException;
 import dev.starling.keys.Key;
@@ -76,7 +77,7 @@ final class LearnerReader {
               stepSizes(),
               number(LearnerSweep.STEP_SIZE_FACTOR, learners, lambda, 0),
               condition(texts.getOrDefault("algorithm.name", "gossip")),
-              host.behaviourVersion(),
+              host.behaviour(),
               number(LearnerSweep.TARGET_ACCURACY, learners, lambda, 0));
       LearnerTrial trial = new LearnerTrial(host, plan, texts);
       trial.check(seed);
@@ -88,12 +89,12 @@ final class LearnerReader {
 
   /** Returns the interval between evaluations for an experiment that states none. */
   private static String evaluation(Set<String> stated, TrialHost host) {
-    if (host.behaviourVersion() > 5 && stated.contains(Keys.PATIENCE.name())) {
+    if (host.behaviour().has(Change.EXPERIMENT_TARGETS) && stated.contains(Keys.PATIENCE.name())) {
       // The patience counts evaluations, and must mean what it means in a run.
       return Key.AUTO;
     }
     // The time to a target has the same resolution on the validation and on the test set.
-    return host.behaviourVersion() > 5 && stated.contains(Keys.UNTIL.name())
+    return host.behaviour().has(Change.EXPERIMENT_TARGETS) && stated.contains(Keys.UNTIL.name())
         ? Keys.GRID.example()
         : "1h";
   }

@@ -1,6 +1,6 @@
 package dev.starling.sim.experiment;
 
-import dev.starling.config.RunMigration;
+import dev.starling.change.Behaviour;
 import java.nio.file.Path;
 
 /** Trains learners in virtual time for experiments. Thread-safe. */
@@ -25,7 +25,7 @@ public interface TrialHost {
   default void resumeIn(Path directory) {}
 
   /** Returns the behaviour version under which the experiment began. */
-  default int behaviourVersion() {
-    return RunMigration.CURRENT_VERSION;
+  default Behaviour behaviour() {
+    return Behaviour.LATEST;
   }
 }

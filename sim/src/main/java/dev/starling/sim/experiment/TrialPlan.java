@@ -1,5 +1,7 @@
 package dev.starling.sim.experiment;
 
+import dev.starling.change.Behaviour;
+import dev.starling.change.Change;
 import dev.starling.config.RunConfig;
 import dev.starling.config.RunMigration;
 import dev.starling.run.RunDescription;
@@ -21,7 +23,7 @@ import java.util.Set;
  *     is neither the smallest nor the largest; 0 to try only {@code stepSizes}
  * @param condition further overrides that are not applied while the learning rate is tuned; null if
  *     there is none. Without a condition or a factor, the rate is tuned anew in each run
- * @param behaviourVersion the version under which the experiment began, whose defaults it keeps
+ * @param behaviour the version under which the experiment began, whose defaults it keeps
  * @param targetAccuracy the test accuracy for the time to a target, in (0, 1]; 0 if not stated
  */
 public record TrialPlan(
@@ -33,7 +35,7 @@ public record TrialPlan(
     List<String> stepSizes,
     double stepSizeFactor,
     List<String> condition,
-    int behaviourVersion,
+    Behaviour behaviour,
     double targetAccuracy) {
   private static final double DEFAULT_TARGET_ACCURACY = 0.8;
 
@@ -91,7 +93,7 @@ public record TrialPlan(
       List<String> stepSizes,
       double stepSizeFactor,
       List<String> condition,
-      int behaviourVersion) {
+      Behaviour behaviour) {
     this(
         overrides,
         method,
@@ -101,7 +103,7 @@ public record TrialPlan(
         stepSizes,
         stepSizeFactor,
         condition,
-        behaviourVersion,
+        behaviour,
         0);
   }
 
@@ -118,7 +120,7 @@ public record TrialPlan(
         List.of(),
         0,
         condition,
-        behaviourVersion,
+        behaviour,
         targetAccuracy);
   }
 
@@ -135,7 +137,7 @@ public record TrialPlan(
         stepSizes,
         stepSizeFactor,
         all,
-        behaviourVersion,
+        behaviour,
         targetAccuracy);
   }
 
@@ -156,7 +158,7 @@ public record TrialPlan(
         stepSizes,
         stepSizeFactor,
         none,
-        behaviourVersion,
+        behaviour,
         targetAccuracy);
   }
 
@@ -171,7 +173,7 @@ public record TrialPlan(
         stepSizes,
         stepSizeFactor,
         condition,
-        behaviourVersion,
+        behaviour,
         targetAccuracy);
   }
 
@@ -186,7 +188,7 @@ public record TrialPlan(
     }
     all.removeIf(set -> TASK_KEYS.stream().noneMatch(set::startsWith));
     all.addAll(List.of("run.learners=1", "data.split=iid", "algorithm.name=auto"));
-    return new TrialPlan(all, method, 0, 1, Set.of(), List.of(), 0, null, behaviourVersion);
+    return new TrialPlan(all, method, 0, 1, Set.of(), List.of(), 0, null, behaviour);
   }
 
   /**
@@ -202,7 +204,7 @@ public record TrialPlan(
       return new Target(targetAccuracy, false);
     }
     double until = run.limits().untilAccuracy();
-    return until > 0 && behaviourVersion > 5
+    return until > 0 && behaviour.has(Change.EXPERIMENT_TARGETS)
         ? new Target(until, true)
         : new Target(DEFAULT_TARGET_ACCURACY, false);
   }
@@ -232,6 +234,6 @@ public record TrialPlan(
   }
 
   private RunConfig load(List<String> all) {
-    return RunMigration.withDefaultsOf(behaviourVersion, all);
+    return RunMigration.withDefaultsOf(behaviour, all);
   }
 }

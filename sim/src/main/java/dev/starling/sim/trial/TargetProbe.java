@@ -1,5 +1,6 @@
 package dev.starling.sim.trial;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
@@ -29,7 +30,7 @@ final class TargetProbe implements AutoCloseable {
 
   TargetProbe(RunAssembly assembly, TrialPlan plan) {
     target = plan.target(assembly.description());
-    looksToEnd = plan.behaviourVersion() > 5;
+    looksToEnd = plan.behaviour().has(Change.EXPERIMENT_TARGETS);
     workspace = assembly.newWorkspace();
     test = assembly.data().test();
   }

@@ -1,7 +1,7 @@
 package dev.starling.sim.trial;
 
+import dev.starling.change.Behaviour;
 import dev.starling.config.RunConfig;
-import dev.starling.config.RunMigration;
 import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -32,19 +32,19 @@ public final class VirtualTrials implements TrialHost {
       new StepSizeChoice((plan, seed) -> log.loss(plan, seed, () -> validationLoss(plan, seed)));
 
   private final Map<Baseline, SpeedUp> speedUps = new ConcurrentHashMap<>();
-  private final int behaviourVersion;
+  private final Behaviour behaviour;
 
   public VirtualTrials() {
-    this(RunMigration.CURRENT_VERSION);
+    this(Behaviour.LATEST);
   }
 
-  public VirtualTrials(int behaviourVersion) {
-    this.behaviourVersion = behaviourVersion;
+  public VirtualTrials(Behaviour behaviour) {
+    this.behaviour = behaviour;
   }
 
   @Override
-  public int behaviourVersion() {
-    return behaviourVersion;
+  public Behaviour behaviour() {
+    return behaviour;
   }
 
   @Override

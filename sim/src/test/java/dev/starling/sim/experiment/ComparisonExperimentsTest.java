@@ -3,8 +3,8 @@ package dev.starling.sim.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.compress.SliceQuantizer;
+import dev.starling.change.Behaviour;
 import dev.starling.config.RunConfig;
-import dev.starling.config.RunMigration;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.MachineOptions;
 import dev.starling.sim.VirtualOptionsReader;
@@ -99,7 +99,7 @@ class ComparisonExperimentsTest {
             List.of(),
             0,
             null,
-            RunMigration.CURRENT_VERSION);
+            Behaviour.LATEST);
 
     assertThat(plan.config(1).describe("trial").gossip().algorithm().name()).isEqualTo("gossip");
   }

@@ -3,7 +3,7 @@ package dev.starling.sim.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.config.RunMigration;
+import dev.starling.change.Behaviour;
 import dev.starling.sim.trial.VirtualTrials;
 import java.util.List;
 import java.util.Map;
@@ -48,15 +48,7 @@ class SynchronousAveragingTest {
     Set<LearnerFigure> figures = Set.of(LearnerFigure.WORST_LOSS, LearnerFigure.MEAN_LOSS);
     TrialPlan plan =
         new TrialPlan(
-            run,
-            TrialMethod.SYNCHRONOUS,
-            0,
-            1,
-            figures,
-            List.of(),
-            0,
-            null,
-            RunMigration.CURRENT_VERSION);
+            run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null, Behaviour.LATEST);
     return new LearnerTrial(new VirtualTrials(), plan, Map.of());
   }
 }

@@ -3,7 +3,7 @@ package dev.starling.sim.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.config.RunMigration;
+import dev.starling.change.Behaviour;
 import dev.starling.sim.experiment.TrialMethod;
 import dev.starling.sim.experiment.TrialPlan;
 import java.util.List;
@@ -49,7 +49,7 @@ class EqualWorkTest {
             List.of(),
             0,
             null,
-            RunMigration.CURRENT_VERSION);
+            Behaviour.LATEST);
 
     assertThat(plan.config(1).describe().limits().areUpdatesShared()).isFalse();
     assertThat(plan.with("run.updates=auto").config(1).describe().limits().areUpdatesShared())
@@ -70,6 +70,6 @@ class EqualWorkTest {
         List.of(),
         0,
         List.of(condition.split(";")),
-        RunMigration.CURRENT_VERSION);
+        Behaviour.LATEST);
   }
 }

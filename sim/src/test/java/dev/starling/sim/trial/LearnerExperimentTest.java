@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.config.RunMigration;
+import dev.starling.change.Behaviour;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.TrialMethod;
 import dev.starling.sim.experiment.TrialPlan;
@@ -115,7 +115,7 @@ class LearnerExperimentTest {
                     List.of(),
                     0,
                     null,
-                    RunMigration.CURRENT_VERSION),
+                    Behaviour.LATEST),
                 SEED)
             .figures();
     // Who has come stays in the window of 5 s, so it cannot be sooner.
@@ -154,7 +154,7 @@ class LearnerExperimentTest {
         List.of(),
         0,
         null,
-        RunMigration.CURRENT_VERSION);
+        Behaviour.LATEST);
   }
 
   private static double of(double[] figures, LearnerFigure figure) {

@@ -3,7 +3,7 @@ package dev.starling.sim.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.starling.config.RunMigration;
+import dev.starling.change.Behaviour;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.experiment.TrialMethod;
@@ -124,6 +124,6 @@ class StepSizeChoiceTest {
         List.of(rates),
         factor,
         List.of(),
-        RunMigration.CURRENT_VERSION);
+        Behaviour.LATEST);
   }
 }

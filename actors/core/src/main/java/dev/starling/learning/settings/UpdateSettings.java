@@ -1,5 +1,6 @@
 package dev.starling.learning.settings;
 
+import dev.starling.change.Behaviour;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -18,9 +19,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param resumedUpdates mean updates per learner with which the run was last resumed
  * @param hasWholeRunSpeed whether the objective scale compares speeds over the whole run, and not
  *     over the latest updates; ignored in rounds and at fixed gossip rates
- * @param hasFormerMoves whether the anchor takes a move as if the learner were alone on its
- *     machine, the drift limit ignores the update length, and the drift correction ignores the
- *     run's length, as in behaviour version 5
+ * @param behaviour the version of the rules that have no setting of their own
  * @param mayStopEarly whether a target accuracy or early stopping may end the run before its limits
  */
 @RecordBuilder
@@ -34,13 +33,13 @@ public record UpdateSettings(
     int firstIncarnation,
     long resumedUpdates,
     boolean hasWholeRunSpeed,
-    boolean hasFormerMoves,
+    Behaviour behaviour,
     boolean mayStopEarly)
     implements UpdateSettingsBuilder.With {
 
   /** Creates settings with a limit for each learner. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead) {
-    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false, false, false);
+    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false, Behaviour.LATEST, false);
   }
 
   /** Creates settings without a staleness bound. */

@@ -1,10 +1,10 @@
 package dev.starling.data.preprocessing;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceSpec;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ public final class Scaling {
 
   /** Returns whether a table gets {@link RobustScaling}, the default since reading version 3. */
   public static boolean isRobust(SourceSpec spec) {
-    boolean byDefault = ReadingVersion.of(spec).has(Rule.ROBUST_SCALING);
+    boolean byDefault = ReadingVersion.of(spec).has(Change.ROBUST_SCALING);
     return spec.options().getOrDefault(OPTION, byDefault ? ROBUST : STANDARD).equals(ROBUST);
   }
 

@@ -1,8 +1,8 @@
 package dev.starling.data.source;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.PartFolder;
@@ -110,7 +110,7 @@ enum FileKind {
     boolean isUnparsable =
         Double.isNaN(numbers.of(pair.substring(pair.indexOf(':') + 1))) && !pair.startsWith("qid");
     boolean hasTimestamp = DATE_AND_TIME.matcher(line).find();
-    return (hasTimestamp && reading.has(Rule.TIMESTAMPS_BEFORE_LIBSVM))
+    return (hasTimestamp && reading.has(Change.TIMESTAMPS_BEFORE_LIBSVM))
         || (isUnparsable && Double.isNaN(numbers.of(label)) && DELIMITER.matcher(line).find());
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.data.source;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -222,7 +223,7 @@ final class FileSamples {
   }
 
   private static boolean isFirstReading(SourceSpec source) {
-    return ReadingVersion.of(source) == ReadingVersion.V1;
+    return !ReadingVersion.of(source).has(Change.PREPROCESSING);
   }
 
   static boolean isScaled(SourceSpec source) {

@@ -1,10 +1,10 @@
 package dev.starling.data.source;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.Sites;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.SampleFile;
@@ -159,7 +159,7 @@ final class FileSplit {
   }
 
   private boolean isStratified() {
-    return ReadingVersion.of(source).has(Rule.STRATIFIED_SPLIT);
+    return ReadingVersion.of(source).has(Change.STRATIFIED_SPLIT);
   }
 
   /** Numbers the values of {@code rows} from 0 in order of appearance; all 0 without cells. */

@@ -1,5 +1,6 @@
 package dev.starling.data.source;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -110,7 +111,7 @@ public final class OwnData {
   /** Earlier reading versions ignore the files beside the one with a known extension. */
   private static boolean hasOtherParts(Path folder, HeldOutData run) {
     return PartFolder.of(folder).parts().size() > 1
-        && ReadingVersion.of(run.source()).has(ReadingVersion.Rule.PART_FILES);
+        && ReadingVersion.of(run.source()).has(Change.PART_FILES);
   }
 
   private static boolean isOneTable(Path folder, HeldOutData run) {

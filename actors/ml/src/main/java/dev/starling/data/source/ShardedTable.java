@@ -1,5 +1,6 @@
 package dev.starling.data.source;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -39,15 +40,7 @@ public final class ShardedTable {
 
   /** The source options that need all rows in one place. */
   private static final List<String> UNSUPPORTED =
-      List.of(
-          "by",
-          "holdout-by",
-          "validation",
-          "test",
-          "sample-weights",
-          "schema",
-          "missing",
-          ReadingVersion.OPTION);
+      List.of("by", "holdout-by", "validation", "test", "sample-weights", "schema", "missing");
 
   private static final int DIGESTED_BYTES = 1 << 16;
   private static final AtomicReference<ShardedTable> LATEST = new AtomicReference<>();
@@ -78,14 +71,13 @@ public final class ShardedTable {
         || DataSources.isLibsvm(spec)) {
       return Optional.of("one table in a file or in part files, and not in LIBSVM format");
     }
+    if (!ReadingVersion.of(SourceSpec.parse(spec)).has(Change.SHARDED_TABLES)) {
+      return Optional.of("data.reading above " + ReadingVersion.before(Change.SHARDED_TABLES));
+    }
     return UNSUPPORTED.stream()
         .filter(SourceSpec.parse(spec).options()::containsKey)
         .findFirst()
-        .map(
-            option ->
-                option.equals(ReadingVersion.OPTION)
-                    ? "the default of data.reading"
-                    : "a table without the option " + option);
+        .map(option -> "a table without the option " + option);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.starling.data.source;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
@@ -76,8 +77,7 @@ final class SiteFiles {
   /** Returns false also for parts that the reading version of a stored run takes for clients. */
   private static boolean followsParts(Path path, SourceSpec source) {
     return hasParts(path)
-        && (ReadingVersion.of(source).has(ReadingVersion.Rule.PART_FILES)
-            || findTexts(path).isEmpty());
+        && (ReadingVersion.of(source).has(Change.PART_FILES) || findTexts(path).isEmpty());
   }
 
   /** Returns the files on which the rows of {@code source} depend. */

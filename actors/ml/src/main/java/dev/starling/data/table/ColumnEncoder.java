@@ -1,9 +1,9 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.TimeFeatures;
@@ -45,7 +45,7 @@ record ColumnEncoder(
         known.isPooled(),
         known.time(),
         numbers,
-        reading.has(Rule.OWN_MISSING_MARKS));
+        reading.has(Change.OWN_MISSING_MARKS));
   }
 
   /** Returns the encoder of times, or of numbers if {@code time} is null. */

@@ -1,8 +1,8 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.BinaryText;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
 import java.io.DataInputStream;
@@ -66,7 +66,7 @@ final class ColumnSurvey {
       return;
     }
     if (mayBeMarker
-        && reading.has(Rule.WORDS_FOR_MISSING)
+        && reading.has(Change.WORDS_FOR_MISSING)
         && NumberText.isWordForMissing(text, from, to)) {
       wordsForMissing++;
       return;
@@ -128,7 +128,7 @@ final class ColumnSurvey {
     boolean areRare =
         (textCells <= 2 && 50 * textCells <= numeric)
             || (distinctNumbers > FEW_NUMBERS && 10 * textCells <= numeric);
-    if (reading.has(Rule.TYPOS_AMONG_FEW_NUMBERS) && textCells > 0 && areRare) {
+    if (reading.has(Change.TYPOS_AMONG_FEW_NUMBERS) && textCells > 0 && areRare) {
       return true;
     }
     // A few repeating numbers may be categories, such as 0, 1, 2 and 3+.

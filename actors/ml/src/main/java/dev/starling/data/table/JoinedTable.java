@@ -1,9 +1,9 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
@@ -120,7 +120,7 @@ public final class JoinedTable {
   /** Appends the samples of all users in a file of {@link LeafJson}. */
   public void addLeaf(Path path, boolean isTest) {
     long[] sample = {0};
-    boolean hasOwnMissingMark = ReadingVersion.of(source).has(Rule.OWN_MISSING_MARKS);
+    boolean hasOwnMissingMark = ReadingVersion.of(source).has(Change.OWN_MISSING_MARKS);
     haveOwnMissingMarks &= hasOwnMissingMark;
     LeafJson.forEachSample(
         path,

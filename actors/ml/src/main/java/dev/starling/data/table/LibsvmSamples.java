@@ -1,10 +1,10 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.NumberedColumns;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
@@ -102,7 +102,7 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
   public static LibsvmSamples of(TextFile file, SourceSpec spec) {
     ReadingVersion reading = ReadingVersion.of(spec);
     LibsvmSamples samples =
-        new LibsvmSamples(file, reading.has(Rule.LIBSVM_WEIGHTS), 0, Integer.MAX_VALUE);
+        new LibsvmSamples(file, reading.has(Change.LIBSVM_WEIGHTS), 0, Integer.MAX_VALUE);
     int wanted = spec.whole("features", 0, 1);
     if (wanted > 0 && samples.last - samples.first >= wanted) {
       throw new DataException(
@@ -115,7 +115,7 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
         new LabelGuess(file.name(), "the label", spec, new NumberText(false), true)
             .of(samples.labelTexts);
     samples.isSparse =
-        reading.has(Rule.SPARSE_LIBSVM)
+        reading.has(Change.SPARSE_LIBSVM)
             && samples.hasFewNonZeros()
             && !Scaling.asksForCentring(spec);
     if (!samples.isSparse) {
@@ -138,7 +138,7 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
     samples.first = first;
     samples.last = last;
     samples.isSparse =
-        reading.has(Rule.SPARSE_LIBSVM)
+        reading.has(Change.SPARSE_LIBSVM)
             && samples.hasFewNonZeros()
             && schema.scales().stream().allMatch(scale -> scale.apply(0) == 0);
     samples.labels = Labels.known(file.name(), "the label", schema.target(), new NumberText(false));

@@ -1,8 +1,8 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TimeText;
 import java.util.ArrayList;
@@ -214,7 +214,7 @@ final class TableColumns {
 
   private void addCategorical(int column, String name, ColumnSurvey cells) {
     boolean hasTooMany = cells.texts().hasOverflowed() || cells.texts().size() > MAX_CATEGORIES;
-    if (options.reading().has(Rule.MORE_TIME_FORMS)
+    if (options.reading().has(Change.MORE_TIME_FORMS)
         && cells.texts().categories().stream().allMatch(TimeText::resemblesTime)) {
       String advice =
           "%s looks like dates in a form that Starling does not read, such as '%s'; write them as 2024-01-31 or 2024-01-31T17:30:00+01:00"

@@ -1,8 +1,8 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
@@ -100,7 +100,7 @@ public final class TableFile implements AutoCloseable {
     if (table == null) {
       TableOptions options = TableOptions.of(spec);
       boolean stratifiesClasses =
-          options.reading().has(Rule.STRATIFIED_SPLIT)
+          options.reading().has(Change.STRATIFIED_SPLIT)
               && spec.option("holdout-by").isEmpty()
               && !spec.option("task").equals("regression");
       TableSurvey survey = new TableSurvey(file.name(), format, options, target);

@@ -1,10 +1,10 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
@@ -84,11 +84,11 @@ public final class TableFormatGuess {
       throw new DataException(file.name() + " is empty; at least one row of numbers is needed");
     }
     // With a schema, the categories of the model decide whether NA is one.
-    boolean hasOwnMissingMark = isTraining && reading.has(Rule.OWN_MISSING_MARKS);
+    boolean hasOwnMissingMark = isTraining && reading.has(Change.OWN_MISSING_MARKS);
     if (JsonLines.isLikely(head)) {
       return JsonLines.format(file, isTraining, hasOwnMissingMark, warnings);
     }
-    if (reading.has(Rule.ARFF) && Arff.isLikely(head)) {
+    if (reading.has(Change.ARFF) && Arff.isLikely(head)) {
       return Arff.format(file, hasOwnMissingMark, warnings);
     }
     int lineEnd = head.indexOf('\n');
@@ -105,17 +105,19 @@ public final class TableFormatGuess {
     NumberText numbers = options.numbers(decimalComma);
     List<String> names = names(guess, titles, numbers);
     NonSamples nonSamples =
-        reading.has(Rule.NON_SAMPLE_ROWS) && !names.isEmpty()
+        reading.has(Change.NON_SAMPLE_ROWS) && !names.isEmpty()
             ? NonSamples.below(guess.rows().subList(titles, guess.rows().size()), numbers, warnings)
             : NonSamples.NONE;
     int separatorLines = declared == null ? 0 : 1;
     return new TableFormat(
-        reading.has(Rule.CHECKED_QUOTES) ? new CheckedQuotes(guess.separator()) : guess.separator(),
+        reading.has(Change.CHECKED_QUOTES)
+            ? new CheckedQuotes(guess.separator())
+            : guess.separator(),
         decimalComma,
         titles + separatorLines,
         guess.columns(),
         lastColumn(guess),
-        reading.has(Rule.UNIQUE_COLUMN_NAMES) || !isTraining
+        reading.has(Change.UNIQUE_COLUMN_NAMES) || !isTraining
             ? ColumnNames.unique(names, warnings)
             : names,
         guess.rows().get(titles).line() + separatorLines,
@@ -145,7 +147,7 @@ public final class TableFormatGuess {
         if (length < HEAD_CHARS) {
           return head.toString();
         }
-      } while (reading.has(Rule.LONG_HEAD)
+      } while (reading.has(Change.LONG_HEAD)
           && lines < (head.length() < LONG_HEAD_CHARS ? HEAD_LINES : 2));
     }
     return end == 0 ? head.toString() : head.substring(0, end);
@@ -191,7 +193,7 @@ public final class TableFormatGuess {
     int commas = 0;
     int points = 0;
     String unclear = null;
-    boolean countsGrouped = reading.has(Rule.GROUPED_DECIMALS);
+    boolean countsGrouped = reading.has(Change.GROUPED_DECIMALS);
     for (SampleRow row : guess.rows()) {
       for (String cell : row.cells()) {
         if (COMMA_THOUSANDS.matcher(cell).matches() || POINT_THOUSANDS.matcher(cell).matches()) {
@@ -269,7 +271,7 @@ public final class TableFormatGuess {
     List<SampleRow> alike = new ArrayList<>(List.of(first));
     // Repetitions of a header would make its names look like values of their columns.
     boolean mayRepeat =
-        reading.has(Rule.NON_SAMPLE_ROWS) && Set.copyOf(first.cells()).size() == first.size();
+        reading.has(Change.NON_SAMPLE_ROWS) && Set.copyOf(first.cells()).size() == first.size();
     rows.stream()
         .skip(1)
         .filter(row -> row.size() == first.size())

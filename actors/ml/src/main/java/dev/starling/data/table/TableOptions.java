@@ -1,8 +1,8 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.DateOrder;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.text.NumberText;
@@ -100,7 +100,7 @@ public record TableOptions(
   }
 
   NumberText numbers(boolean decimalComma) {
-    return reading.has(Rule.OTHER_MINUS_SIGNS)
+    return reading.has(Change.OTHER_MINUS_SIGNS)
         ? NumberText.withAnyMinus(decimalComma)
         : new NumberText(decimalComma);
   }

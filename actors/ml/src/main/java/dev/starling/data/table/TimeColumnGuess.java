@@ -1,9 +1,9 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DateOrder;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.text.TimeText;
 import java.io.DataInputStream;
 import java.io.DataOutput;
@@ -27,7 +27,7 @@ final class TimeColumnGuess {
 
   TimeColumnGuess(ReadingVersion reading) {
     this.reading = reading;
-    isGivenUp = !reading.has(Rule.DATES);
+    isGivenUp = !reading.has(Change.DATES);
   }
 
   /** Adds a cell that is not missing. */

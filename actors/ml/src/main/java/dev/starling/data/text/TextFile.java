@@ -1,5 +1,6 @@
 package dev.starling.data.text;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.LoadProgress;
@@ -104,7 +105,7 @@ public final class TextFile {
     if (certain) {
       return this;
     }
-    TextFile earlier = of(name, opener, "", ReadingVersion.V2);
+    TextFile earlier = of(name, opener, "", ReadingVersion.before(Change.MORE_CODE_PAGES));
     return !earlier.charset.equals(charset) && EarlierEncoding.fitsBetter(earlier, this, schema)
         ? earlier
         : this;

@@ -29,7 +29,7 @@ class TimeTextTest {
           March 4, 2024, 5:30 pm         | AUTO        | 2024-03-04T17:30:00Z
           """)
   void shouldReadCommonNotations(String text, DateOrder order, Instant expected) {
-    assertThat(TimeText.epochSeconds(text, order, ReadingVersion.V3))
+    assertThat(TimeText.epochSeconds(text, order, new ReadingVersion(3)))
         .isEqualTo(expected.toEpochMilli() / 1000.0);
   }
 
@@ -52,9 +52,9 @@ class TimeTextTest {
         "01/Jan/2023:17:07:00 +0100"
       })
   void shouldReadTheTimestampsOfOtherProgramsFromVersion4On(String text) {
-    assertThat(TimeText.epochSeconds(text, DateOrder.AUTO, ReadingVersion.V4))
+    assertThat(TimeText.epochSeconds(text, DateOrder.AUTO, new ReadingVersion(4)))
         .isEqualTo((double) Instant.parse("2023-01-01T16:07:00Z").getEpochSecond());
-    assertThat(TimeText.epochSeconds(text, DateOrder.AUTO, ReadingVersion.V3)).isNaN();
+    assertThat(TimeText.epochSeconds(text, DateOrder.AUTO, new ReadingVersion(3))).isNaN();
   }
 
   @ParameterizedTest

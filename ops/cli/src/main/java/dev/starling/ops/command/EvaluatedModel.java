@@ -126,10 +126,8 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     String source = wanted.data();
     boolean isTable = DataSources.isTable(source);
     ReadingVersion reading = ReadingVersion.of(SourceSpec.parse(run.data().source()));
-    if (isTable && reading != ReadingVersion.LATEST) {
-      source =
-          DataSources.with(
-              source, Map.of(ReadingVersion.OPTION, Integer.toString(reading.number())));
+    if (isTable) {
+      source = DataSources.with(source, Map.of(ReadingVersion.OPTION, reading.optionValue()));
     }
     DataSet samples =
         wanted.part() == null && isTable

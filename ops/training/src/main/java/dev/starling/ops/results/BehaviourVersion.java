@@ -1,5 +1,7 @@
 package dev.starling.ops.results;
 
+import dev.starling.change.Behaviour;
+import dev.starling.change.Change;
 import dev.starling.config.RunConfig;
 import dev.starling.config.RunMigration;
 import dev.starling.run.RunDescription;
@@ -18,10 +20,9 @@ import java.util.Optional;
  * 1. {@link RunMigration} migrates the runs of earlier versions.
  */
 public final class BehaviourVersion {
-  private static final int CURRENT = RunMigration.CURRENT_VERSION;
 
   /** The line of {@code versions.txt}, with its line break. */
-  static final String LINE = RunMigration.VERSION_PREFIX + CURRENT + "\n";
+  static final String LINE = RunMigration.VERSION_PREFIX + Behaviour.LATEST + "\n";
 
   private static final String EXPERIMENT_FILE = "behaviour-version.txt";
 
@@ -29,12 +30,14 @@ public final class BehaviourVersion {
 
   /** Returns a sentence for each later correction that may make a replay of the run differ. */
   public static List<String> corrections(RunDirectory directory) {
-    int version = RunMigration.version(directory.versions());
-    if (version > 1 && version != 5) {
+    Behaviour version = RunMigration.version(directory.versions());
+    boolean hindersSteps =
+        version.has(Change.MACHINE_EXCHANGE) && !version.has(Change.UNHINDERED_STEPS);
+    if (version.has(Change.CORRECTED_ALGORITHMS) && !hindersSteps) {
       return List.of();
     }
     RunDescription.Gossip gossip = RunConfig.open(directory).describe().gossip();
-    if (version == 5) {
+    if (hindersSteps) {
       return gossip.control().exchanges()
           ? List.of(
               "the run has behaviour version 5; corrected since: a staleness target above 1 no longer makes learners wait for other machines, and simulated exchanges of large models no longer displace the steps")
@@ -57,8 +60,10 @@ public final class BehaviourVersion {
   }
 
   /** Returns the version of an experiment's finished runs; the current one if there are none. */
-  public static int ofExperiment(Path rows) {
-    return hasRuns(rows) ? RunMigration.version(rows.resolveSibling(EXPERIMENT_FILE)) : CURRENT;
+  public static Behaviour ofExperiment(Path rows) {
+    return hasRuns(rows)
+        ? RunMigration.version(rows.resolveSibling(EXPERIMENT_FILE))
+        : Behaviour.LATEST;
   }
 
   /**
@@ -78,8 +83,8 @@ public final class BehaviourVersion {
       throw new UncheckedIOException(
           "cannot write to " + rows.getParent() + ": " + e.getMessage(), e);
     }
-    int version = RunMigration.version(record);
-    if (version >= 3 && version <= CURRENT) {
+    Behaviour version = RunMigration.version(record);
+    if (version.has(Change.DRIFT_LIMIT) && version.isKnown()) {
       return Optional.empty();
     }
     return Optional.of(
