@@ -16,6 +16,11 @@ final class CheckpointState implements StateReader {
   }
 
   @Override
+  public boolean hasRemaining() {
+    return nextStart < image.limit() || image.position() < end;
+  }
+
+  @Override
   public int getInt() {
     requireValues(Integer.BYTES);
     return image.getInt();

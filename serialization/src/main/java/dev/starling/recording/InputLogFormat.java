@@ -8,6 +8,7 @@ package dev.starling.recording;
  *   input    START, STEP, TICK, STOP: time          SENT: time, byte offer
  *            AWAIT: time, long updates made, nanoseconds elapsed
  *            STALL: time, nanoseconds left out of that time
+ *            ANNEAL: time, long first and last update; only under a plateau schedule
  *            PEERS: time, int words, words          FRAME: time, frame
  *            PLAN: time, int update length; local pushes, remote pushes and rate as double;
  *            int neighbours, each as int
@@ -39,6 +40,7 @@ final class InputLogFormat {
   static final byte AWAIT = 8;
   static final byte PLAN = 9;
   static final byte STALL = 10;
+  static final byte ANNEAL = 11;
   static final byte PUSH = 16;
   static final byte WAKE = 17;
   static final byte RECORD = 18;
@@ -61,6 +63,7 @@ final class InputLogFormat {
       case AWAIT -> "wait for a model";
       case PLAN -> "plan of the node";
       case STALL -> "stall of the lane";
+      case ANNEAL -> "anneal";
       case PUSH -> "push";
       case WAKE -> "wake";
       case RECORD -> "measure";

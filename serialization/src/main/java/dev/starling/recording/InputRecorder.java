@@ -8,6 +8,7 @@ import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.params.ParameterView;
 import dev.starling.run.InputLog;
 import java.io.IOException;
@@ -87,6 +88,13 @@ public final class InputRecorder implements InputLog {
   public void onStall(long stalledNs, long nowNs) {
     input(InputLogFormat.STALL, nowNs);
     putLong(stalledNs);
+  }
+
+  @Override
+  public void onAnneal(Anneal anneal, long nowNs) {
+    input(InputLogFormat.ANNEAL, nowNs);
+    putLong(anneal.fromUpdates());
+    putLong(anneal.untilUpdates());
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.run.LearnerSource;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -140,6 +141,7 @@ public final class InputReplay {
       case InputLogFormat.PEERS -> learner.onPeersChanged(readPeers(), nowNs, comparing);
       case InputLogFormat.PLAN -> learner.onPlan(readPlan(), nowNs, comparing);
       case InputLogFormat.STALL -> learner.onStall(in.readLong());
+      case InputLogFormat.ANNEAL -> learner.onAnneal(new Anneal(in.readLong(), in.readLong()));
       case InputLogFormat.STOP -> learner.stop(nowNs);
       default -> throw new IOException("input " + inputs + " is of the unknown kind " + kind);
     }

@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.learning.LearnerState;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ValidationPoint;
 import dev.starling.model.Evaluation;
 
 /**
@@ -33,8 +34,8 @@ public record LearnerResult(
   }
 
   /** Returns one of this learner's evaluations in the form that both hosts report. */
-  LearnerScore score(Evaluation evaluation) {
+  LearnerScore score(Evaluation evaluation, ValidationPoint best) {
     return new LearnerScore(
-        learner, updates, evaluation.loss(), evaluation.accuracy(), hasDiverged(), passDelay);
+        learner, updates, evaluation.loss(), evaluation.accuracy(), hasDiverged(), passDelay, best);
   }
 }

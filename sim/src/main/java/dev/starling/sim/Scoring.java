@@ -6,10 +6,14 @@ import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ModelDistance;
 import dev.starling.measure.ScoredModels;
+import dev.starling.measure.ValidationPoint;
 import dev.starling.model.Evaluation;
 import dev.starling.random.RandomStream;
+import dev.starling.run.AnnealQuorum;
 import dev.starling.run.BestModel;
+import dev.starling.run.LearnerValidation;
 import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,15 +25,15 @@ import java.util.stream.Stream;
  * seeded sample, the same for every row, unless early stopping needs the best model of each. Used
  * by one thread.
  */
-final class Scoring {
+final class Scoring implements AutoCloseable {
   private final RunAssembly assembly;
   private final Workspace workspace;
   private final VirtualCluster cluster;
   private final EvaluatedModels models;
   private final int[] scored;
 
-  /** By learner; null unless the run keeps its best models. */
-  private final BestModel[] best;
+  /** By learner, across its incarnations. */
+  private final List<LearnerValidation> validations;
 
   Scoring(
       RunAssembly assembly,
@@ -41,12 +45,29 @@ final class Scoring {
     this.workspace = workspace;
     this.cluster = cluster;
     this.models = models;
-    boolean keepsBest = BestModel.isKeptIn(assembly.description());
-    best =
-        keepsBest
-            ? Stream.generate(BestModel::new).limit(cluster.size()).toArray(BestModel[]::new)
-            : null;
-    scored = draw(cluster.size(), keepsBest ? cluster.size() : most, assembly.description().seed());
+    RunDescription run = assembly.description();
+    boolean selectsByRows = BestModel.isKeptIn(run) && run.limits().patience() > 0;
+    validations =
+        Stream.generate(() -> new LearnerValidation(assembly, workspace))
+            .limit(cluster.size())
+            .toList();
+    scored = draw(cluster.size(), selectsByRows ? cluster.size() : most, run.seed());
+  }
+
+  /** Validates the initial models, and from then on each learner as it steps. */
+  void begin(AnnealQuorum quorum) {
+    if (assembly.description().validatesBySteps()) {
+      cluster.live().stream().forEach(id -> validations.get(id).begin(cluster.learner(id)));
+      cluster.afterEachStep(slot -> afterStep(slot, quorum));
+    }
+  }
+
+  private void afterStep(VirtualSlot slot, AnnealQuorum quorum) {
+    LearnerValidation validation = validations.get(slot.id());
+    if (validation.isDue(slot.learner())) {
+      validation.advance(slot.learner()).ifPresent(vote -> quorum.count(vote, cluster.live()));
+    }
+    slot.onAnneal(quorum.decided(), cluster.nowNs());
   }
 
   /** Evaluates the current models. Diverged learners, and those without a model, score NaN. */
@@ -63,9 +84,7 @@ final class Scoring {
       if (!isDiverged && learner.state() != LearnerState.AWAITING_MODEL) {
         evaluation = workspace.evaluate(models.of(learner), assembly.data().validation());
         disagreement.add(models.of(learner));
-        if (best != null) {
-          best[id].offer(evaluation.loss(), learner.model());
-        }
+        validations.get(id).onEvaluated(learner, evaluation.loss());
       }
       scores.add(
           new LearnerScore(
@@ -76,11 +95,16 @@ final class Scoring {
 
   /** Gives each stopped learner its best model back, if the run keeps them. */
   void restoreBestModels() {
-    for (int id = 0; best != null && id < best.length; id++) {
-      if (cluster.learner(id) != null) {
-        best[id].restore(cluster.learner(id).model());
-      }
-    }
+    cluster.live().stream().forEach(id -> validations.get(id).end(cluster.learner(id)));
+  }
+
+  ValidationPoint bestOf(int learner) {
+    return validations.get(learner).best();
+  }
+
+  @Override
+  public void close() {
+    validations.forEach(LearnerValidation::close);
   }
 
   private static int[] draw(int learners, int most, long seed) {

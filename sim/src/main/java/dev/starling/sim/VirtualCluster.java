@@ -22,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
 
 /**
@@ -68,6 +69,7 @@ public final class VirtualCluster implements AutoCloseable {
   private long stalenessSamples;
   private double stalenessSampleSum;
   private boolean haltWhenFinished;
+  private Consumer<VirtualSlot> afterStep = slot -> {};
 
   /**
    * Creates the learners by ascending id; {@link #start} starts their clocks at time 0.
@@ -158,6 +160,15 @@ public final class VirtualCluster implements AutoCloseable {
   /** Makes {@link #runUntil} halt as soon as every live learner has finished. */
   public void haltWhenFinished() {
     haltWhenFinished = true;
+  }
+
+  /** Calls {@code action} after each step of a learner, in zero virtual time. */
+  void afterEachStep(Consumer<VirtualSlot> action) {
+    afterStep = action;
+  }
+
+  void onStepped(VirtualSlot slot) {
+    afterStep.accept(slot);
   }
 
   /** Records a learner's inputs and effects; call before {@link #start}. */

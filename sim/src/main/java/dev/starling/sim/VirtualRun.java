@@ -99,15 +99,22 @@ public final class VirtualRun {
                 options);
         EvaluatedModels models =
             new EvaluatedModels(cluster, workspace.parameters(), run.isStaged())) {
-      return new VirtualRun(assembly, options, listener, workspace, cluster, models).toEnd();
+      VirtualRun simulation =
+          new VirtualRun(assembly, options, listener, workspace, cluster, models);
+      try {
+        return simulation.toEnd();
+      } finally {
+        simulation.scoring.close();
+      }
     }
   }
 
   private VirtualOutcome toEnd() {
-    if (run.limits().updates() > 0) {
+    if (run.limits().updates() > 0 || run.endsOnPlateau()) {
       cluster.haltWhenFinished();
     }
     listener.onPlaced(cluster);
+    scoring.begin(statistics.annealQuorum());
     cluster.start();
     RunEnd exit = null;
     long evaluationNs = Math.max(1, VirtualTime.nanos(run.measuring().evaluationSeconds()));
@@ -195,13 +202,16 @@ public final class VirtualRun {
   }
 
   private double share(RunProgress progress) {
+    long planned = run.plannedUpdates(progress.anneal());
+    if (planned == 0 && run.limits().seconds() == 0) {
+      return Double.NaN;
+    }
     double bySeconds =
         run.limits().seconds() == 0 ? 0 : cluster.nowNs() / NANOS / run.limits().seconds();
     double byUpdates =
-        run.limits().updates() == 0
+        planned == 0
             ? 0
-            : run.countedUpdates(progress.updatesMin(), progress.updatesTotal())
-                / (double) run.limits().updates();
+            : run.countedUpdates(progress.updatesMin(), progress.updatesTotal()) / (double) planned;
     return Math.min(1, Math.max(bySeconds, byUpdates));
   }
 
@@ -230,8 +240,12 @@ public final class VirtualRun {
             report(false),
             meter.window().measured(),
             meter::links,
-            results.stream().map(result -> result.score(result.validation())).toList(),
-            results.stream().map(result -> result.score(result.test())).toList(),
+            results.stream()
+                .map(result -> result.score(result.validation(), scoring.bestOf(result.learner())))
+                .toList(),
+            results.stream()
+                .map(result -> result.score(result.test(), scoring.bestOf(result.learner())))
+                .toList(),
             results.stream()
                 .filter(result -> result.state() == LearnerState.FINISHED)
                 .map(LearnerResult::learner)

@@ -10,6 +10,7 @@ import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.params.StateReader;
 import dev.starling.random.RandomStream;
@@ -221,10 +222,21 @@ final class VirtualSlot implements LearnerEffects {
     learner.onStep(nowNs, effects);
     pace.endStep();
     noteState();
+    cluster.onStepped(this);
     if (cluster.machines() != null) {
       cluster
           .machines()
           .onUpdates(id, learner.counters().get(LearnerCounter.UPDATES) - updates, nowNs);
+    }
+  }
+
+  /** Passes on an anneal that the learner does not follow yet. */
+  void onAnneal(Anneal anneal, long nowNs) {
+    if (anneal.isPresent() && !anneal.equals(learner.anneal())) {
+      if (log != null) {
+        log.onAnneal(anneal, nowNs);
+      }
+      learner.onAnneal(anneal);
     }
   }
 

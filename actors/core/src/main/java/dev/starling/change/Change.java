@@ -103,6 +103,11 @@ public enum Change {
       Since.BEHAVIOUR_6,
       "A staleness target above 1 and simulated exchanges no longer hold up the steps."),
   WHOLE_RUN_SPEED(Since.BEHAVIOUR_6, "Every learner estimates its speed over the whole run."),
+  VALIDATION_DECIDES(
+      Since.BEHAVIOUR_7,
+      "Without a stated length, the validation loss may choose the saved model and end the run.",
+      "run.keep-best=off",
+      "steps.schedule=cosine"),
   ;
 
   private final Since since;

@@ -19,6 +19,7 @@ import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.ModelCheck;
 import dev.starling.learning.mixing.ReturnSilence;
 import dev.starling.learning.mixing.UpdateRateEstimator;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.params.ParameterVector;
@@ -187,6 +188,23 @@ public final class Learner implements LearnerView, AutoCloseable {
   /** Advances a time-based schedule by time that the host has left out of its clock. */
   public void onStall(long stalledNs) {
     updates.skip(stalledNs);
+  }
+
+  /** Sets when a plateau schedule decays and training ends; replaces an earlier anneal. */
+  public void onAnneal(Anneal anneal) {
+    updates.onAnneal(anneal);
+  }
+
+  /**
+   * Returns the anneal that the learner follows; {@link Anneal#NONE} until it has been given one.
+   */
+  public Anneal anneal() {
+    return updates.anneal();
+  }
+
+  /** Returns the mean updates per learner, as this learner estimated them for its latest update. */
+  public double meanUpdates() {
+    return updates.meanUpdates();
   }
 
   /** Returns the time since the run began, which a time-based schedule follows. */

@@ -7,6 +7,7 @@ import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.change.Change;
 import dev.starling.learning.mixing.DivergenceGuard;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
@@ -51,6 +52,7 @@ final class LocalTraining implements AutoCloseable {
   /** The learning rate of the update in progress, without any factor. */
   private double scheduledRate;
 
+  private Anneal anneal = Anneal.NONE;
   private RandomStream order;
 
   private double stepSize;
@@ -100,7 +102,7 @@ final class LocalTraining implements AutoCloseable {
     if (anchor != null) {
       anchor.observeScale(factor);
     }
-    scheduledRate = schedule.rateAt(updates, elapsedNs);
+    scheduledRate = schedule.rateAt(updates, elapsedNs) * anneal.factorAt(updates);
     // The limits of a run that may stop early are only a cap, and often a generous one.
     runUpdates =
         updateSettings.mayStopEarly() ? updates : schedule.expectedUpdates(updates, elapsedNs);
@@ -160,7 +162,7 @@ final class LocalTraining implements AutoCloseable {
    * @param steps the same in steps, with those of the update in progress
    */
   void endBlock(ParameterVector theta, double updates, double steps, long elapsedNs, int learners) {
-    scheduledRate = schedule.rateAt(updates, elapsedNs);
+    scheduledRate = schedule.rateAt(updates, elapsedNs) * anneal.factorAt(updates);
     correctDrift(primal.point(), primal.pendingSteps());
     primal.endBlock(theta, steps, learners, scheduledRate / schedule.initialRate());
   }
@@ -220,6 +222,14 @@ final class LocalTraining implements AutoCloseable {
   /** Prefetch hook for {@link LearnerPrefetcher}. */
   long prefetch() {
     return task.samples() + scale.prefetch();
+  }
+
+  Anneal anneal() {
+    return anneal;
+  }
+
+  void onAnneal(Anneal decided) {
+    anneal = decided;
   }
 
   LocalTask task() {

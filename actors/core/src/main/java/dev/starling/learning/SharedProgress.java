@@ -59,8 +59,8 @@ final class SharedProgress {
   }
 
   /** Compares the mean with the limit, at the end of an update. */
-  void onUpdate(long updatesBefore) {
-    isReached |= mean(updatesBefore) >= settings.limit();
+  void onUpdate(long updatesBefore, long limit) {
+    isReached |= mean(updatesBefore) >= limit;
   }
 
   /** Whether the mean has ever reached the limit; a newly heard origin may lower it again. */

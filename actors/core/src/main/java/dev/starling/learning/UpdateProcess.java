@@ -12,7 +12,9 @@ import dev.starling.learning.mixing.FirstDraws;
 import dev.starling.learning.mixing.GossipProcess;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.UpdateRateEstimator;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
@@ -51,6 +53,15 @@ final class UpdateProcess implements AutoCloseable {
   /** Cached from the task to save three pointer loads per frame. */
   private final boolean hasOwnParameters;
 
+  /** Whether the schedule allows an anneal, which the saved state then includes. */
+  private final boolean mayAnneal;
+
+  /** The limit of the settings, until an anneal lowers it; 0 for none. */
+  private long limit;
+
+  /** {@link #progress()} when the latest update began. */
+  private double meanUpdates;
+
   private long startedNs;
   private int stepsDone;
   private long updatesBefore;
@@ -68,6 +79,8 @@ final class UpdateProcess implements AutoCloseable {
       UpdateRateEstimator rates,
       LearnerCounters counters) {
     settings = learnerSettings.updates();
+    limit = settings.limit();
+    mayAnneal = learnerSettings.optimizer().schedule().shape() == StepSchedule.Shape.PLATEAU;
     expectedStaleness =
         learnerSettings.capacity() instanceof CapacitySettings.Law law
             ? Math.max(1, law.target())
@@ -157,16 +170,32 @@ final class UpdateProcess implements AutoCloseable {
    * learners need no factor, because the lead keeps them together.
    */
   private double taper() {
-    if (!training.isAnchored() || !timer.isPaced() || settings.limit() == 0) {
+    if (!training.isAnchored() || !timer.isPaced() || limit == 0) {
       return 1;
     }
-    double stillTraining = versions.shareBelow(settings.limit());
+    double stillTraining = versions.shareBelow(limit);
     return stillTraining * stillTraining;
   }
 
   /** Whether the learner has reached its update limit, or knows the shared one to be reached. */
   boolean isFinished() {
-    return shared != null ? shared.isReached() : settings.isLast(updatesMade());
+    return shared != null ? shared.isReached() : limit > 0 && updatesMade() >= limit;
+  }
+
+  double meanUpdates() {
+    return meanUpdates;
+  }
+
+  Anneal anneal() {
+    return training.anneal();
+  }
+
+  void onAnneal(Anneal anneal) {
+    training.onAnneal(anneal);
+    if (!isFinished()) {
+      // Protocols learn at the end of an update that it was the last, so one more must follow.
+      limit = Math.max(anneal.shorten(settings.limit()), shared == null ? updatesMade() + 1 : 0);
+    }
   }
 
   /**
@@ -178,7 +207,8 @@ final class UpdateProcess implements AutoCloseable {
   double step(ParameterVector theta, long nowNs, LearnerEffects effects) {
     timer.stopWaiting();
     if (stepsDone == 0) {
-      training.beginUpdate(progress(), nowNs - startedNs, taper());
+      meanUpdates = progress();
+      training.beginUpdate(meanUpdates, nowNs - startedNs, taper());
     }
     int until = settings.atomic() ? settings.stepsPerUpdate() : stepsDone + 1;
     double loss = 0;
@@ -216,7 +246,7 @@ final class UpdateProcess implements AutoCloseable {
     stepsDone = 0;
     versions.advanceOwn();
     if (shared != null) {
-      shared.onUpdate(updatesBefore);
+      shared.onUpdate(updatesBefore, limit);
     }
     counters.increment(LearnerCounter.UPDATES);
     timer.onOwnUpdate(nowNs, effects);
@@ -294,6 +324,11 @@ final class UpdateProcess implements AutoCloseable {
     if (shared != null) {
       shared.save(out);
     }
+    if (mayAnneal) {
+      out.putLong(anneal().fromUpdates());
+      out.putLong(anneal().untilUpdates());
+      out.putLong(limit);
+    }
   }
 
   /** Restores the saved state. {@link #versions} must be restored first. */
@@ -307,6 +342,10 @@ final class UpdateProcess implements AutoCloseable {
     training.restore(in);
     if (shared != null) {
       shared.restore(in);
+    }
+    if (mayAnneal) {
+      training.onAnneal(new Anneal(in.getLong(), in.getLong()));
+      limit = in.getLong();
     }
   }
 

@@ -5,6 +5,9 @@ package dev.starling.params;
  * {@link IllegalArgumentException} at the end of the data.
  */
 public interface StateReader {
+  /** Returns whether any value is left to read. */
+  boolean hasRemaining();
+
   int getInt();
 
   long getLong();

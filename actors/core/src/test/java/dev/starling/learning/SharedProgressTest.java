@@ -54,9 +54,9 @@ class SharedProgressTest {
   @Test
   void shouldStayReachedWhenASlowOriginIsHeardLateAndAfterARestore() {
     mix(0, 150, 150, 0);
-    progress.onUpdate(0);
+    progress.onUpdate(0, 100);
     mix(0, 160, 150, 2);
-    progress.onUpdate(0);
+    progress.onUpdate(0, 100);
     StateBuffer state = new StateBuffer();
     progress.save(state);
 
@@ -71,7 +71,7 @@ class SharedProgressTest {
   @ValueSource(longs = {20, 70, 140})
   void shouldCountOnFromTheSameSumInAResumedRunWhateverTheAgeOfTheCheckpoint(long saved) {
     mix(0, saved, saved, saved);
-    progress.onUpdate(0);
+    progress.onUpdate(0, 100);
     StateBuffer state = new StateBuffer();
     progress.save(state);
     SharedProgress resumed =

@@ -50,6 +50,11 @@ public final class StateBuffer implements StateWriter, StateReader {
   }
 
   @Override
+  public boolean hasRemaining() {
+    return bytes.hasRemaining();
+  }
+
+  @Override
   public int getInt() {
     return (int) read(Integer.BYTES);
   }

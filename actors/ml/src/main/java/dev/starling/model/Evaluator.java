@@ -46,12 +46,16 @@ public final class Evaluator {
   public static double lossOf(Model model, Batch batch, float[] outputs) {
     double sum = 0;
     for (int row = 0; row < batch.rows(); row++) {
-      sum +=
-          model.classifies()
-              ? crossEntropy(outputs, row, model.outputs(), batch.label(row))
-              : halfSquare(outputs[row] - batch.target(row));
+      sum += lossOf(model, batch, outputs, row);
     }
     return sum;
+  }
+
+  /** Returns the loss of one row of a batch, without its weight. */
+  public static double lossOf(Model model, Batch batch, float[] outputs, int row) {
+    return model.classifies()
+        ? crossEntropy(outputs, row, model.outputs(), batch.label(row))
+        : halfSquare(outputs[row] - batch.target(row));
   }
 
   private static double crossEntropy(float[] outputs, int row, int width, int label) {

@@ -50,7 +50,7 @@ public record BaselineKey(String hex) {
     if (USER_MODELS.stream().anyMatch(run.model()::startsWith)) {
       return Optional.empty();
     }
-    boolean timed = run.steps().schedule().equals("cosine") && run.limits().seconds() > 0;
+    boolean timed = !run.steps().schedule().equals("constant") && run.limits().seconds() > 0;
     StringJoiner parts = new StringJoiner("\n");
     parts.add("method " + METHOD).add("cpu " + System.getProperty("os.arch"));
     parts.add("data " + ofData(assembly)).add("split " + assembly.partitions().fingerprint());
@@ -65,6 +65,9 @@ public record BaselineKey(String hex) {
         .add(run.divergence().toString());
     parts.add("horizon " + run.limits().updates());
     parts.add("updates " + Arrays.toString(updatesPerLearner));
+    if (run.limits().keepsBest()) {
+      parts.add("best model");
+    }
     if (timed) {
       parts.add("time " + run.limits().seconds() + " of " + seconds).add(run.clock().toString());
     }

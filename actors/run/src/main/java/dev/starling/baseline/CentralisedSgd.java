@@ -32,7 +32,8 @@ public final class CentralisedSgd {
     long gradients = learners * LocalOnlyBaseline.gradientsPerUpdate(assembly);
     try (Workspace workspace = assembly.newWorkspace(batch);
         Learner learner = assembly.newPooledLearner(settings(), workspace)) {
-      new StandaloneHost(false, seconds).train(learner, updates, () -> progress.add(gradients));
+      new StandaloneHost(false, seconds)
+          .train(learner, updates, assembly, workspace, () -> progress.add(gradients));
       return new BaselineScore(
           workspace.evaluate(learner.parameters(), assembly.data().test()),
           workspace.evaluate(learner.parameters(), assembly.data().validation()),

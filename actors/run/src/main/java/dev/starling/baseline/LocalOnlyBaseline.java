@@ -31,7 +31,8 @@ public final class LocalOnlyBaseline {
     boolean paced = settings.updates().pace().isPaced();
     long gradients = gradientsPerUpdate(assembly);
     try (Learner learner = assembly.newBaselineLearner(id, settings, workspace)) {
-      new StandaloneHost(paced, seconds).train(learner, updates, () -> progress.add(gradients));
+      new StandaloneHost(paced, seconds)
+          .train(learner, updates, assembly, workspace, () -> progress.add(gradients));
       return new BaselineScore(
           workspace.evaluate(learner.parameters(), assembly.data().test()),
           workspace.evaluate(learner.parameters(), assembly.data().validation()),
@@ -48,7 +49,7 @@ public final class LocalOnlyBaseline {
     try (Workspace workspace = assembly.newWorkspace();
         Learner learner = assembly.newBaselineLearner(id, settings, workspace)) {
       new StandaloneHost(settings.updates().pace().isPaced(), seconds)
-          .train(learner, updates, () -> {});
+          .train(learner, updates, assembly, workspace, () -> {});
       return learner.parameters().toArray();
     }
   }

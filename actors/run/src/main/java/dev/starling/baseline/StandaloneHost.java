@@ -5,6 +5,9 @@ import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Wake;
+import dev.starling.run.LearnerValidation;
+import dev.starling.run.RunAssembly;
+import dev.starling.run.Workspace;
 
 /**
  * Drives one isolated learner in virtual time, delivering only step events.
@@ -41,6 +44,28 @@ final class StandaloneHost implements LearnerEffects {
         made = learner.counters().get(LearnerCounter.UPDATES);
         afterUpdate.run();
       }
+    }
+  }
+
+  /** Trains like the method above, and ends with the best validated model if the run does. */
+  void train(
+      Learner learner,
+      long updates,
+      RunAssembly assembly,
+      Workspace workspace,
+      Runnable afterUpdate) {
+    try (LearnerValidation validation = new LearnerValidation(assembly, workspace)) {
+      validation.begin(learner);
+      train(
+          learner,
+          updates,
+          () -> {
+            if (validation.isDue(learner)) {
+              validation.advance(learner);
+            }
+            afterUpdate.run();
+          });
+      validation.end(learner);
     }
   }
 

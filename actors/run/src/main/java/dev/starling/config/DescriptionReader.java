@@ -160,7 +160,8 @@ final class DescriptionReader {
         settings.get(Keys.SECONDS),
         untilAccuracy(),
         settings.get(Keys.PATIENCE),
-        settings.unlessAuto(Keys.UPDATES).isEmpty());
+        settings.unlessAuto(Keys.UPDATES).isEmpty(),
+        settings.get(Keys.KEEP_BEST).equals("on"));
   }
 
   private double untilAccuracy() {
@@ -225,8 +226,11 @@ final class DescriptionReader {
     double learningRate = settings.get(Keys.STEP_SIZE);
     return settings.get(Keys.SCHEDULE).equals("constant")
         ? StepSchedule.constant(learningRate)
-        : StepSchedule.cosine(
-            learningRate, limits.updates(), (long) (limits.seconds() * NANOS_PER_SECOND));
+        : new StepSchedule(
+            StepSchedule.Shape.valueOf(settings.get(Keys.SCHEDULE).toUpperCase(Locale.ROOT)),
+            learningRate,
+            limits.updates(),
+            (long) (limits.seconds() * NANOS_PER_SECOND));
   }
 
   private DivergenceSettings divergence() {

@@ -115,6 +115,8 @@ public final class RunMigration {
     // Still older experiments resume with a warning that their results may differ.
     Map<String, String> defaults = VersionKeys.defaultsOf(version.nearestWith(Change.DRIFT_LIMIT));
     List<String> all = new ArrayList<>(overrides);
+    // An experiment compares the last models of runs of equal length.
+    defaults.putAll(Change.VALIDATION_DECIDES.formerDefaults());
     defaults.forEach(
         (key, value) -> {
           if (!AlgorithmKeys.isSetting(key)) {

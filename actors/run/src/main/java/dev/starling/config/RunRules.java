@@ -6,6 +6,7 @@ import static dev.starling.keys.Keys.CAPACITY;
 import static dev.starling.keys.Keys.CLOCK;
 import static dev.starling.keys.Keys.DP_DELTA;
 import static dev.starling.keys.Keys.DP_EPSILON;
+import static dev.starling.keys.Keys.EPOCHS;
 import static dev.starling.keys.Keys.EVALUATION;
 import static dev.starling.keys.Keys.FROM;
 import static dev.starling.keys.Keys.LEARNERS;
@@ -15,6 +16,7 @@ import static dev.starling.keys.Keys.MODEL;
 import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.PROTOCOL;
+import static dev.starling.keys.Keys.SCHEDULE;
 import static dev.starling.keys.Keys.SCHEMA;
 import static dev.starling.keys.Keys.SOURCE;
 import static dev.starling.keys.Keys.SPLIT;
@@ -45,6 +47,8 @@ final class RunRules {
       List.of(
           LearnerRules.RULE,
           LengthRules.RULE,
+          ValidationRules.SCHEDULE_RULE,
+          ValidationRules.KEEP_BEST_RULE,
           StageLayersRule.RULE,
           Rule.of(SPLIT, RunRules::split).reads(SOURCE, PLACEMENT, STAGES),
           // The template of `starling config` states the default model.
@@ -54,6 +58,7 @@ final class RunRules {
           // The option --seconds sets no limit of updates, which DP-SGD needs.
           Rule.of(UPDATES, RunRules::updates)
               .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES, MEAN_UPDATES)
+              .reads(SCHEDULE, EPOCHS)
               .alsoFor("0"),
           Rule.of(BATCH, RunRules::batch).reads(STEP_SIZE, OPTIMIZER).reads(PrimalRules.KEYS),
           Rule.of(CLOCK, RunRules::clock),
@@ -112,11 +117,10 @@ final class RunRules {
       return Choice.of(SITE_UPDATES, "the default among sites");
     }
     String missing = missingForUnequalSpeeds(in);
+    long limit = ValidationRules.updateLimit(in);
     return missing.isEmpty()
-        ? Choice.of(in.get(MEAN_UPDATES), "the mean over the learners, so slower ones make fewer")
-            .keptAuto()
-        : Choice.of(
-            in.get(MEAN_UPDATES), "for each learner, since a shared limit needs " + missing);
+        ? Choice.of(limit, "the mean over the learners, so slower ones make fewer").keptAuto()
+        : Choice.of(limit, "for each learner, since a shared limit needs " + missing);
   }
 
   /** Returns what learners would need to run at their own speeds; empty if they lack nothing. */

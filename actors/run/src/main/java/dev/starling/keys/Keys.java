@@ -69,7 +69,9 @@ public final class Keys {
 
   public static final Key<Long> MEAN_UPDATES =
       longInteger("run.mean-updates", "auto", "[1, inf)")
-          .help("Mean updates per learner of a run with run.updates = auto.")
+          .help(
+              "Mean updates per learner of a run with run.updates = auto.",
+              "Under steps.schedule = plateau without run.epochs, the run may take up to 20 times as many.")
           .auto(
               "2000",
               "what run.epochs asks for; else 2000, or 20 epochs if that is more and the run has natural clocks and a table or primal-gossip");
@@ -94,8 +96,16 @@ public final class Keys {
               "Early stopping: ends the run when the worst learner's validation loss has not"
                   + " improved for this many evaluations, and keeps each learner's best model; 0 disables it.",
               "Evaluations are measuring.evaluation apart. With a small value, noise ends the run. With"
-                  + " run.stages, or without early stopping, a learner ends with its last model. A resumed run"
-                  + " chooses among the models since the resumption.");
+                  + " run.stages, a learner ends with its last model.");
+
+  public static final Key<String> KEEP_BEST =
+      choice("run.keep-best", "auto", "on", "off")
+          .help(
+              "Whether the run saves the model with the lowest validation loss instead of the last one.",
+              "The initial model competes too. Not available with DP-SGD, sites or pipeline stages.")
+          .auto(
+              "off",
+              "on for a table without a stated length or run.until, if the run has 10,000 training rows, run.from or steps.schedule = plateau");
 
   public static final Key<String> MODEL =
       text("run.model", "mlp:64")
@@ -366,12 +376,12 @@ public final class Keys {
                   + " 1) for linear; in proportion less for batches below 32, and a third with anchored-gossip");
 
   public static final Key<String> SCHEDULE =
-      choice("steps.schedule", "cosine", "constant", "cosine")
+      choice("steps.schedule", "auto", "constant", "cosine", "plateau")
           .help(
-              "Learning-rate schedule: cosine decay to 0 over the run, or constant.",
+              "Learning-rate schedule: cosine decay to 0 over the run; constant; or plateau, which holds the rate until the validation loss levels off, and then ends the run with a linear decay.",
               "The decay follows the time or the learners' mean number of updates, as far as each learner"
-                  + " knows it. At a constant rate, learners with non-IID data keep pulling apart. There is no"
-                  + " restart, and only anchored-gossip has a warm-up.");
+                  + " knows it. At a constant rate, learners with non-IID data keep pulling apart. Under plateau, the limits of the run are only a cap.")
+          .auto("cosine", "plateau for the model tabular without a stated length, else cosine");
 
   public static final Key<Double> MOMENTUM =
       number("steps.momentum", "auto", "[0, " + OptimizerSettings.MAX_MOMENTUM + "]")

@@ -109,6 +109,8 @@ public enum LaneCounter implements Counter {
   SEND_NS,
   /** Time spent evaluating models. */
   EVALUATION_NS,
+  /** The part of that time which went to validations that are spaced by steps. */
+  VALIDATION_NS,
   /** Time spent looking for work without finding any, or asleep. */
   IDLE_NS,
   /** Idle time while a push was back-pressured; not part of {@link #IDLE_NS}. */

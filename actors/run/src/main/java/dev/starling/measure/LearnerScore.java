@@ -1,5 +1,9 @@
 package dev.starling.measure;
 
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * The evaluation of one learner's model on the validation or test set.
  *
@@ -9,6 +13,7 @@ package dev.starling.measure;
  * @param quarantined whether the learner has diverged, which makes the scores meaningless
  * @param passDelay by how many updates its parameters had moved on when a gradient came, in the
  *     mean; NaN where it holds a whole model
+ * @param best the learner's best model so far; absent without {@code run.keep-best}
  */
 public record LearnerScore(
     int learner,
@@ -16,7 +21,27 @@ public record LearnerScore(
     double loss,
     double accuracy,
     boolean quarantined,
-    double passDelay) {
+    double passDelay,
+    ValidationPoint best) {
+
+  /** Returns the learner with the best validated model; empty without {@code run.keep-best}. */
+  public static Optional<LearnerScore> bestValidated(List<LearnerScore> scores) {
+    return scores.stream()
+        .filter(score -> !score.quarantined && score.best.isPresent())
+        .min(Comparator.comparingDouble(score -> score.best.loss()));
+  }
+
+  /** Creates the score of a learner that keeps no best model. */
+  public LearnerScore(
+      int learner,
+      long updates,
+      double loss,
+      double accuracy,
+      boolean quarantined,
+      double passDelay) {
+    this(learner, updates, loss, accuracy, quarantined, passDelay, ValidationPoint.NONE);
+  }
+
   /** Creates the score of a learner that holds a whole model. */
   public LearnerScore(
       int learner, long updates, double loss, double accuracy, boolean quarantined) {

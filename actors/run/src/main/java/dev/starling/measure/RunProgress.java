@@ -1,6 +1,7 @@
 package dev.starling.measure;
 
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.settings.Anneal;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -28,6 +29,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param slowest the slowest learner in the steady state
  * @param worst the worst model over the last evaluations
  * @param laneBusy {@link NodeReport#laneBusy} of all nodes, in no particular order
+ * @param anneal the end of a plateau schedule, once it has been decided
  */
 @RecordBuilder
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -58,7 +60,8 @@ public record RunProgress(
     LearnerDiagnosis stalest,
     LearnerDiagnosis slowest,
     WorstModel worst,
-    double[] laneBusy) {
+    double[] laneBusy,
+    Anneal anneal) {
 
   /** Returns a builder in which all optional measurements are unknown. */
   public static RunProgressBuilder builder(CounterSnapshot counts, LearnerGauges gauges) {
@@ -84,6 +87,7 @@ public record RunProgress(
         .stalest(LearnerDiagnosis.NONE)
         .slowest(LearnerDiagnosis.NONE)
         .worst(WorstModel.NONE)
+        .anneal(Anneal.NONE)
         .laneBusy(new double[0]);
   }
 

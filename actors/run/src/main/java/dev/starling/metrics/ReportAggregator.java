@@ -16,6 +16,7 @@ import dev.starling.measure.RunProgressBuilder;
 import dev.starling.measure.ScoredModels;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSum;
+import dev.starling.run.AnnealQuorum;
 import dev.starling.run.EarlyStopping;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
@@ -42,6 +43,7 @@ public final class ReportAggregator {
 
   private final RunDescription run;
   private final EarlyStopping earlyEnd;
+  private final AnnealQuorum annealQuorum = new AnnealQuorum();
   private final RunLaw law;
   private final Map<String, NodeReport> reports = new HashMap<>();
 
@@ -76,6 +78,10 @@ public final class ReportAggregator {
     this.run = run;
     earlyEnd = new EarlyStopping(run.limits());
     law = RunLaw.of(run);
+  }
+
+  public AnnealQuorum annealQuorum() {
+    return annealQuorum;
   }
 
   public void add(NodeReport report) {
@@ -225,6 +231,7 @@ public final class ReportAggregator {
     RunProgressBuilder progress =
         RunProgress.builder(now, gauges)
             .nodes(reports.size())
+            .anneal(annealQuorum.decided())
             .updatesMin(updatesMin == Long.MAX_VALUE ? 0 : updatesMin)
             .updateRate(updateRate)
             .gossipRate(gossipRate)
@@ -293,7 +300,8 @@ public final class ReportAggregator {
     return run.limits().areUpdatesShared()
         && progress.running() < progress.learners()
         && progress.quarantined() == 0
-        && progress.updatesTotal() / run.learners() >= run.limits().updates();
+        && progress.updatesTotal() / run.learners()
+            >= progress.anneal().shorten(run.limits().updates());
   }
 
   /** Returns why the run ends before all learners have finished; call once per progress. */

@@ -1,59 +1,55 @@
 package dev.starling.run;
 
+import dev.starling.measure.ValidationPoint;
 import dev.starling.params.ParameterVector;
-import java.nio.ByteBuffer;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
 
 /**
- * Keeps a copy of the model with which one learner had its lowest validation loss, so that early
- * stopping ends with that model and not with the last. Used by the learner's thread.
+ * A copy of the model with which one learner had its lowest validation loss. Used by one thread.
  */
 public final class BestModel {
 
-  private double lowestLoss = Double.POSITIVE_INFINITY;
-  private float[] theta;
+  private ValidationPoint point = ValidationPoint.NONE;
+  private float[] theta = new float[0];
 
   /** Returns whether a run keeps its best models. A stage holds no model that could be scored. */
   public static boolean isKeptIn(RunDescription run) {
-    return run.limits().patience() > 0 && !run.isStaged();
+    return (run.limits().keepsBest() || run.limits().patience() > 0) && !run.isStaged();
   }
 
-  /** Copies {@code model} if {@code loss} is the lowest so far; ignores NaN. */
-  public void offer(double loss, ParameterVector model) {
-    if (loss < lowestLoss) {
-      lowestLoss = loss;
+  /** Copies {@code model} if its loss is the lowest so far; ignores NaN. */
+  void offer(ValidationPoint candidate, ParameterVector model) {
+    if (candidate.loss() < point.loss()) {
+      point = candidate;
       theta = model.toArray();
     }
   }
 
+  ValidationPoint point() {
+    return point;
+  }
+
   /** Overwrites the model of a stopped learner with the best one, if any was offered. */
-  public void restore(ParameterVector model) {
-    if (theta != null) {
+  void copyTo(ParameterVector model) {
+    if (point.isPresent()) {
       model.copyFrom(theta);
     }
   }
 
-  /** Returns the size of what {@link #write} writes. */
-  public int bytes() {
-    return Double.BYTES + Integer.BYTES + (theta == null ? 0 : theta.length * Float.BYTES);
-  }
-
-  /** Appends the model and its loss, for a learner that moves to another node. */
-  public void write(ByteBuffer out) {
-    out.putDouble(lowestLoss).putInt(theta == null ? 0 : theta.length);
-    for (int i = 0; theta != null && i < theta.length; i++) {
-      out.putFloat(theta[i]);
+  void save(StateWriter out) {
+    out.putLong(point.updates());
+    out.putDouble(point.loss());
+    for (float value : theta) {
+      out.putInt(Float.floatToRawIntBits(value));
     }
   }
 
-  /** Reads what {@link #write} wrote. */
-  public static BestModel read(ByteBuffer in) {
-    BestModel best = new BestModel();
-    best.lowestLoss = in.getDouble();
-    int length = in.getInt();
-    best.theta = length == 0 ? null : new float[length];
-    for (int i = 0; i < length; i++) {
-      best.theta[i] = in.getFloat();
+  void restore(StateReader in, int parameters) {
+    point = new ValidationPoint(in.getLong(), in.getDouble());
+    theta = new float[point.isPresent() ? parameters : 0];
+    for (int i = 0; i < theta.length; i++) {
+      theta[i] = Float.intBitsToFloat(in.getInt());
     }
-    return best;
   }
 }

@@ -5,6 +5,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
+import dev.starling.learning.settings.Anneal;
 import java.util.BitSet;
 
 /**
@@ -44,6 +45,9 @@ public interface InputLog {
 
   /** Records time that the host has left out of its clock, which virtual time never does. */
   default void onStall(long stalledNs, long nowNs) {}
+
+  /** Records the anneal of a plateau schedule. */
+  default void onAnneal(Anneal anneal, long nowNs) {}
 
   /** Records that the learner is stopped. */
   void onStop(long nowNs);

@@ -24,7 +24,10 @@ final class LearnerPlan {
                 .updates()
                 .withLimit(run.limits().updates())
                 .withIsLimitShared(run.limits().areUpdatesShared())
-                .withMayStopEarly(run.limits().untilAccuracy() > 0 || run.limits().patience() > 0)
+                .withMayStopEarly(
+                    run.limits().untilAccuracy() > 0
+                        || run.limits().patience() > 0
+                        || run.endsOnPlateau())
                 .withFirstIncarnation(run.checkpoints().firstIncarnation())
                 .withResumedUpdates(run.checkpoints().fromUpdates() / run.learners())
                 .withPace(pace(run, learner))

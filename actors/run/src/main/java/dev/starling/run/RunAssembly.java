@@ -58,6 +58,7 @@ public final class RunAssembly {
   private final Optional<SavedModel> from;
   private final DataSplit data;
   private final DataSet curvePart;
+  private final DataSet selectionPart;
   private final Partitions partitions;
   private final ModelSpec model;
   private final Topology topology;
@@ -89,6 +90,10 @@ public final class RunAssembly {
     this.from = from;
     data = share.data();
     curvePart = sampleOf(data.validation(), MAX_CURVE_SAMPLES);
+    selectionPart =
+        description.validatesBySteps()
+            ? sampleOf(data.validation(), ValidationSpacing.MAX_ROWS)
+            : curvePart;
     partitions = share.partitions();
     meanSamples = share.meanSamples();
     model = RunInput.MODEL.open(description, () -> Models.parse(description.model()));
@@ -280,6 +285,11 @@ public final class RunAssembly {
     return curvePart;
   }
 
+  /** Returns the validation rows that select the best model and detect a plateau. */
+  DataSet selectionPart() {
+    return selectionPart;
+  }
+
   /** Returns the size of the training set. */
   public long trainingRows() {
     return shards().isPresent() ? share.plan().trainingRows() : data.train().size();
@@ -305,7 +315,9 @@ public final class RunAssembly {
     return new RunAssembly(
         description
             .withChurn(new ChurnPlan(List.of(), 0))
-            .withLimits(new RunDescription.Limits(updates, 0, 0, 0)),
+            .withLimits(
+                new RunDescription.Limits(
+                    updates, 0, 0, 0, false, description.limits().keepsBest())),
         share,
         from,
         tasks,

@@ -9,6 +9,7 @@ import dev.starling.data.source.ShardedTable;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.keys.Keys;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.EvaluationSettings;
 import dev.starling.learning.settings.GossipMixingRule;
@@ -99,6 +100,12 @@ public record RunDescription(
       throw new IllegalArgumentException(
           "run.updates must be a number for each learner under DP-SGD and among sites");
     }
+    if ((limits.keepsBest() || steps.hasPlateauSchedule())
+        && (privacy.isEnabled() || data.isAtSites() || stages > 1)) {
+      throw new IllegalArgumentException(
+          (limits.keepsBest() ? "run.keep-best = on" : "steps.schedule = plateau")
+              + " cannot be used with DP-SGD, sites or pipeline stages");
+    }
     churn.requireFits(learners, limits.seconds());
     if (gossip.isInRounds() && !divergence.restartsFromPush()) {
       throw new IllegalArgumentException(
@@ -138,6 +145,21 @@ public record RunDescription(
   /** Returns the version that {@code run.behaviour} selects. */
   public Behaviour behaviour() {
     return steps.updates().behaviour();
+  }
+
+  /** Returns whether the validation loss decides the length, so that the limits are only a cap. */
+  public boolean endsOnPlateau() {
+    return steps.hasPlateauSchedule();
+  }
+
+  /** Returns whether each learner has an active {@link LearnerValidation}. */
+  public boolean validatesBySteps() {
+    return limits.keepsBest() || endsOnPlateau();
+  }
+
+  /** Returns the updates per learner at which the run ends; 0 if none, or while the end is open. */
+  public long plannedUpdates(Anneal anneal) {
+    return endsOnPlateau() && !anneal.isPresent() ? 0 : anneal.shorten(limits.updates());
   }
 
   /** Returns the mini-batches that each learner trains on; 0 if the updates have no limit. */
@@ -234,9 +256,26 @@ public record RunDescription(
    * @param patience consecutive evaluations without a lower loss that end the run; 0 disables it
    * @param areUpdatesShared whether the run ends when the learners together have made n times
    *     {@code updates}, rather than when the slowest learner has made {@code updates}
+   * @param keepsBest whether each learner ends with its best validated model
    */
   public record Limits(
-      long updates, double seconds, double untilAccuracy, int patience, boolean areUpdatesShared) {
+      long updates,
+      double seconds,
+      double untilAccuracy,
+      int patience,
+      boolean areUpdatesShared,
+      boolean keepsBest) {
+
+    /** Creates limits without {@code run.keep-best}. */
+    public Limits(
+        long updates,
+        double seconds,
+        double untilAccuracy,
+        int patience,
+        boolean areUpdatesShared) {
+      this(updates, seconds, untilAccuracy, patience, areUpdatesShared, false);
+    }
+
     /** Creates limits under which each learner makes {@code updates}. */
     public Limits(long updates, double seconds, double untilAccuracy, int patience) {
       this(updates, seconds, untilAccuracy, patience, false);
@@ -287,7 +326,13 @@ public record RunDescription(
       }
       long horizonNs = (long) (limits.seconds() * NANOS);
       return withOptimizer(
-          optimizer.withSchedule(StepSchedule.cosine(stepSize(), limits.updates(), horizonNs)));
+          optimizer.withSchedule(
+              new StepSchedule(
+                  optimizer.schedule().shape(), stepSize(), limits.updates(), horizonNs)));
+    }
+
+    private boolean hasPlateauSchedule() {
+      return optimizer.schedule().shape() == StepSchedule.Shape.PLATEAU;
     }
 
     /** Returns τ, the local steps per update. */

@@ -43,6 +43,7 @@ public final class RunSummariser {
                 Spread.of(measured.test(), LearnerScore::accuracy), worstSecondsTo80))
         .loss(Spread.of(measured.test(), LearnerScore::loss))
         .consensus(new ConsensusSummary(measured.consensusRms()))
+        .validation(ValidationSummary.of(measured))
         .stages(stages())
         .bounds(BaselineSummary.of(baselines))
         .updates(UpdateSummary.of(measured))

@@ -26,6 +26,7 @@ import java.util.Objects;
  * @param classes class distribution of the test set, and the saved model's scores per class
  * @param metrics ROC AUC, PR AUC, F1 and log loss of the saved model on the test set
  * @param fit training against test score of the saved model
+ * @param validation the best model and the end of the run, where the validation loss chose them
  * @param sites the scores of each site, in learner order; null unless the partitions are sites
  * @param privacy the guarantee and the parameters of DP-SGD
  * @param consensus distance between the final models
@@ -62,6 +63,7 @@ public record RunSummary(
     ClassesSummary classes,
     ClassifierMetrics metrics,
     FitSummary fit,
+    ValidationSummary validation,
     List<SiteSummary> sites,
     PrivacySummary privacy,
     ConsensusSummary consensus,

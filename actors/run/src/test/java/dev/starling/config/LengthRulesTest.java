@@ -3,6 +3,7 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.change.Behaviour;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LengthRulesTest {
   @TempDir private static Path folder;
@@ -61,6 +64,44 @@ class LengthRulesTest {
 
     assertThat(RunConfig.load(Optional.of(stored), List.of()).describe().limits())
         .isEqualTo(first.describe().limits());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.seed=1, true",
+    "run.patience=3, true",
+    "run.epochs=2, false",
+    "run.updates=50, false",
+    "run.mean-updates=50, false",
+    "run.until=accuracy:0.9, false",
+    "run.behaviour=6, false",
+    "data.source=digits, false"
+  })
+  void shouldKeepTheBestModelOfALargeTableUnlessItsEndIsStated(String key, boolean keepsBest) {
+    assertThat(load(large, key).describe().limits().keepsBest()).isEqualTo(keepsBest);
+  }
+
+  @Test
+  void shouldKeepTheLastModelInAnExperiment() {
+    assertThat(
+            RunMigration.withDefaultsOf(Behaviour.LATEST, List.of(large))
+                .describe()
+                .validatesBySteps())
+        .isFalse();
+  }
+
+  @Test
+  void shouldCapAPlateauScheduleAtTwentyDefaultLengthsOrAtTheStatedLength() {
+    assertThat(updates("steps.schedule=plateau")).isEqualTo(20 * 2000);
+    assertThat(updates("steps.schedule=plateau", "run.updates=70")).isEqualTo(70);
+    assertThat(updates(large, "steps.schedule=plateau", "run.epochs=1"))
+        .isEqualTo(updates(large, "run.epochs=1"));
+  }
+
+  @Test
+  void shouldRefuseToValidateAStage() {
+    assertThatThrownBy(() -> load("run.stages=2", "run.keep-best=on"))
+        .hasMessageContaining("cannot be used with DP-SGD, sites or pipeline stages");
   }
 
   @Test

@@ -17,6 +17,8 @@ import dev.starling.data.DataException;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.measure.ScoredModels;
+import dev.starling.run.AnnealVote;
+import dev.starling.run.BestModel;
 import dev.starling.run.NodeCapacity;
 import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.RunEnd;
@@ -181,6 +183,9 @@ final class RunLifecycle {
     } else if (message instanceof CoordinatorMessage.Scored scored
         && takesPart(scored.runId(), scored.node())) {
       onScored(scored);
+    } else if (message instanceof CoordinatorMessage.Voted voted
+        && takesPart(voted.runId(), voted.node())) {
+      onVoted(voted.vote());
     } else if (message instanceof CoordinatorMessage.Resumed resumed
         && id.equals(resumed.runId())) {
       onResumed(resumed);
@@ -535,6 +540,13 @@ final class RunLifecycle {
     }
   }
 
+  private void onVoted(AnnealVote vote) {
+    if (run.isRunning() && run.statistics().annealQuorum().count(vote, run.churn().live())) {
+      // The backup carries the decision to every node.
+      publish();
+    }
+  }
+
   private void onScored(CoordinatorMessage.Scored scored) {
     run.statistics()
         .add(
@@ -593,7 +605,8 @@ final class RunLifecycle {
         deadline.restart();
       }
       int taken = scores.values().stream().mapToInt(Integer::intValue).sum();
-      run.tell(new RunEvent.Scoring(Math.min(1, taken / (SCORES_PER_LEARNER * run.size()))));
+      double perLearner = SCORES_PER_LEARNER + (BestModel.isKeptIn(run.description()) ? 1 : 0);
+      run.tell(new RunEvent.Scoring(Math.min(1, taken / (perLearner * run.size()))));
     }
   }
 

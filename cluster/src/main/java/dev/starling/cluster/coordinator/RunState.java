@@ -146,6 +146,7 @@ final class RunState {
     phase = RunPhase.RUNNING;
     slots.resume(record);
     spared.resume(record);
+    statistics.annealQuorum().resume(record.anneal());
     churn.resume(record.incarnations());
   }
 
@@ -170,7 +171,8 @@ final class RunState {
         all.stream().map(node -> statistics.counted(node.name())).toList(),
         statistics.countedByGone(),
         membershipLog.list(),
-        spared.addresses());
+        spared.addresses(),
+        statistics.annealQuorum().decided());
   }
 
   MembershipLog membershipLog() {

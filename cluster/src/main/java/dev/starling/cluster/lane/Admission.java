@@ -3,7 +3,6 @@ package dev.starling.cluster.lane;
 import dev.starling.actor.StartingState;
 import dev.starling.checkpoint.Checkpoint;
 import dev.starling.checkpoint.DamagedCheckpointException;
-import dev.starling.run.BestModel;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,10 +13,8 @@ import java.util.concurrent.CompletableFuture;
  * @param started completes with the learner's update count when the slot is taken
  */
 record Admission(
-    int incarnation,
-    CompletableFuture<StartingState> state,
-    BestModel best,
-    CompletableFuture<Long> started) {
+    int incarnation, CompletableFuture<StartingState> state, CompletableFuture<Long> started) {
+
   /**
    * Starts to look for the state, without blocking.
    *
@@ -26,18 +23,17 @@ record Admission(
   static Admission of(
       PreparedRun run, int learner, int incarnation, Optional<LearnerImage> earlier) {
     if (earlier.isEmpty()) {
-      return ready(incarnation, StartingState.NEW, new BestModel());
+      return ready(incarnation, StartingState.NEW);
     }
     long updates = earlier.get().updates();
     ByteBuffer bytes = ByteBuffer.wrap(earlier.get().bytes());
     if (bytes.hasRemaining()) {
       try {
-        BestModel best = BestModel.read(bytes);
+
         return ready(
             incarnation,
             StartingState.handedOver(Checkpoint.of(bytes)::state, earlier.get().hasAllSteps())
-                .knowing(updates),
-            best);
+                .knowing(updates));
       } catch (DamagedCheckpointException damaged) {
         run.listener().onUnfit(learner, damaged.getMessage());
       }
@@ -47,12 +43,11 @@ record Admission(
         run.find(learner, incarnation)
             .thenApply(found -> found.knowing(updates))
             .toCompletableFuture(),
-        new BestModel(),
         new CompletableFuture<>());
   }
 
-  private static Admission ready(int incarnation, StartingState state, BestModel best) {
+  private static Admission ready(int incarnation, StartingState state) {
     return new Admission(
-        incarnation, CompletableFuture.completedFuture(state), best, new CompletableFuture<>());
+        incarnation, CompletableFuture.completedFuture(state), new CompletableFuture<>());
   }
 }

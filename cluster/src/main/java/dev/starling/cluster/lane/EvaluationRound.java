@@ -76,7 +76,7 @@ final class EvaluationRound implements Runnable {
     if (hasModel && !slot.isQuarantined()) {
       consensus.add(learner.id(), learner.model());
       if (run.selectsModelsOn(part)) {
-        slot.best().offer(evaluation.loss(), learner.model());
+        slot.validation().onEvaluated(learner, evaluation.loss());
       }
     }
     scores.add(
@@ -86,6 +86,7 @@ final class EvaluationRound implements Runnable {
             evaluation.loss(),
             evaluation.accuracy(),
             slot.isQuarantined(),
-            learner.passes().map(MicroBatchScheduler::meanDelay).orElse(Double.NaN)));
+            learner.passes().map(MicroBatchScheduler::meanDelay).orElse(Double.NaN),
+            slot.validation().best()));
   }
 }

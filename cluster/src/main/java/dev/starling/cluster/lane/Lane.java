@@ -281,7 +281,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
             plane,
             directory,
             index);
-    slot.keep(admission.best());
+
     admission.started().complete(slot.updates());
     return Optional.of(slot);
   }
@@ -327,15 +327,25 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
         });
   }
 
-  /** Gives each learner its best model back, after the clocks have stopped. */
-  public CompletionStage<Boolean> restoreBestModels() {
-    return ask(
-        () -> {
-          if (run != null) {
-            run.learnerSlots().taken().forEach(LearnerSlot::restoreBestModel);
-          }
-          return true;
-        });
+  /** Gives each learner its best model back after the clocks have stopped, one per duty cycle. */
+  public CompletionStage<Boolean> restoreBestModels(Runnable onRestored) {
+    return ask(() -> run == null ? List.<LearnerSlot>of() : List.copyOf(run.learnerSlots().taken()))
+        .thenCompose(
+            slots -> {
+              CompletionStage<Boolean> all = CompletableFuture.completedFuture(true);
+              for (LearnerSlot slot : slots) {
+                all =
+                    all.thenCompose(
+                        done ->
+                            ask(
+                                () -> {
+                                  slot.restoreBestModel();
+                                  onRestored.run();
+                                  return true;
+                                }));
+              }
+              return all;
+            });
   }
 
   /**

@@ -140,6 +140,7 @@ final class LaneCheckpoints {
         partStartNs + run.sinceStartNs(nowNs),
         learner.updatesMade());
     learner.save(image, nowNs);
+    learnerSlot.validation().save(image);
   }
 
   private void schedule() {

@@ -22,12 +22,14 @@ import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LinkLog;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.model.Evaluation;
-import dev.starling.run.BestModel;
+import dev.starling.params.StateReader;
 import dev.starling.run.InputLog;
+import dev.starling.run.LearnerValidation;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import dev.starling.timeline.Occupation;
@@ -170,12 +172,14 @@ public final class LaneRun implements FrameRun, AutoCloseable {
       int lane) {
     StartingState state = asked;
     long updates = asked.knownUpdates();
+    LearnerValidation validation = new LearnerValidation(prepared.assembly(), workspace);
     if (asked.isSaved()) {
       try {
-        updates = updatesIn(asked, learner, incarnation);
+        updates = updatesIn(asked, learner, incarnation, validation);
       } catch (IllegalArgumentException unfit) {
         prepared.listener().onUnfit(learner, unfit.getMessage());
         state = asked.withoutSaved();
+        validation = new LearnerValidation(prepared.assembly(), workspace);
       }
     }
     finished.clear(learner);
@@ -200,12 +204,16 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     boolean isPresent = prepared.liveAtFirst().get(learner);
     LearnerSlot slot;
     try {
+      if (!state.isSaved()) {
+        validation.begin(built);
+      }
       slot =
           new LearnerSlot(
               built,
               incarnation,
               state,
               updates,
+              validation,
               self,
               this,
               clock,
@@ -228,11 +236,15 @@ public final class LaneRun implements FrameRun, AutoCloseable {
    * Returns the update count of a saved state by restoring it into a throwaway learner. An
    * incompatible state is thus detected before the model's origin is reported.
    *
+   * @param validation receives the rest of the state
    * @throws IllegalArgumentException if the state is incompatible with the learner
    */
-  private long updatesIn(StartingState state, int learner, int incarnation) {
+  private long updatesIn(
+      StartingState state, int learner, int incarnation, LearnerValidation validation) {
     try (Learner trial = prepared.assembly().newLearner(learner, incarnation, workspace)) {
-      trial.onRestored(state.saved().get(), laneClock.nanoTime(), NoEffects.INSTANCE);
+      StateReader saved = state.saved().get();
+      trial.onRestored(saved, laneClock.nanoTime(), NoEffects.INSTANCE);
+      validation.restore(saved);
       return trial.updatesMade();
     }
   }
@@ -415,8 +427,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   LearnerImage imageOf(LearnerSlot slot) {
     try {
       if (slot.isSaveable()) {
-        return LearnerImage.of(
-            slot.updates(), slot.hasAllSteps(), slot.best(), checkpoints.imageOf(slot));
+        return LearnerImage.of(slot.updates(), slot.hasAllSteps(), checkpoints.imageOf(slot));
       }
     } catch (IllegalStateException | OutOfMemoryError tooLarge) {
       prepared.listener().onUnfit(slot.learnerId(), "it cannot move: " + tooLarge.getMessage());
@@ -458,10 +469,24 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     return evaluation;
   }
 
+  /** Runs the next slice of a learner's validation, and reports any vote. */
+  void validate(LearnerSlot slot) {
+    long before = log.track().turnTo(Occupation.EVALUATE, slot.learnerId(), Span.NOBODY);
+    long startNs = clock.nanoTime();
+    slot.validation().advance(slot.learner()).ifPresent(prepared.listener()::onVoted);
+    long spentNs = clock.nanoTime() - startNs;
+    log.spendWithin(LaneCounter.EVALUATION_NS, spentNs);
+    log.add(LaneCounter.VALIDATION_NS, spentNs);
+    log.track().turnBack(before);
+  }
+
+  Anneal anneal() {
+    return prepared.anneal();
+  }
+
   /** Returns whether an evaluation on {@code part} decides which models early stopping keeps. */
   boolean selectsModelsOn(DataSet part) {
-    return BestModel.isKeptIn(prepared.description())
-        && part.equals(prepared.assembly().curvePart());
+    return part.equals(prepared.assembly().curvePart());
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.starling.cluster.lane;
 
-import dev.starling.run.BestModel;
 import java.nio.ByteBuffer;
 
 /**
@@ -9,8 +8,7 @@ import java.nio.ByteBuffer;
  * @param updates the learner's last known update count
  * @param hasAllSteps whether the state counts every step that the learner has ever taken; only then
  *     may DP-SGD continue without a ledger
- * @param bytes the best model of early stopping, followed by a checkpoint image; empty if the
- *     learner has no model
+ * @param bytes a checkpoint image; empty if the learner has no model
  */
 public record LearnerImage(long updates, boolean hasAllSteps, byte[] bytes) {
   /**
@@ -21,9 +19,9 @@ public record LearnerImage(long updates, boolean hasAllSteps, byte[] bytes) {
     return new LearnerImage(updates, false, new byte[0]);
   }
 
-  static LearnerImage of(long updates, boolean hasAllSteps, BestModel best, ByteBuffer checkpoint) {
-    ByteBuffer bytes = ByteBuffer.allocate(best.bytes() + checkpoint.remaining());
-    best.write(bytes);
+  static LearnerImage of(long updates, boolean hasAllSteps, ByteBuffer checkpoint) {
+    ByteBuffer bytes = ByteBuffer.allocate(checkpoint.remaining());
+
     return new LearnerImage(updates, hasAllSteps, bytes.put(checkpoint).array());
   }
 }

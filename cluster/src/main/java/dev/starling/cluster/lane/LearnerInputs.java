@@ -5,6 +5,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.params.StateReader;
 import dev.starling.run.InputLog;
 import java.util.BitSet;
@@ -105,6 +106,16 @@ final class LearnerInputs {
       log.onStall(stalledNs, nowNs);
     }
     learner.onStall(stalledNs);
+  }
+
+  /** Passes on an anneal that the learner does not follow yet. */
+  void onAnneal(Anneal anneal, long nowNs) {
+    if (anneal.isPresent() && !anneal.equals(learner.anneal())) {
+      if (log != null) {
+        log.onAnneal(anneal, nowNs);
+      }
+      learner.onAnneal(anneal);
+    }
   }
 
   void stop(long nowNs) {

@@ -18,9 +18,9 @@ import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
-import dev.starling.run.BestModel;
 import dev.starling.run.InputLog;
 import dev.starling.run.LearnerPace;
+import dev.starling.run.LearnerValidation;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Span;
 import java.util.BitSet;
@@ -41,7 +41,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   private final LaneClock laneClock;
   private final LaneLog log;
   private final LearnerPace pace = new LearnerPace();
-  private BestModel best = new BestModel();
+  private final LearnerValidation validation;
   private final int incarnation;
   private final SlotInitialState beginning;
   private final SlotPresence presence;
@@ -63,6 +63,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
       int incarnation,
       StartingState state,
       long updates,
+      LearnerValidation validation,
       ActorRef<LearnerMessage> self,
       LaneRun run,
       NanoClock clock,
@@ -74,6 +75,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     hasAllSteps = incarnation == 0 || state.hasAllSteps();
     beginning = new SlotInitialState(state, updates);
     presence = new SlotPresence(clock);
+    this.validation = validation;
     this.self = self;
     this.run = run;
     this.clock = clock;
@@ -205,13 +207,8 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     run.learnerSlots().clearClocks(this);
   }
 
-  /** Continues early stopping from the learner's previous slot. */
-  void keep(BestModel earlier) {
-    best = earlier;
-  }
-
-  BestModel best() {
-    return best;
+  LearnerValidation validation() {
+    return validation;
   }
 
   /** Gives the stopped learner its best model back. */
@@ -219,7 +216,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     if (learner.state() == LearnerState.STOPPED) {
       // The recording ends with the model that its inputs lead to.
       inputs.end();
-      best.restore(learner.model());
+      validation.end(learner);
     }
   }
 
@@ -275,6 +272,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     boolean awaited = learner.state() == LearnerState.AWAITING_MODEL;
     long updates = learner.counters().get(LearnerCounter.UPDATES);
     pace.beginStep(updates);
+    inputs.onAnneal(run.anneal(), nowNs);
     inputs.onStep(nowNs);
     pace.endStep();
     run.control()
@@ -286,6 +284,9 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     }
     log.track().turnBack(before);
     noteModel(awaited);
+    if (validation.isDue(learner)) {
+      run.validate(this);
+    }
   }
 
   /** See {@link Learner#onStall}. */
@@ -371,6 +372,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
       presence.end();
       inputs.end();
     } finally {
+      validation.close();
       learner.close();
     }
   }

@@ -9,8 +9,10 @@ import dev.starling.cluster.frames.VersionLimits;
 import dev.starling.cluster.seal.RunSeal;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.data.LoadProgress;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.LinkLog;
 import dev.starling.measure.StalenessGrid;
+import dev.starling.run.AnnealVote;
 import dev.starling.run.InputLogs;
 import dev.starling.run.NodeControl;
 import dev.starling.run.RunAssembly;
@@ -40,6 +42,7 @@ public final class PreparedRun {
   private final BitSet liveAtFirst;
   private volatile StalenessGrid grid;
   private volatile boolean measuring;
+  private volatile Anneal anneal = Anneal.NONE;
   private volatile CheckpointFetch fetch = CheckpointFetch.NONE;
   private final EgressLimit egress;
   private final InjectedFaults faults;
@@ -97,6 +100,15 @@ public final class PreparedRun {
   /** Returns whether the run's clocks have started on this node. */
   boolean hasBegun() {
     return grid != null;
+  }
+
+  /** Sets the anneal, which each learner takes before its next step. */
+  public void onAnneal(Anneal decided) {
+    anneal = decided;
+  }
+
+  Anneal anneal() {
+    return anneal;
   }
 
   /** Stops recording staleness rows, because some learner's clock has stopped. */
@@ -233,6 +245,9 @@ public final class PreparedRun {
   public interface Listener {
     /** Called when a learner of this node has made its last update. */
     void onFinished(int learner);
+
+    /** Called after each validation of a learner under a plateau schedule. */
+    void onVoted(AnnealVote vote);
 
     /** Called when a learner resumes with a model after a failure or a migration. */
     void onResumed(ResumedLearner learner);

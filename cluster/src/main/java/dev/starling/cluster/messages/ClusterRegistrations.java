@@ -27,6 +27,7 @@ import dev.starling.group.ProgressOffset;
 import dev.starling.group.TrainerReport;
 import dev.starling.kryo.KryoRegistrations;
 import dev.starling.kryo.Registry;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -63,7 +64,9 @@ import dev.starling.measure.RunProgress;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSum;
 import dev.starling.measure.StalenessSummary;
+import dev.starling.measure.ValidationPoint;
 import dev.starling.measure.WorstModel;
+import dev.starling.run.AnnealVote;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnEvent;
 import dev.starling.run.ChurnPlan;
@@ -235,6 +238,10 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(273, LearnerGauges.class)
         .record(274, ConsensusMoments.class)
         .record(151, LearnerScore.class)
+        .record(760, ValidationPoint.class)
+        .record(761, Anneal.class)
+        .record(762, AnnealVote.class)
+        .record(763, CoordinatorMessage.Voted.class)
         .record(270, ModelMoments.class)
         .record(271, LearnerActivity.class)
         .record(152, Route.class)

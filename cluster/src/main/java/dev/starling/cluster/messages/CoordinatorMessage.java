@@ -7,6 +7,7 @@ import dev.starling.cluster.measure.LearnerUpdates;
 import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.NodeReport;
+import dev.starling.run.AnnealVote;
 import dev.starling.run.RunDescription;
 import java.util.List;
 
@@ -67,7 +68,8 @@ public interface CoordinatorMessage extends ControlMessage {
   /**
    * Reports the progress of a node's final evaluation.
    *
-   * @param scores evaluations completed so far, out of two per learner
+   * @param scores evaluations completed so far, out of two per learner, or three if the run keeps
+   *     its best models
    */
   record Scoring(String runId, String node, int scores) implements CoordinatorMessage {}
 
@@ -118,6 +120,9 @@ public interface CoordinatorMessage extends ControlMessage {
       scores = List.copyOf(scores);
     }
   }
+
+  /** Carries a learner's vote on the anneal of a plateau schedule. */
+  record Voted(String runId, String node, AnnealVote vote) implements CoordinatorMessage {}
 
   /** Carries a node's final report and scores. */
   record NodeEnded(

@@ -5,6 +5,7 @@ import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.CounterTotals;
 import dev.starling.summary.RunEnd;
 import java.util.BitSet;
@@ -31,6 +32,7 @@ import java.util.stream.IntStream;
  * @param counted last reported totals, parallel to {@code nodes}
  * @param countedByGone totals of the departed nodes
  * @param spared addresses of the slow nodes that get no learners
+ * @param anneal the end of a plateau schedule once it has been decided, which all learners follow
  */
 public record RunBackup(
     long elapsedNs,
@@ -50,7 +52,8 @@ public record RunBackup(
     List<CounterTotals> counted,
     CounterTotals countedByGone,
     MembershipEvents membershipEvents,
-    List<String> spared)
+    List<String> spared,
+    Anneal anneal)
     implements ControlMessage {
   public RunBackup {
     nodes = List.copyOf(nodes);

@@ -22,6 +22,7 @@ import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.run.NodeCapacity;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -280,6 +281,11 @@ final class LaneHost implements RunHost {
     live = nowLive;
     // Not earlier: a row recorded without the joining learners would never complete.
     tasks.whenDone(node.onEachLane(lane -> lane.change(changes, known)), done -> expect(nowLive));
+  }
+
+  @Override
+  public void anneal(Anneal decided) {
+    run.onAnneal(decided);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
+import dev.starling.run.AnnealVote;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -18,6 +19,11 @@ record LaneListener(
   @Override
   public void onFinished(int learner) {
     asReporter.accept(() -> run.onFinished(learner));
+  }
+
+  @Override
+  public void onVoted(AnnealVote vote) {
+    asReporter.accept(() -> run.onVoted(vote));
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.starling.cluster.messages.NodePlan;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
+import dev.starling.run.AnnealVote;
 import dev.starling.run.RunDescription;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -74,6 +75,9 @@ final class NodeRun implements RunHost.Listener {
       return;
     }
     plan = next;
+    if (backup.anneal().isPresent()) {
+      host.anneal(backup.anneal());
+    }
     if (plan.goal().includes(NodePlan.Goal.CONNECT)) {
       connect();
     }
@@ -191,6 +195,11 @@ final class NodeRun implements RunHost.Listener {
   @Override
   public void onFinished(int learner) {
     learners.onFinished(learner);
+  }
+
+  @Override
+  public void onVoted(AnnealVote vote) {
+    report(new CoordinatorMessage.Voted(description.id(), protocol.name(), vote));
   }
 
   @Override

@@ -7,6 +7,8 @@ import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.learning.settings.Anneal;
+import dev.starling.run.AnnealVote;
 import dev.starling.run.RunDescription;
 import java.util.BitSet;
 import java.util.List;
@@ -37,6 +39,9 @@ public interface RunHost {
    * learners.
    */
   void change(List<LearnerChange> changes, BitSet live, BitSet known);
+
+  /** Makes all learners follow the anneal, also those that take a slot later. Idempotent. */
+  void anneal(Anneal decided);
 
   /** Loads a learner's rows. The node fails if they do not fit its heap. */
   void loadRows(int learner, Runnable done);
@@ -83,6 +88,8 @@ public interface RunHost {
     void onFailed(NodeState.Failure failure);
 
     void onFinished(int learner);
+
+    void onVoted(AnnealVote vote);
 
     void onResumed(ResumedLearner learner);
 

@@ -108,7 +108,8 @@ final class RunShutdown {
   private CompletionStage<List<Boolean>> restoreBestModels() {
     return BestModel.isKeptIn(run.description())
         ? node.score(run.assembly().curvePart(), () -> {})
-            .thenCompose(scored -> node.onEachLane(Lane::restoreBestModels))
+            .thenCompose(
+                scored -> node.onEachLane(lane -> lane.restoreBestModels(scores::incrementAndGet)))
         : CompletableFuture.completedFuture(List.of());
   }
 

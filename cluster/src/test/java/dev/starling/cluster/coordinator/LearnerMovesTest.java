@@ -8,8 +8,10 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.LearnerScore;
+import dev.starling.run.AnnealVote;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,6 +200,22 @@ class LearnerMovesTest {
         .filteredOn(each -> each.lost().learner() == 3)
         .hasSize(2)
         .allMatch(each -> each.lost().updates() < 60);
+  }
+
+  @Test
+  void shouldGiveTheAnnealToANodeThatJoinsUnderANewCoordinator() {
+    Anneal anneal = new Anneal(300, 400);
+    train();
+    cluster.request(new CoordinatorMessage.Voted("run", "n1", new AnnealVote(0, anneal, false)));
+    cluster.request(new CoordinatorMessage.Voted("run", "n2", new AnnealVote(1, anneal, false)));
+    cluster.await(() -> second.anneal.isPresent());
+
+    cluster.kill(first);
+    network.run(15);
+    VirtualNode joiner = cluster.join();
+    cluster.await(() -> joiner.isRunning);
+
+    assertThat(joiner.anneal).isEqualTo(anneal);
   }
 
   private List<Integer> sharesWith(String runId, NodeStrength ofFirst, NodeStrength ofSecond) {

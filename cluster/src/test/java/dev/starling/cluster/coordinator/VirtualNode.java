@@ -16,6 +16,7 @@ import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.reporter.NodeProtocol;
 import dev.starling.cluster.reporter.RunHost;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
@@ -73,6 +74,7 @@ final class VirtualNode implements RunHost {
   boolean isReachable = true;
   double leavingSeconds = Double.NaN;
   boolean isRunning;
+  Anneal anneal = Anneal.NONE;
   List<String> firstPlacement;
   final Set<String> everRouted = new HashSet<>();
 
@@ -237,6 +239,11 @@ final class VirtualNode implements RunHost {
         }
       }
     }
+  }
+
+  @Override
+  public void anneal(Anneal decided) {
+    anneal = decided;
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.starling.cluster.seal.RunSecret;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
+import dev.starling.run.AnnealVote;
 import dev.starling.run.InputLogs;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -267,6 +268,9 @@ final class FuzzedLane implements AutoCloseable {
   }
 
   private static final class Deaf implements PreparedRun.Listener {
+    @Override
+    public void onVoted(AnnealVote vote) {}
+
     @Override
     public void onFinished(int learner) {}
 

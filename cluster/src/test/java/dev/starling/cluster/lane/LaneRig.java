@@ -27,6 +27,7 @@ import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.measure.CounterTotals;
+import dev.starling.run.AnnealVote;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.DataPlacement;
@@ -337,6 +338,9 @@ public final class LaneRig implements AutoCloseable {
   }
 
   private final class Notes implements PreparedRun.Listener {
+    @Override
+    public void onVoted(AnnealVote vote) {}
+
     @Override
     public void onFinished(int learner) {}
 

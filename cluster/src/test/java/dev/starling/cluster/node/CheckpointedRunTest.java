@@ -1,11 +1,14 @@
 package dev.starling.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.config.RunConfig;
 import dev.starling.learning.message.Counter;
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.RunProgress;
@@ -19,7 +22,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -89,6 +94,53 @@ class CheckpointedRunTest {
               score ->
                   assertThat(score.updates()).isGreaterThanOrEqualTo(made.get(score.learner())));
     }
+  }
+
+  @Test
+  void shouldResumeWithTheBestModelsAndTheAnneal() {
+    // This weight decay keeps the loss from falling for long.
+    RunDescription first =
+        RunConfig.load(
+                Optional.empty(),
+                List.of(
+                    "data.source=digits",
+                    "run.model=softmax",
+                    "run.learners=2",
+                    "steps.weight-decay=0.2",
+                    "steps.schedule=plateau",
+                    "run.keep-best=on",
+                    "clock.kind=paced",
+                    "clock.update-rate=150",
+                    "measuring.evaluation=20ms"))
+            .describe("plateau")
+            .withCheckpoints(new Checkpoints(folder.toString(), 0.1));
+    try (ClusterNode node = TestRun.startNode(1)) {
+      TestRun part = new TestRun();
+      node.submit(first, part.events::add);
+      Anneal anneal = part.await(progress -> progress.anneal().isPresent()).anneal();
+      part.awaitUpdates(anneal.fromUpdates() + 15);
+      node.endRun("plateau");
+      RunResult stopped = TestRun.resultOf(part.awaitEnd());
+
+      // From now on training only does harm, so a good model must come from a checkpoint.
+      RunDescription second =
+          first
+              .withSteps(first.steps().withOptimizer(first.steps().optimizer().withWeightDecay(3)))
+              .withCheckpoints(first.checkpoints().resumed(1, stopped.seconds()));
+      RunResult resumed = TestRun.resultOf(new TestRun().run(node, second));
+
+      assertThat(resumed.end()).isEqualTo(RunEnd.UPDATES);
+      assertThat(resumed.validation())
+          .hasSize(2)
+          .allSatisfy(
+              score -> {
+                assertThat(score.updates()).isEqualTo(anneal.untilUpdates());
+                assertThat(score.best().updates())
+                    .isBetween(1L, stopped.progress().updatesMax() + 10);
+                assertThat(score.loss()).isCloseTo(score.best().loss(), within(1e-9));
+              });
+    }
+    assertThat(ParameterVector.liveBytes()).isZero();
   }
 
   @Test

@@ -8,7 +8,8 @@ import java.util.Objects;
 /**
  * The outcome of a training.
  *
- * @param model the median learner's model
+ * @param model the saved model: the best validated one under {@code run.keep-best}, else the median
+ *     learner's
  * @param worstScore test score of the worst learner: accuracy from 0 to 1, or R² (at most 1) for
  *     regression; NaN if there is no score
  * @param medianScore test score of the median learner

@@ -1,8 +1,9 @@
 package dev.starling.learning.settings;
 
 /**
- * Learning-rate schedule: constant, η = η₀, or cosine annealing without restarts, η = ½·η₀·(1 +
- * cos(π·x)) (Loshchilov and Hutter, "SGDR", ICLR 2017). η is 0 from x = 1 on.
+ * Learning-rate schedule: constant, η = η₀, {@link Shape#PLATEAU}, or cosine annealing without
+ * restarts, η = ½·η₀·(1 + cos(π·x)) (Loshchilov and Hutter, "SGDR", ICLR 2017). η is 0 from x = 1
+ * on.
  *
  * <p>The progress x is the larger of updates/horizonUpdates, with the learners' mean number of
  * updates, and time/horizonNs. The rate has therefore decayed whichever limit ends the run.
@@ -14,13 +15,22 @@ package dev.starling.learning.settings;
 public record StepSchedule(Shape shape, double initialRate, long horizonUpdates, long horizonNs) {
 
   private static final int MAX_POWER = 23;
+  private static final double WARMUP_UPDATES = 20;
+
+  /** The last share of the horizon, over which a plateau schedule decays if no plateau has come. */
+  private static final double DECAY_SHARE = 0.25;
 
   /** Shape of the schedule. */
   public enum Shape {
     /** The initial rate throughout. */
     CONSTANT,
     /** Half a cosine from the initial rate down to 0. */
-    COSINE
+    COSINE,
+    /**
+     * Warmup-stable-decay: a linear warm-up, then the initial rate until the validation loss levels
+     * off and the host starts an {@link Anneal}. The horizon is only a cap.
+     */
+    PLATEAU
   }
 
   public StepSchedule {
@@ -52,6 +62,10 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
       return initialRate;
     }
     double progress = progressAt(updates, elapsedNs);
+    if (shape == Shape.PLATEAU) {
+      double ramp = Math.min((updates + 1) / WARMUP_UPDATES, (1 - progress) / DECAY_SHARE);
+      return initialRate * Math.max(0, Math.min(1, ramp));
+    }
     if (progress == 0) {
       return initialRate;
     }

@@ -53,9 +53,4 @@ public record UpdateSettings(
     LearnerSettings.requireAtLeast("limit of updates", limit, isLimitShared ? 1 : 0);
     pace.requireFeasible();
   }
-
-  /** Returns whether a learner with its own limit has finished after {@code made} updates. */
-  public boolean isLast(long made) {
-    return limit > 0 && made >= limit;
-  }
 }

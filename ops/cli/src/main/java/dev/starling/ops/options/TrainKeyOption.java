@@ -52,7 +52,7 @@ public enum TrainKeyOption {
   BATCH(Group.STEPS, Keys.BATCH, "N", "--batch-size"),
   OPTIMIZER(Group.STEPS, Keys.OPTIMIZER, "sgd|momentum|adam"),
   STEP_SIZE(Group.STEPS, Keys.STEP_SIZE, "ETA", "--lr"),
-  STEP_SCHEDULE(Group.STEPS, Keys.SCHEDULE, "cosine|constant"),
+  STEP_SCHEDULE(Group.STEPS, Keys.SCHEDULE, "NAME"),
 
   DP_EPSILON(Group.PRIVACY, Keys.DP_EPSILON, "EPSILON"),
   DP_DELTA(Group.PRIVACY, Keys.DP_DELTA, "DELTA"),

@@ -222,7 +222,7 @@ public final class HtmlReport {
     if (classes != null && classes.rows() != null) {
       section("Classes");
       paragraph(
-          "Test-set results of model.npy, the median learner's model. Its balanced accuracy (mean recall per class) is "
+          "Test-set results of model.npy, the saved model. Its balanced accuracy (mean recall per class) is "
               + NumberFormats.share(classes.balancedAccuracy())
               + ".");
       if (metrics != null) {

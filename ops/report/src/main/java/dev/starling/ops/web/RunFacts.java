@@ -3,6 +3,7 @@ package dev.starling.ops.web;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.SplitTable;
@@ -63,7 +64,7 @@ public record RunFacts(
             run.gossip().algorithm().name(),
             run.topology(),
             run.data().split()),
-        run.limits().updates(),
+        run.plannedUpdates(Anneal.NONE),
         run.limits().areUpdatesShared(),
         run.limits().seconds(),
         table);

@@ -47,7 +47,8 @@ public record Outcome(
   /** Returns the outcome of a run in real time, from the coordinator's result. */
   public static Outcome of(RunDescription run, RunResult result, LinkTable links) {
     RunProgress last = result.progress();
-    long limit = run.limits().areUpdatesShared() ? 0 : run.limits().updates();
+    long limit =
+        run.limits().areUpdatesShared() ? 0 : last.anneal().shorten(run.limits().updates());
     RunMeasurements measured =
         new RunMeasurements(
             run,

@@ -17,6 +17,7 @@ public final class WorkProgress implements AutoCloseable {
   private final ProgressBar bar;
   private final boolean silent;
   private int nextPlain;
+  private int openEndedCalls;
 
   private WorkProgress(Console console, ProgressBar bar, boolean silent) {
     this.console = console;
@@ -46,7 +47,7 @@ public final class WorkProgress implements AutoCloseable {
   /**
    * Updates the progress.
    *
-   * @param share the completed fraction, in [0, 1]
+   * @param share the completed fraction, in [0, 1]; NaN while the end is unknown
    * @param line status text shown next to the percentage; if empty, nothing is printed without a
    *     terminal
    */
@@ -55,6 +56,11 @@ public final class WorkProgress implements AutoCloseable {
     if (bar != null) {
       bar.setExtraMessage(line);
       bar.stepTo(percent);
+    } else if (Double.isNaN(share)) {
+      // One line for each doubling of the work.
+      if (!silent && !line.isEmpty() && Integer.bitCount(++openEndedCalls) == 1) {
+        console.people().println("       " + line);
+      }
     } else if (!silent && !line.isEmpty() && percent >= nextPlain) {
       console.people().println("%3d %%  %s".formatted(percent, line));
       nextPlain = percent - percent % PLAIN_STEP + PLAIN_STEP;

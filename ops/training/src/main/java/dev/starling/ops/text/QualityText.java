@@ -5,6 +5,7 @@ import dev.starling.summary.FitSummary;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
+import dev.starling.summary.ValidationSummary;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -33,8 +34,23 @@ final class QualityText {
     if (summary.bounds() != null) {
       text.bounds(summary.bounds(), summary.bounds().areAccuracies(summary.accuracy()));
     }
+    ValidationSummary validation = summary.validation();
+    boolean isBest = validation != null && validation.bestUpdates() != null;
     model.ifPresent(
-        file -> lines.add("model", "%s  median learner; all models are in models/", file));
+        file ->
+            lines.add(
+                "model",
+                "%s  %s; all models are in models/",
+                file,
+                isBest ? "lowest validation loss" : "median learner"));
+    if (isBest) {
+      lines.add(
+          "best model",
+          "%s",
+          validation.bestUpdates() == 0
+              ? "the initial model was kept: training did not lower its validation loss"
+              : "after " + NumberFormats.count(validation.bestUpdates()) + " updates per learner");
+    }
   }
 
   static String overfitted(FitSummary fit) {

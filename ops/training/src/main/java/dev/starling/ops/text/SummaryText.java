@@ -152,6 +152,17 @@ public final class SummaryText {
         NumberFormats.fixed(run.seconds(), 1),
         MembershipText.nodes(summary),
         run.exit());
+    if (hasLevelledOff(summary)) {
+      add(
+          "",
+          "the validation loss levelled off, so the learning rate was annealed from update %s to %s",
+          NumberFormats.count(summary.validation().annealFrom()),
+          NumberFormats.count(summary.validation().annealUntil()));
+    }
+  }
+
+  private static boolean hasLevelledOff(RunSummary summary) {
+    return summary.validation() != null && summary.validation().annealFrom() != null;
   }
 
   /** Names the algorithm and the topology, unless they are push gossip and the complete graph. */
@@ -180,6 +191,7 @@ public final class SummaryText {
     if (updates.epochs() != null) {
       add("epochs", "%s passes over the training set", NumberFormats.compact(updates.epochs()));
       if (updates.epochs() < MIN_EPOCHS
+          && !hasLevelledOff(summary)
           && List.of("updates", "seconds").contains(summary.run().exit())) {
         add("", "the run was probably too short: try --epochs 20");
       }

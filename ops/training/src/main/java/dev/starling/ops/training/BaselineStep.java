@@ -32,6 +32,9 @@ final class BaselineStep {
   private static final long MIN_LIMIT_PER_LEARNER = 2000;
   private static final long LIMIT_IN_ALL = 32_000;
 
+  /** These updates take little time beside the start of a run. */
+  private static final long MIN_PLATEAU_LIMIT_IN_ALL = 200;
+
   /** The batch size up to which {@link #LIMIT_IN_ALL} holds; larger batches get as many rows. */
   private static final int BATCH_OF_LIMIT = 32;
 
@@ -75,17 +78,30 @@ final class BaselineStep {
   private Baselines withinLimit(RunAssembly assembly, Outcome outcome) throws InterruptedException {
     long[] updates = budgets(outcome.measured());
     int batch = Math.max(BATCH_OF_LIMIT, request.run().steps().batch());
+    boolean endsOnPlateau = request.run().endsOnPlateau();
+    long mean = Math.max(1, Arrays.stream(updates).sum() / updates.length);
     long limit =
-        Math.max(MIN_LIMIT_PER_LEARNER, LIMIT_IN_ALL * BATCH_OF_LIMIT / batch / updates.length);
+        endsOnPlateau
+            ? limitAfterPlateau(mean, updates.length)
+            : Math.max(
+                MIN_LIMIT_PER_LEARNER, LIMIT_IN_ALL * BATCH_OF_LIMIT / batch / updates.length);
     // A client's gain compares its model with a baseline of the same length.
     if (!assembly.partitions().siteNames().isEmpty()
         || request.config().statesUpdates()
         || Arrays.stream(updates).sum() <= limit * updates.length) {
-      return findOrCompute(assembly, outcome, updates);
+      return findOrCompute(endsOnPlateau ? assembly.limitedTo(mean) : assembly, outcome, updates);
     }
     Arrays.fill(updates, limit);
     Baselines shortened = findOrCompute(assembly.limitedTo(limit), outcome, updates);
     return new Baselines(shortened.centralised(), shortened.isolated(), limit);
+  }
+
+  /**
+   * Returns the updates per learner with which the baselines take about a fifth of the training
+   * time. The centralised baseline computes the gradients of all learners on one thread.
+   */
+  private static long limitAfterPlateau(long meanUpdates, int learners) {
+    return Math.max(1, Math.max(MIN_PLATEAU_LIMIT_IN_ALL, meanUpdates / 5) / learners);
   }
 
   private Baselines findOrCompute(RunAssembly assembly, Outcome outcome, long[] updates)
@@ -113,7 +129,7 @@ final class BaselineStep {
     RunDescription run = measured.run();
     long[] updates = new long[run.learners()];
     if (run.limits().areUpdatesShared()) {
-      long limit = run.limits().updates();
+      long limit = measured.last().anneal().shorten(run.limits().updates());
       long mean = measured.last().updatesTotal() / run.learners();
       Arrays.fill(updates, measured.end() == RunEnd.UPDATES ? limit : Math.min(limit, mean));
     } else {

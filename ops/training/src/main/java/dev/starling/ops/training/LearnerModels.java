@@ -12,8 +12,9 @@ import java.util.Optional;
 
 /**
  * Writes each learner's final model, and the run's representative model: that of the learner with
- * the median validation accuracy (or loss), so a model that a learner really holds. Models are
- * delivered one at a time, each on its learner's thread.
+ * the median validation accuracy (or loss), or under {@code run.keep-best} with the lowest
+ * validation loss, so a model that a learner really holds. Models are delivered one at a time, each
+ * on its learner's thread.
  */
 final class LearnerModels {
   private static final String AVERAGE = "model-average.npy";
@@ -94,10 +95,12 @@ final class LearnerModels {
     BitSet whole = stages == 1 ? kept : joined();
     List<LearnerScore> validation =
         scores.stream().filter(score -> whole.get(score.learner())).toList();
-    median(validation)
-        .ifPresent(
-            learner ->
-                directory.writeModel(directory.model(), NpyFile.read(directory.model(learner))));
+    Optional<Integer> saved =
+        LearnerScore.bestValidated(validation)
+            .map(LearnerScore::learner)
+            .or(() -> median(validation));
+    saved.ifPresent(
+        learner -> directory.writeModel(directory.model(), NpyFile.read(directory.model(learner))));
     List<Integer> healthy =
         validation.stream()
             .filter(score -> !score.quarantined())
@@ -106,7 +109,7 @@ final class LearnerModels {
     if (average && !healthy.isEmpty()) {
       directory.writeModel(directory.root().resolve(AVERAGE), mean(healthy));
     }
-    return median(validation);
+    return saved;
   }
 
   /** Joins the stages of each replica into a whole model; an incomplete replica stays in parts. */

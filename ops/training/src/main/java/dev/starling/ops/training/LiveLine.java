@@ -38,7 +38,6 @@ final class LiveLine implements ProgressLine {
     {",", ""},
   };
 
-  private final RunDescription.Limits limits;
   private final TimeLeft timeLeft;
   private final int learners;
   private double lastSeconds;
@@ -46,7 +45,7 @@ final class LiveLine implements ProgressLine {
   private double bytesPerSecond = Double.NaN;
 
   LiveLine(RunDescription run) {
-    limits = run.limits();
+
     timeLeft = new TimeLeft(run);
     learners = run.learners();
   }
@@ -95,9 +94,8 @@ final class LiveLine implements ProgressLine {
 
   private String updates(RunProgress now) {
     String made = NumberFormats.count(timeLeft.updates(now));
-    return limits.updates() > 0
-        ? made + "/" + NumberFormats.count(limits.updates()) + " updates"
-        : made + " updates";
+    long planned = timeLeft.plannedUpdates(now);
+    return planned > 0 ? made + "/" + NumberFormats.count(planned) + " updates" : made + " updates";
   }
 
   private static String score(RunProgress now) {

@@ -12,11 +12,17 @@ record TimeLeft(RunDescription run) {
     double left =
         limits.seconds() > 0 ? limits.seconds() - now.elapsedSeconds() : Double.POSITIVE_INFINITY;
     long made = updates(now);
-    if (limits.updates() > 0 && made > 0) {
+    long planned = plannedUpdates(now);
+    if (planned > 0 && made > 0) {
       double perUpdate = now.elapsedSeconds() / made;
-      left = Math.min(left, perUpdate * Math.max(0, limits.updates() - made));
+      left = Math.min(left, perUpdate * Math.max(0, planned - made));
     }
     return left;
+  }
+
+  /** See {@link RunDescription#plannedUpdates}. */
+  long plannedUpdates(RunProgress now) {
+    return run.plannedUpdates(now.anneal());
   }
 
   /** Returns the updates per learner that count toward the limit. */

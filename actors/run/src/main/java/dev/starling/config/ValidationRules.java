@@ -1,0 +1,82 @@
+package dev.starling.config;
+
+import static dev.starling.keys.Keys.DP_EPSILON;
+import static dev.starling.keys.Keys.EPOCHS;
+import static dev.starling.keys.Keys.FROM;
+import static dev.starling.keys.Keys.KEEP_BEST;
+import static dev.starling.keys.Keys.MEAN_UPDATES;
+import static dev.starling.keys.Keys.MODEL;
+import static dev.starling.keys.Keys.PLACEMENT;
+import static dev.starling.keys.Keys.SCHEDULE;
+import static dev.starling.keys.Keys.SOURCE;
+import static dev.starling.keys.Keys.STAGES;
+import static dev.starling.keys.Keys.UNTIL;
+import static dev.starling.keys.Keys.UPDATES;
+
+import dev.starling.change.Change;
+import dev.starling.config.Resolver.Inputs;
+import dev.starling.config.Rule.Choice;
+import dev.starling.keys.Key;
+import java.util.function.Function;
+
+/** The rules by which a run on a table leaves its length and its model to the validation loss. */
+final class ValidationRules {
+  static final String PLATEAU = "plateau";
+
+  static final Rule<String> SCHEDULE_RULE =
+      ruleOf(SCHEDULE, ValidationRules::schedule).reads(MODEL);
+  static final Rule<String> KEEP_BEST_RULE =
+      ruleOf(KEEP_BEST, ValidationRules::keepBest).reads(SCHEDULE, FROM, PLACEMENT, UNTIL);
+
+  /** The validation set of a smaller table is too noisy to choose among many models. */
+  private static final int MIN_TRAINING_ROWS = 10_000;
+
+  /** The cap of a plateau schedule, in default lengths. */
+  private static final int CAP_FACTOR = 20;
+
+  private ValidationRules() {}
+
+  /** Returns the limit that {@code run.updates = auto} stands for. */
+  static long updateLimit(Inputs in) {
+    boolean isOpenEnded = in.is(SCHEDULE, PLATEAU) && in.get(EPOCHS) == 0;
+    return Math.multiplyExact(in.get(MEAN_UPDATES), isOpenEnded ? CAP_FACTOR : 1);
+  }
+
+  private static Rule<String> ruleOf(Key<String> key, Function<Inputs, Choice<String>> function) {
+    return Rule.of(key, function).reads(SOURCE, UPDATES, MEAN_UPDATES, EPOCHS, DP_EPSILON, STAGES);
+  }
+
+  private static Choice<String> schedule(Inputs in) {
+    return in.get(MODEL).startsWith("tabular") && mayDecide(in)
+        ? Choice.of(
+            PLATEAU, "no length is stated, so tabular trains while the validation loss falls")
+        : Choice.of("cosine", "the default for a run of known length");
+  }
+
+  private static Choice<String> keepBest(Inputs in) {
+    // The model with the lowest loss may miss the target accuracy that ended the run.
+    if (mayDecide(in) && in.is(UNTIL, "") && in.data().isTable()) {
+      if (!in.is(FROM, "")) {
+        return Choice.of("on", "further training may harm the model of run.from");
+      }
+      if (in.is(SCHEDULE, PLATEAU)) {
+        return Choice.of("on", "a plateau shows only after the best model has passed");
+      }
+      if (in.is(PLACEMENT, "shared") && in.data().trainingRows().orElse(0) >= MIN_TRAINING_ROWS) {
+        return Choice.of("on", "no length is stated, and the table has enough rows to validate on");
+      }
+    }
+    return Choice.of(
+        "off", "only for a large table, run.from or a plateau, without a stated length");
+  }
+
+  private static boolean mayDecide(Inputs in) {
+    return in.has(Change.VALIDATION_DECIDES)
+        && in.stated(UPDATES).isEmpty()
+        && in.stated(MEAN_UPDATES).isEmpty()
+        && in.get(EPOCHS) == 0
+        && in.sites().isEmpty()
+        && in.get(DP_EPSILON) == 0
+        && in.is(STAGES, 1);
+  }
+}

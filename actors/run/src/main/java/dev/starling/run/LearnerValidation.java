@@ -1,0 +1,163 @@
+package dev.starling.run;
+
+import dev.starling.data.DataSet;
+import dev.starling.learning.Learner;
+import dev.starling.learning.LearnerState;
+import dev.starling.learning.settings.Anneal;
+import dev.starling.measure.ValidationPoint;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Validates one learner's model during training, keeps the best model, and votes on the anneal.
+ * Both hosts and the baselines use this class. Its state follows the learner's in a checkpoint, and
+ * so survives a move and a resume. Does nothing in a run that needs neither the model nor the vote.
+ * Used by the learner's thread.
+ */
+public final class LearnerValidation implements AutoCloseable {
+
+  private final RunDescription run;
+  private final DataSet rows;
+  private final Workspace workspace;
+  private final ValidationSpacing spacing;
+  private final BestModel best = new BestModel();
+  private final List<ValidationPoint> curve = new ArrayList<>();
+
+  /** The learner's own steps when the latest validation began. */
+  private long validatedSteps;
+
+  /** Null between two validations. */
+  private ValidationPass pass;
+
+  public LearnerValidation(RunAssembly assembly, Workspace workspace) {
+    run = assembly.description();
+    rows = assembly.selectionPart();
+    this.workspace = workspace;
+    spacing = new ValidationSpacing(rows.size(), run.steps().batch());
+  }
+
+  /** Makes the initial model a candidate; call before the learner starts. */
+  public void begin(Learner learner) {
+    validateWhole(learner, 0);
+  }
+
+  /** Returns whether the host should call {@link #advance}; ask after each step. */
+  public boolean isDue(Learner learner) {
+    // A simulated learner that restarts without state counts from 0 again.
+    return run.validatesBySteps()
+        && learner.state() == LearnerState.RUNNING
+        && (pass != null
+            || Math.abs(stepsOf(learner) - validatedSteps) >= spacing.gapAfter(validatedSteps));
+  }
+
+  /**
+   * Validates on the next slice of rows. Under a plateau schedule, the last slice yields a vote.
+   */
+  public Optional<AnnealVote> advance(Learner learner) {
+    if (pass == null) {
+      validatedSteps = stepsOf(learner);
+      pass = new ValidationPass(workspace, rows, learner.model(), updatesOf(learner));
+    }
+    pass.evaluateSlice();
+    if (!pass.isComplete()) {
+      return Optional.empty();
+    }
+    completePass();
+    if (!run.endsOnPlateau() || curve.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isFollowed = learner.anneal().isPresent();
+    Anneal anneal =
+        isFollowed
+            ? learner.anneal()
+            : PlateauRule.annealAfter(curve, updatesOf(learner), run.steps().perUpdate());
+    return Optional.of(new AnnealVote(learner.id(), anneal, isFollowed));
+  }
+
+  /** Takes the loss of a periodic evaluation, by which early stopping alone selects the model. */
+  public void onEvaluated(Learner learner, double loss) {
+    if (BestModel.isKeptIn(run) && !run.limits().keepsBest()) {
+      best.offer(new ValidationPoint(updatesOf(learner), loss), learner.model());
+    }
+  }
+
+  /** Lets the last model of a stopped learner compete, and then replaces it with the best one. */
+  public void end(Learner learner) {
+    if (pass != null) {
+      completePass();
+    }
+    validateWhole(learner, updatesOf(learner));
+    best.copyTo(learner.model());
+  }
+
+  /** Returns the validation of the best model; absent without {@code run.keep-best}. */
+  public ValidationPoint best() {
+    return run.limits().keepsBest() ? best.point() : ValidationPoint.NONE;
+  }
+
+  /** Appends the state to that of the learner. A validation in progress is left out. */
+  public void save(StateWriter out) {
+    if (run.validatesBySteps() || BestModel.isKeptIn(run)) {
+      out.putLong(validatedSteps);
+      out.putInt(curve.size());
+      for (ValidationPoint point : curve) {
+        out.putLong(point.updates());
+        out.putDouble(point.loss());
+      }
+      best.save(out);
+    }
+  }
+
+  /** Reads what follows the learner's state, which is nothing in a checkpoint of 0.5 or before. */
+  public void restore(StateReader in) {
+    if (in.hasRemaining()) {
+      validatedSteps = in.getLong();
+      for (int left = in.getInt(); left > 0; left--) {
+        curve.add(new ValidationPoint(in.getLong(), in.getDouble()));
+      }
+      best.restore(in, workspace.parameters());
+    }
+  }
+
+  /** Abandons a validation in progress. The curve and the best model stay usable. */
+  @Override
+  public void close() {
+    if (pass != null) {
+      pass.close();
+      pass = null;
+    }
+  }
+
+  private void validateWhole(Learner learner, long updates) {
+    if (run.limits().keepsBest()) {
+      pass = new ValidationPass(workspace, rows, learner.model(), updates);
+      completePass();
+    }
+  }
+
+  private void completePass() {
+    while (!pass.isComplete()) {
+      pass.evaluateSlice();
+    }
+    ValidationPoint point = pass.result();
+    if (point.isPresent()) {
+      curve.add(point);
+    }
+    if (run.limits().keepsBest()) {
+      best.offer(point, pass.snapshot());
+    }
+    close();
+  }
+
+  private long stepsOf(Learner learner) {
+    return learner.updatesMade() * run.steps().perUpdate();
+  }
+
+  /** Counts the latest update too. A restored learner has no estimate before its first update. */
+  private static long updatesOf(Learner learner) {
+    return learner.meanUpdates() > 0 ? (long) learner.meanUpdates() + 1 : learner.updatesMade();
+  }
+}

@@ -1,0 +1,33 @@
+package dev.starling.summary;
+
+import dev.starling.learning.settings.Anneal;
+import dev.starling.measure.LearnerScore;
+import java.util.Optional;
+
+/**
+ * The decisions of the validation loss. Updates are means per learner.
+ *
+ * @param bestLearner the learner whose model was saved; null without {@code run.keep-best}
+ * @param bestUpdates the updates in that model; 0 if it is the initial model
+ * @param bestLoss the validation loss of that model, with the weights of the training loss
+ * @param annealFrom the update at which a plateau started the anneal; null without a plateau
+ * @param annealUntil the update at which that anneal was to end
+ */
+public record ValidationSummary(
+    Integer bestLearner, Long bestUpdates, Double bestLoss, Long annealFrom, Long annealUntil) {
+
+  /** Returns null if the validation loss has decided nothing. */
+  static ValidationSummary of(RunMeasurements measured) {
+    Optional<LearnerScore> saved = LearnerScore.bestValidated(measured.validation());
+    Optional<Anneal> anneal = Optional.of(measured.last().anneal()).filter(Anneal::isPresent);
+    if (saved.isEmpty() && anneal.isEmpty()) {
+      return null;
+    }
+    return new ValidationSummary(
+        saved.map(LearnerScore::learner).orElse(null),
+        saved.map(score -> score.best().updates()).orElse(null),
+        saved.map(score -> score.best().loss()).orElse(null),
+        anneal.map(Anneal::fromUpdates).orElse(null),
+        anneal.map(Anneal::untilUpdates).orElse(null));
+  }
+}
