@@ -238,7 +238,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(273, LearnerGauges.class)
         .record(274, ConsensusMoments.class)
         .record(151, LearnerScore.class)
-        .record(760, ValidationPoint.class)
+        .record(764, ValidationPoint.class)
         .record(761, Anneal.class)
         .record(762, AnnealVote.class)
         .record(763, CoordinatorMessage.Voted.class)
