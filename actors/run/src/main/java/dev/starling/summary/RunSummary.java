@@ -18,6 +18,7 @@ import java.util.Objects;
  * @param run identity and end of the run; never null
  * @param problems reasons why models are unusable
  * @param notices values that another key selected, and a controller that is off
+ * @param notes limits of the model that are no failure, one sentence each
  * @param target name of the target column
  * @param accuracy test accuracy of each learner's final model, 0 to 1; classification only
  * @param loss mean test loss, over learners
@@ -25,6 +26,7 @@ import java.util.Objects;
  * @param r2 R² on the test set, over learners; regression with a non-constant target only
  * @param classes class distribution of the test set, and the saved model's scores per class
  * @param metrics ROC AUC, PR AUC, F1 and log loss of the saved model on the test set
+ * @param weighted the weighted loss of the saved model; null without class or sample weights
  * @param fit training against test score of the saved model
  * @param validation the best model and the end of the run, where the validation loss chose them
  * @param sites the scores of each site, in learner order; null unless the partitions are sites
@@ -55,6 +57,7 @@ public record RunSummary(
     RunIdentity run,
     List<Problem> problems,
     List<Notice> notices,
+    List<String> notes,
     String target,
     AccuracySummary accuracy,
     Spread loss,
@@ -62,6 +65,7 @@ public record RunSummary(
     Spread r2,
     ClassesSummary classes,
     ClassifierMetrics metrics,
+    WeightedScore weighted,
     FitSummary fit,
     ValidationSummary validation,
     List<SiteSummary> sites,
@@ -91,6 +95,7 @@ public record RunSummary(
     Objects.requireNonNull(run, "run");
     problems = problems == null ? null : List.copyOf(problems);
     notices = notices == null ? null : List.copyOf(notices);
+    notes = notes == null ? null : List.copyOf(notes);
     sites = sites == null ? null : List.copyOf(sites);
     departures = departures == null ? null : List.copyOf(departures);
     arrivals = arrivals == null ? null : List.copyOf(arrivals);

@@ -1,6 +1,7 @@
 package dev.starling.data.parquet;
 
 import dev.starling.data.LoadProgress;
+import dev.starling.data.text.Pipes;
 import io.airlift.compress.snappy.SnappyCompressor;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -10,8 +11,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,12 +53,7 @@ public final class ParquetOutput implements AutoCloseable {
     this.columns = List.copyOf(columns);
     this.groupBytes = groupBytes;
     try {
-      spool =
-          FileChannel.open(
-              Files.createTempFile("starling-rows", null),
-              StandardOpenOption.READ,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.DELETE_ON_CLOSE);
+      spool = Pipes.temporaryFile();
     } catch (IOException fault) {
       throw unspooled(fault);
     }

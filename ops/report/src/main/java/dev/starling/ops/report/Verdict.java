@@ -46,6 +46,13 @@ record Verdict(Outcome outcome, String headline, String detail) {
 
   static Verdict of(RunSummary summary) {
     Verdict verdict = ofScores(summary).with(linkNotice(summary.gossip()));
+    if (summary.weighted() != null && verdict.outcome == Outcome.FAILED) {
+      verdict =
+          new Verdict(
+              Outcome.UNKNOWN,
+              "No verdict: the baselines' scores ignore the run's weights",
+              verdict.detail);
+    }
     int diverged = summary.learnersDiverged();
     if (diverged > 0) {
       return new Verdict(

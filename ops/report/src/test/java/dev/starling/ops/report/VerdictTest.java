@@ -14,6 +14,7 @@ import dev.starling.summary.RunSummary;
 import dev.starling.summary.SampleSummary;
 import dev.starling.summary.Spread;
 import dev.starling.summary.SummaryJson;
+import dev.starling.summary.WeightedScore;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,17 @@ class VerdictTest {
   @Test
   void shouldCallItAFailureWhenTheWorstLearnerDoesNotBeatTrainingAlone() {
     assertThat(ofWorst(0.30, BOUNDS).outcome()).isEqualTo(Outcome.FAILED);
+  }
+
+  @Test
+  void shouldNotFailAWeightedRunByItsPlainAccuracy() {
+    RunSummary run =
+        SampleSummary.whole().toBuilder()
+            .accuracy(new AccuracySummary(0.3, 0.3, 0.3, null))
+            .weighted(new WeightedScore(0.5, 0.69))
+            .build();
+
+    assertThat(Verdict.of(run).outcome()).isEqualTo(Outcome.UNKNOWN);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.starling.ops.results;
 
 import dev.starling.data.text.TextCell;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.ops.text.SummaryText;
 import dev.starling.run.BestModel;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.BaselineSummary;
@@ -14,6 +15,7 @@ import dev.starling.summary.Problem;
 import dev.starling.summary.ReturnedLearner;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
+import dev.starling.summary.WeightedScore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,9 @@ public final class ProblemDetector {
 
   /** A loss above this multiple of an uninformed model's loss means that training made it worse. */
   private static final double RISEN_LOSS_FACTOR = 1.05;
+
+  /** A learner whose loss is this multiple of the median does not share the others' model. */
+  private static final double OUTLIER_LOSS_FACTOR = 2;
 
   /** The margin, in accuracy or R², by which a baseline must beat the trivial predictor. */
   private static final double CLEARLY = 0.02;
@@ -106,11 +111,14 @@ public final class ProblemDetector {
     } else if (evaluationSet.target().isNumber()
         && evaluationSet.target().scale().deviation() == 0) {
       problems.add(constantTarget());
+    } else if (summary.weighted() != null) {
+      underWeights().ifPresent(problems::add);
     } else if (summary.accuracy() != null && summary.classes() != null) {
       Spread accuracy = summary.accuracy().spread();
       double guessed = summary.classes().largestShare();
       if (accuracy.median() <= guessed
           && ranksBetterThanChance()
+          && !isOverfitted()
           && !(hasMixedLittle() && isPooledBetter())) {
         problems.add(
             new Problem(
@@ -128,21 +136,91 @@ public final class ProblemDetector {
   }
 
   /**
-   * Returns whether a binary classifier beats the class shares in log loss, and chance in ROC AUC
-   * by three standard errors of the Mann-Whitney statistic.
+   * Diagnoses a run with class or sample weights. Weights lower the plain accuracy and R² on
+   * purpose, so a model fails only if no other score shows that it has learnt.
+   */
+  private Optional<Problem> underWeights() {
+    Spread scores = summary.accuracy() == null ? summary.r2() : summary.accuracy().spread();
+    double trivial = summary.classes() == null ? 0 : summary.classes().largestShare();
+    if (scores == null || scores.min() > trivial || scores.min() >= 1) {
+      return Optional.empty();
+    }
+    WeightedScore weighted = summary.weighted();
+    if (scores.median() <= trivial && !weighted.isBetterThanConstant() && !hasSignificantAuc()) {
+      return Optional.of(
+          useless(
+              "no better than guessing: the model has a weighted loss of %s; the best constant prediction gives %s%s"
+                  .formatted(
+                      NumberFormats.compact(weighted.loss()),
+                      NumberFormats.compact(weighted.lossOfConstant()),
+                      fewSamples()),
+              false));
+    }
+    Spread loss = summary.loss();
+    return loss != null
+            && loss.max() > OUTLIER_LOSS_FACTOR * loss.median()
+            && loss.max() > evaluationSet.lossOfNothing()
+        ? Optional.of(
+            useless(
+                "the worst learner has a test loss of %s, and the median learner of %s"
+                    .formatted(
+                        NumberFormats.compact(loss.max()), NumberFormats.compact(loss.median())),
+                true))
+        : Optional.empty();
+  }
+
+  private boolean isOverfitted() {
+    return summary.fit() != null && summary.fit().isOverfitted();
+  }
+
+  /** A model also memorizes a target that is pure noise, and then no stop would have helped. */
+  private Problem overfitting(String what) {
+    String cause = "overfitting: " + summary.fit().describeGap();
+    String remedy = SummaryText.overfittingRemedy(summary);
+    boolean hasSignal =
+        hasSignificantAuc()
+            || isPooledBetter()
+            || scoredRows().stream().anyMatch(this::isFarBetterThanTrivial);
+    return hasSignal
+        ? new Problem(what, cause, remedy)
+        : new Problem(
+            what,
+            "%s; perhaps %s cannot predict the target from these features"
+                .formatted(cause, run.model()),
+            remedy + ", and check the target column");
+  }
+
+  /**
+   * Returns whether a binary classifier beats the class shares in log loss, and chance in ROC AUC.
    */
   private boolean ranksBetterThanChance() {
     ClassifierMetrics metrics = summary.metrics();
-    if (metrics == null
-        || metrics.positive() == null
-        || metrics.rocAuc() == null
-        || metrics.logLoss() == null) {
+    return hasSignificantAuc()
+        && metrics.positive() != null
+        && metrics.logLoss() != null
+        && metrics.logLoss() < metrics.logLossOfShares();
+  }
+
+  /**
+   * Returns whether the ROC AUC beats chance by three standard errors of the Mann-Whitney
+   * statistic. The mean of the classes' errors bounds that of a macro average.
+   */
+  private boolean hasSignificantAuc() {
+    if (summary.metrics() == null
+        || summary.metrics().rocAuc() == null
+        || summary.classes() == null) {
       return false;
     }
-    double share = summary.classes().largestShare();
-    double standardError = Math.sqrt(1 / (12 * evaluationSet.size() * share * (1 - share)));
-    return metrics.logLoss() < metrics.logLossOfShares()
-        && metrics.rocAuc() > 0.5 + 3 * standardError;
+    double samples = evaluationSet.size();
+    double standardError =
+        Stream.ofNullable(summary.classes().rows())
+            .flatMap(List::stream)
+            .filter(row -> row.samples() > 0)
+            .mapToDouble(
+                row -> Math.sqrt(samples / (12.0 * row.samples() * (samples - row.samples()))))
+            .average()
+            .orElse(Double.NaN);
+    return summary.metrics().rocAuc() > 0.5 + 3 * standardError;
   }
 
   private Problem diverged() {
@@ -235,6 +313,9 @@ public final class ProblemDetector {
           "set --gossip-rate above 0, or omit it for an automatic rate");
     }
     boolean hasBegun = summary.run().updatesPerLearner() >= FEW_UPDATES;
+    if (hasBegun && !isOnlyWorst && isOverfitted() && !(hasMixedLittle() && isPooledBetter())) {
+      return overfitting(what);
+    }
     // A randomly initialised model is itself worse than the trivial predictor.
     if (hasBegun && hasLossRisen() && hasNotMoved()) {
       return new Problem(
@@ -357,6 +438,7 @@ public final class ProblemDetector {
   private boolean isGuessedByAll() {
     BaselineSummary bounds = summary.bounds();
     return bounds != null
+        && summary.weighted() == null
         && bounds.centralised() != null
         && bounds.isolated() != null
         && !hasLearnt(bounds.centralised())
@@ -371,6 +453,11 @@ public final class ProblemDetector {
   }
 
   private boolean hasLossRisen() {
+    WeightedScore weighted = summary.weighted();
+    if (weighted != null && weighted.loss() != null && weighted.lossOfConstant() != null) {
+      return weighted.loss()
+          > RISEN_LOSS_FACTOR * Math.max(weighted.lossOfConstant(), evaluationSet.lossOfNothing());
+    }
     return summary.loss() != null
         && summary.loss().median() > RISEN_LOSS_FACTOR * evaluationSet.lossOfNothing();
   }

@@ -27,6 +27,7 @@ import dev.starling.summary.RunMeasurements;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.RunSummaryBuilder;
 import dev.starling.summary.Spread;
+import dev.starling.summary.WeightedScore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -54,6 +55,8 @@ public final class RunEvaluator {
   private ClassesSummary classes;
   private ClassifierMetrics metrics;
   private FitSummary fit;
+  private WeightedScore weighted;
+  private final ModelNotes notes;
   private Optional<Problem> silentLinks = Optional.empty();
 
   /** Creates the evaluator, which keeps a reference to the data of {@code assembly}. */
@@ -67,6 +70,7 @@ public final class RunEvaluator {
     evaluationSet = new EvaluationSet(data.test(), data.schema().target());
     sites = new SiteEvaluator(assembly, evaluationSet);
     train = Optional.of(data.train()).filter(part -> !run.data().placement().isLocal());
+    notes = new ModelNotes(assembly);
   }
 
   /** Returns the fingerprint of the run's data. */
@@ -93,7 +97,13 @@ public final class RunEvaluator {
       classes = test.classes();
       metrics = test.metrics();
       sites.evaluate(directory, outcome);
-      fit = train.map(part -> FitSummary.of(seen(part).evaluate(kind, theta), test)).orElse(null);
+      Optional<DataSet> seen = train.map(RunEvaluator::sampleOf);
+      fit =
+          seen.map(part -> new EvaluationSet(part, evaluationSet.target()))
+              .map(part -> FitSummary.of(part.evaluate(kind, theta), test))
+              .orElse(null);
+      weighted = weightedLoss(theta);
+      notes.inspect(kind, theta, seen.orElseGet(() -> sampleOf(assembly.data().test())));
       silentLinks = diagnoseLinks(outcome.measured(), theta);
     }
   }
@@ -121,12 +131,25 @@ public final class RunEvaluator {
     return silentLinks.isPresent();
   }
 
-  /** Returns an evenly spaced sample of the training set. */
-  private EvaluationSet seen(DataSet part) {
+  /** Returns null for a run without weights. Held-out rows need not have sample weights. */
+  private WeightedScore weightedLoss(float[] theta) {
+    DataSplit parts = assembly.data();
+    boolean isBalanced = run.data().areClassesBalanced();
+    return Stream.of(parts.test(), parts.validation())
+        .filter(part -> part.weights() != null)
+        .findFirst()
+        .or(() -> train.filter(part -> part.weights() != null).map(RunEvaluator::sampleOf))
+        .or(() -> Optional.of(parts.test()).filter(any -> isBalanced))
+        .map(samples -> WeightedScore.of(kind, theta, samples, isBalanced))
+        .orElse(null);
+  }
+
+  /** Returns evenly spaced rows. */
+  private static DataSet sampleOf(DataSet part) {
     int most = Math.min(part.size(), MAX_SEEN);
     int[] rows = new int[most];
     Arrays.setAll(rows, row -> (int) ((long) row * part.size() / most));
-    return new EvaluationSet(part.subset(rows), evaluationSet.target());
+    return part.subset(rows);
   }
 
   /**
@@ -145,6 +168,8 @@ public final class RunEvaluator {
         measured.toBuilder()
             .metrics(metrics)
             .fit(fit)
+            .weighted(weighted)
+            .notes(notes.all(measured.notices()))
             .updates(measured.updates().withEpochs(assembly.epochsPerUpdate()))
             .privacy(PrivacySummary.of(assembly, outcome.measured().host().isRealTime()))
             .sites(sites.summaries(baselines))

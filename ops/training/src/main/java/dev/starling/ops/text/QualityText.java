@@ -1,11 +1,11 @@
 package dev.starling.ops.text;
 
 import dev.starling.summary.BaselineSummary;
-import dev.starling.summary.FitSummary;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
 import dev.starling.summary.ValidationSummary;
+import dev.starling.summary.WeightedScore;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -30,6 +30,7 @@ final class QualityText {
     text.accuracy(summary);
     text.numbers(summary);
     text.loss(summary.loss());
+    text.weighted(summary.weighted());
     SummaryText.overfitted(summary).ifPresent(line -> lines.add("overfitted", "%s", line));
     if (summary.bounds() != null) {
       text.bounds(summary.bounds(), summary.bounds().areAccuracies(summary.accuracy()));
@@ -51,16 +52,19 @@ final class QualityText {
               ? "the initial model was kept: training did not lower its validation loss"
               : "after " + NumberFormats.count(validation.bestUpdates()) + " updates per learner");
     }
+    if (summary.notes() != null) {
+      summary.notes().forEach(note -> lines.add("note", "%s", note));
+    }
   }
 
-  static String overfitted(FitSummary fit) {
-    boolean isOfClasses = fit.measure().equals("accuracy");
-    return "%s on the training set but %s on the test set: try more data, fewer --updates or a smaller --model"
-        .formatted(
-            isOfClasses
-                ? "accuracy is " + NumberFormats.share(fit.training())
-                : "R² is " + NumberFormats.fixed(fit.training(), 3),
-            isOfClasses ? NumberFormats.share(fit.test()) : NumberFormats.fixed(fit.test(), 3));
+  private void weighted(WeightedScore weighted) {
+    if (weighted != null) {
+      lines.add(
+          "weighted",
+          "loss %s; the best constant prediction gives %s. The other scores ignore the weights",
+          NumberFormats.compact(weighted.loss()),
+          NumberFormats.compact(weighted.lossOfConstant()));
+    }
   }
 
   private void accuracy(RunSummary summary) {

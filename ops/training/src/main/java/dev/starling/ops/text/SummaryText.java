@@ -72,7 +72,12 @@ public final class SummaryText {
   public static Optional<String> overfitted(RunSummary summary) {
     return Optional.ofNullable(summary.fit())
         .filter(FitSummary::isOverfitted)
-        .map(QualityText::overfitted);
+        .map(fit -> fit.describeGap() + ": try " + overfittingRemedy(summary));
+  }
+
+  /** Returns what helps against overfitting. */
+  public static String overfittingRemedy(RunSummary summary) {
+    return "early stopping with --patience, more data, a higher steps.weight-decay or a smaller --model";
   }
 
   /** Returns the lines on staleness and its settling times; empty if unknown. */

@@ -1,0 +1,135 @@
+package dev.starling.data.source;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.RowLayout;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.text.TextCell;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds what a table holds beyond the schema of a model that is trained further on it. That schema
+ * is fixed, so new columns and categories get no parameters. Stateless.
+ */
+public final class UnusedData {
+  private static final int MAX_LISTED = 10;
+  private static final int NAME_COLUMNS_MAX = 40;
+  private static final String CANNOT_USE = "the continued model cannot use ";
+
+  private UnusedData() {}
+
+  /**
+   * Returns one line per finding.
+   *
+   * @param data the table {@code spec}, read with the model's schema
+   */
+  public static List<String> notes(String spec, DataSplit data) {
+    List<String> notes = new ArrayList<>();
+    List<String> columns = unusedColumns(spec, data.schema());
+    if (!columns.isEmpty()) {
+      notes.add(CANNOT_USE + "columns that it was not trained with: " + listed(columns));
+    }
+    List<String> pooled = new ArrayList<>();
+    boolean mayHaveUnknown = false;
+    int first = 0;
+    for (FeatureColumn column : data.schema().columns()) {
+      if (column.isCategorical()) {
+        long rows = rowsWithoutCategory(data.train(), first, column.categories().size());
+        mayHaveUnknown |= rows > 0 && !column.isPooled();
+        if (rows > 0 && column.isPooled()) {
+          pooled.add("%,d in %s".formatted(rows, quoted(column.name())));
+        }
+      }
+      first += column.features();
+    }
+    if (mayHaveUnknown) {
+      // The rows have lost the names of these categories, so the table is read again.
+      DataSources.unknownCategories(spec, data.schema())
+          .forEach(line -> notes.add(CANNOT_USE + "new categories in " + TextCell.plain(line)));
+    }
+    if (!pooled.isEmpty()) {
+      notes.add(
+          "the continued model pools new categories with its rare ones; of %,d training rows, that affects %s"
+              .formatted(data.train().size(), listed(pooled)));
+    }
+    return notes;
+  }
+
+  /** Counts the rows in which none of the features from {@code first} on is 1. */
+  private static long rowsWithoutCategory(DataSet rows, int first, int categories) {
+    RowLayout layout = rows.layout();
+    int value = layout.valueOf(first);
+    IntPredicate hasNone =
+        layout.isOneHot(value)
+            ? row -> {
+              float feature = rows.storedRows()[row * layout.values() + value];
+              return feature < 0 || feature >= first + categories;
+            }
+            : row ->
+                IntStream.range(first, first + categories)
+                    .allMatch(feature -> rows.feature(row, feature) <= 0);
+    return IntStream.range(0, rows.size()).filter(hasNone).count();
+  }
+
+  /** Returns the quoted columns that neither the model reads nor an option names. */
+  private static List<String> unusedColumns(String spec, DataSchema schema) {
+    SourceSpec source = DataSources.located(SourceSpec.parse(spec), null);
+    List<String> header = header(source, schema);
+    Set<String> used = new HashSet<>();
+    schema.columns().forEach(column -> used.add(column.name()));
+    if (!new HashSet<>(header).containsAll(used)) {
+      return List.of(); // Columns that are matched by position must agree in number.
+    }
+    // A column that was constant in training is scaled to 0 for good.
+    schema.columns().stream()
+        .filter(column -> column.scales().stream().allMatch(scale -> scale.deviation() == 0))
+        .forEach(column -> used.remove(column.name()));
+    used.add(schema.target().name());
+    used.addAll(source.list("without"));
+    used.add(HoldOutColumn.parse(source.option(FileSplit.HOLDOUT_BY)).name());
+    Stream.of("target", "sample-weights", FileSplit.BY).map(source::option).forEach(used::add);
+    return IntStream.range(0, header.size())
+        .filter(
+            column ->
+                !used.contains(header.get(column)) && !used.contains(Integer.toString(column + 1)))
+        .mapToObj(column -> quoted(header.get(column)))
+        .toList();
+  }
+
+  /** Returns the columns of the table, or of its first client. */
+  private static List<String> header(SourceSpec source, DataSchema schema) {
+    Path file =
+        SiteFiles.isOfSites(source.path(), source)
+            ? DataSources.tableFiles(source).get(0)
+            : source.path();
+    Map<String, String> options =
+        Map.of("header", source.option("header"), "encoding", source.option("encoding"));
+    try {
+      return PredictionInputs.open(DataSources.with("csv:" + file, options), schema).columns();
+    } catch (DataException noHeader) {
+      // LEAF's JSON has none.
+      return List.of();
+    }
+  }
+
+  private static String quoted(String name) {
+    return "'" + TextCell.cut(name, NAME_COLUMNS_MAX) + "'";
+  }
+
+  private static String listed(List<String> items) {
+    return items.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
+        + (items.size() > MAX_LISTED ? " and %,d more".formatted(items.size() - MAX_LISTED) : "");
+  }
+}

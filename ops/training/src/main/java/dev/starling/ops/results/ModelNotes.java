@@ -1,0 +1,99 @@
+package dev.starling.ops.results;
+
+import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
+import dev.starling.data.NumberedColumns;
+import dev.starling.data.source.DataSources;
+import dev.starling.data.source.UnusedData;
+import dev.starling.keys.Keys;
+import dev.starling.model.Model;
+import dev.starling.model.ModelSpec;
+import dev.starling.model.Models;
+import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
+import dev.starling.summary.Notice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Collects the {@code notes} of a summary: limits of a model that are no failure. Used by one
+ * thread.
+ */
+final class ModelNotes {
+  private static final long LARGE_TABLE_ROWS = 10_000;
+
+  private final RunDescription run;
+  private final List<String> ofData;
+  private Optional<String> ofUnits = Optional.empty();
+
+  /** Inspects the data at once, because their files may change during training. */
+  ModelNotes(RunAssembly assembly) {
+    run = assembly.description();
+    if (run.data().placement().isLocal() || !isTable(assembly.data())) {
+      ofData = List.of();
+    } else if (assembly.start().isPresent()) {
+      ofData = UnusedData.notes(run.data().source(), assembly.data());
+    } else {
+      ofData = tabularAdvice(assembly).stream().toList();
+    }
+  }
+
+  private boolean isTable(DataSplit data) {
+    return DataSources.isTable(run.data().source())
+        && !data.train().isSparse()
+        && !(data.schema().columns() instanceof NumberedColumns);
+  }
+
+  private Optional<String> tabularAdvice(RunAssembly assembly) {
+    long rows =
+        assembly.trainingRows()
+            + assembly.data().validation().size()
+            + assembly.data().test().size();
+    boolean applies =
+        run.model().equals(Keys.MODEL.defaultText())
+            && rows >= LARGE_TABLE_ROWS
+            && !run.privacy().isEnabled()
+            && !run.isStaged();
+    return applies
+        ? Optional.of(
+            "on a table of this size, --model tabular usually has a lower loss than " + run.model())
+        : Optional.empty();
+  }
+
+  /** Looks for dead units in the saved model. */
+  void inspect(ModelSpec kind, float[] theta, DataSet samples) {
+    if (run.model().startsWith("mlp")) {
+      try (Model model = kind.create(samples.features(), samples.classes(), 1)) {
+        ofUnits = DeadUnits.note(Models.layers(model), theta, samples);
+      }
+    }
+  }
+
+  /**
+   * Returns all notes; null if there are none.
+   *
+   * @param notices null if there are none
+   */
+  List<String> all(List<Notice> notices) {
+    List<String> notes = new ArrayList<>();
+    ofUnits.ifPresent(notes::add);
+    if (notices != null && notices.stream().anyMatch(ModelNotes::isSgdByLearningRate)) {
+      notes.add(
+          "--lr selected plain SGD in place of the default optimizer; add --optimizer %s to change only the rate"
+              .formatted(
+                  notices.stream().anyMatch(each -> each.reason().contains("in place of momentum"))
+                      ? "momentum"
+                      : "adam"));
+    }
+    notes.addAll(ofData);
+    return notes.isEmpty() ? null : notes;
+  }
+
+  /** The reason's text is all that a resumed run still knows of the choice. */
+  private static boolean isSgdByLearningRate(Notice notice) {
+    return notice.key().equals(Keys.OPTIMIZER.name())
+        && notice.value().equals("sgd")
+        && notice.reason().contains(Keys.STEP_SIZE.name());
+  }
+}
