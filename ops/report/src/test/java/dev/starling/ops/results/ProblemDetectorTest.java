@@ -19,6 +19,7 @@ import dev.starling.summary.ControlSummary;
 import dev.starling.summary.DivergenceSummary;
 import dev.starling.summary.DivergenceSummary.Diverged;
 import dev.starling.summary.EvaluationSet;
+import dev.starling.summary.FitSummary;
 import dev.starling.summary.GossipSummary;
 import dev.starling.summary.MeasuredStaleness;
 import dev.starling.summary.Problem;
@@ -27,6 +28,8 @@ import dev.starling.summary.ReturnsSummary;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SampleSummary;
 import dev.starling.summary.Spread;
+import dev.starling.summary.ValidationSummary;
+import dev.starling.summary.WeightedScore;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -184,6 +187,35 @@ class ProblemDetectorTest {
     assertThat(problem.remedy()).startsWith("lower --step-size");
     assertThat(diagnose(predictingOnlyDogs(0.5), steady, PETS).cause()).endsWith("too few");
     assertThat(diagnose(predictingOnlyDogs(0.6), spike, PETS).cause()).endsWith("too few");
+  }
+
+  @Test
+  void shouldNotExplainTheBestModelByTheTrainingAfterIt() {
+    List<MetricsRow> rows = List.of(row(100, 0.9, 0.3), row(1000, 0.6, 0.9), row(2000, 0.6, 0.69));
+    RunSummary overfitted =
+        withBestAfter(100).toBuilder().fit(new FitSummary("accuracy", 1, 0.6, 40)).build();
+
+    assertThat(diagnose(withBestAfter(100), rows, PETS).cause())
+        .startsWith("mlp:64 cannot predict");
+    assertThat(diagnose(withBestAfter(0), rows, PETS).cause()).startsWith("training never beat");
+    assertThat(diagnose(overfitted, rows, PETS).cause()).startsWith("overfitting");
+    assertThat(diagnose(overfitted, rows, PETS).remedy()).doesNotContain("--patience");
+  }
+
+  @Test
+  void shouldReportOnlyAnOutlyingLearnerOfAGoodWeightedRun() {
+    RunSummary good =
+        ofAccuracy(0.6, 0.7).toBuilder().weighted(new WeightedScore(0.5, 0.69)).build();
+
+    assertThat(judge(good, PETS)).isNull();
+    assertThat(onlyOf(judge(good.toBuilder().loss(new Spread(0.5, 0.5, 3)).build(), PETS)).what())
+        .startsWith("the worst learner has a test loss of 3");
+  }
+
+  private static RunSummary withBestAfter(long updates) {
+    return ofAccuracy(0.6, 0.6).toBuilder()
+        .validation(new ValidationSummary(0, updates, 0.3, null, null))
+        .build();
   }
 
   @Test

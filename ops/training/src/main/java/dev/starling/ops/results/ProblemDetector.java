@@ -15,6 +15,7 @@ import dev.starling.summary.Problem;
 import dev.starling.summary.ReturnedLearner;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
+import dev.starling.summary.ValidationSummary;
 import dev.starling.summary.WeightedScore;
 import java.util.ArrayList;
 import java.util.List;
@@ -337,6 +338,13 @@ public final class ProblemDetector {
     if (hasBegun && hasMixedLittle() && (isPooledBetter() || !hasPooledBaseline())) {
       return tooLittleMixing(what);
     }
+    if (hasBegun && bestUpdates().equals(Optional.of(0L))) {
+      return new Problem(
+          what,
+          "training never beat the initial model: the learning rate %s is too high, or %s cannot predict the target from these features"
+              .formatted(stepSize(), run.model()),
+          "lower --step-size, and check the target column");
+    }
     if (hasBegun && hasLossRisen()) {
       return new Problem(
           what,
@@ -487,7 +495,7 @@ public final class ProblemDetector {
             .mapToDouble(row -> row.loss().median())
             .min()
             .orElse(last);
-    if (best < (1 - FAR_BETTER) * last) {
+    if (bestUpdates().isEmpty() && best < (1 - FAR_BETTER) * last) {
       return Optional.of(
           "the validation loss was down to %s, and ended at %s"
               .formatted(NumberFormats.precise(best), NumberFormats.precise(last)));
@@ -527,6 +535,9 @@ public final class ProblemDetector {
       return false;
     }
     MetricsRow last = scored.get(scored.size() - 1);
+    if (bestUpdates().filter(best -> best < last.updates().mean() / 2).isPresent()) {
+      return false; // The loss was lower still before the second half.
+    }
     List<MetricsRow> earlier = scored.subList(0, scored.size() - 1);
     MetricsRow before =
         earlier.stream()
@@ -534,6 +545,11 @@ public final class ProblemDetector {
             .findFirst()
             .orElse(earlier.get(earlier.size() - 1));
     return last.loss().median() < (1 - STILL_FALLING) * before.loss().median();
+  }
+
+  /** Returns the updates of the saved model if it is the best validated one, and not the last. */
+  private Optional<Long> bestUpdates() {
+    return Optional.ofNullable(summary.validation()).map(ValidationSummary::bestUpdates);
   }
 
   private String stepSize() {

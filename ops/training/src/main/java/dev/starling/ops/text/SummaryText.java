@@ -77,7 +77,10 @@ public final class SummaryText {
 
   /** Returns what helps against overfitting. */
   public static String overfittingRemedy(RunSummary summary) {
-    return "early stopping with --patience, more data, a higher steps.weight-decay or a smaller --model";
+    boolean isBest = summary.validation() != null && summary.validation().bestUpdates() != null;
+    boolean hasStoppedEarly = isBest || "patience".equals(summary.run().exit());
+    return (hasStoppedEarly ? "" : "early stopping with --patience, ")
+        + "more data, a higher steps.weight-decay or a smaller --model";
   }
 
   /** Returns the lines on staleness and its settling times; empty if unknown. */
