@@ -216,6 +216,7 @@ class RunConfigTest {
               seconds = 0
               until = ""
               patience = 0
+              keep-best = "off"
               model = "mlp:64"
               normalizer = "use"
               stages = 1
