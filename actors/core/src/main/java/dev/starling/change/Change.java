@@ -47,6 +47,8 @@ public enum Change {
       Since.READING_5, "The default length and batch size follow the number of rows."),
   PART_FILES(Since.READING_5, "A folder with _SUCCESS or names such as part-00000 is one table."),
   SHARDED_TABLES(Since.READING_5, "A table may be sharded over the nodes."),
+  NAMES_AMONG_VALUES(
+      Since.READING_6, "A header is recognized although some of its names occur as values."),
 
   // Behaviour: these changes follow run.behaviour, or the recorded behaviour-version.
   BOUNDED_LEAD(Since.BEHAVIOUR_1, "A free-running learner has a staleness bound.", "clock.lead=0"),

@@ -1,6 +1,7 @@
 package dev.starling.data;
 
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * Computes a readable fingerprint of a data set: the sample count, the classes, and a hash of all
@@ -49,19 +50,41 @@ public final class DataFingerprint {
     if (part.isSparse()) {
       hash = part.sparseRows().hashed(hash);
     } else {
-      float[] features = new float[part.features()];
-      for (int row = 0; row < part.size(); row++) {
-        part.copyRow(row, features);
-        for (float value : features) {
-          hash = Fnv.add(hash, Float.floatToRawIntBits(value));
-        }
-      }
+      hash = mixedRows(hash, part);
     }
     for (int row = 0; row < part.size(); row++) {
       hash = Fnv.add(hash, Float.floatToRawIntBits(part.target(row)));
     }
     for (int row = 0; part.weights() != null && row < part.size(); row++) {
       hash = Fnv.add(hash, Float.floatToRawIntBits(part.weight(row)));
+    }
+    return hash;
+  }
+
+  /**
+   * Hashes the expanded features. Adding k zeros multiplies a hash by a constant, so a one-hot
+   * column takes constant time.
+   */
+  private static long mixedRows(long start, DataSet part) {
+    long[] zeros =
+        LongStream.iterate(1, factor -> Fnv.add(factor, 0)).limit(part.features() + 1L).toArray();
+    RowLayout layout = part.layout();
+    float[] stored = part.storedRows();
+    long hash = start;
+    for (int row = 0, at = 0; row < part.size(); row++) {
+      for (int value = 0; value < layout.values(); value++, at++) {
+        int first = layout.firstFeature(value);
+        int end = layout.firstFeature(value + 1);
+        if (!layout.isOneHot(value)) {
+          hash = Fnv.add(hash, Float.floatToRawIntBits(stored[at]));
+        } else if (stored[at] < 0) {
+          hash *= zeros[end - first];
+        } else {
+          int hot = (int) stored[at];
+          hash =
+              Fnv.add(hash * zeros[hot - first], Float.floatToRawIntBits(1)) * zeros[end - hot - 1];
+        }
+      }
     }
     return hash;
   }

@@ -1,5 +1,7 @@
 package dev.starling.data;
 
+import java.util.BitSet;
+
 /**
  * An in-memory data set: one row of float32 features and one target per sample.
  *
@@ -23,6 +25,9 @@ public final class DataSet {
   private final SparseRows sparseRows;
   private final float[] targets;
   private final float[] weights;
+
+  /** The positions in {@link #featureArray} that were imputed; null if there are none. */
+  private final BitSet missing;
 
   /**
    * Takes ownership of both arrays: the caller must not modify them afterwards.
@@ -71,6 +76,7 @@ public final class DataSet {
     sparseRows = null;
     this.targets = targets;
     weights = null;
+    missing = null;
   }
 
   /** Creates a sparse data set, under the same conditions as a dense one. */
@@ -86,9 +92,10 @@ public final class DataSet {
     sparseRows = rows;
     this.targets = targets;
     weights = null;
+    missing = null;
   }
 
-  private DataSet(DataSet samples, float[] weights) {
+  private DataSet(DataSet samples, float[] weights, BitSet missing) {
     name = samples.name;
     features = samples.features;
     layout = samples.layout;
@@ -97,6 +104,7 @@ public final class DataSet {
     sparseRows = samples.sparseRows;
     targets = samples.targets;
     this.weights = weights;
+    this.missing = missing;
   }
 
   /**
@@ -109,7 +117,25 @@ public final class DataSet {
       throw new IllegalArgumentException(
           name + " has " + size() + " samples, but " + newWeights.length + " weights");
     }
-    return new DataSet(this, newWeights);
+    return new DataSet(this, newWeights, missing);
+  }
+
+  /**
+   * Returns the same samples with a record of their imputed values, and takes ownership of the set.
+   *
+   * @param imputed positions in {@link #storedRows}
+   */
+  public DataSet withMissing(BitSet imputed) {
+    return new DataSet(this, weights, imputed.isEmpty() ? null : imputed);
+  }
+
+  /**
+   * Returns whether a stored value was imputed: a number, or the first value of a time.
+   *
+   * @param value a position in the {@link #layout}
+   */
+  public boolean isMissing(int row, int value) {
+    return missing != null && missing.get(row * layout.values() + value);
   }
 
   /** Returns the shared array of sample weights, which must not be modified; null if uniform. */
@@ -236,7 +262,19 @@ public final class DataSet {
         isSparse()
             ? new DataSet(newName, classes, sparseRows.subset(rows), chosenTargets)
             : new DataSet(newName, layout, classes, featuresOf(rows), chosenTargets);
-    return chosen.withWeights(weightsOf(rows));
+    return chosen.withWeights(weightsOf(rows)).withMissing(missingOf(rows));
+  }
+
+  private BitSet missingOf(int[] rows) {
+    BitSet chosen = new BitSet();
+    for (int i = 0; missing != null && i < rows.length; i++) {
+      for (int value = 0; value < layout.values(); value++) {
+        if (isMissing(rows[i], value)) {
+          chosen.set(i * layout.values() + value);
+        }
+      }
+    }
+    return chosen;
   }
 
   private float[] featuresOf(int[] rows) {

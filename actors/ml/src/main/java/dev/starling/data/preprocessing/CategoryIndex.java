@@ -81,6 +81,15 @@ public final class CategoryIndex {
     return overflowed;
   }
 
+  /** Records that an occurrence was not counted. */
+  public void markOverflowed() {
+    overflowed = true;
+  }
+
+  public int maxSize() {
+    return maxSize;
+  }
+
   public int size() {
     return categories.size();
   }

@@ -7,6 +7,7 @@ import dev.starling.data.Scale;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -87,25 +88,25 @@ public final class MedianImputer {
   }
 
   /**
-   * Replaces every missing value in place with the imputation value of {@code schema}.
+   * Replaces every missing value in place with the imputation value of {@code schema}, and returns
+   * their positions.
    *
-   * @param parts scaled, row-major features of each split; NaN for a missing value
+   * @param stored scaled rows in {@code layout}; NaN for a missing value
    */
-  public static void impute(float[][] parts, DataSchema schema, RowLayout layout) {
-    int width = layout.values();
-    float[] imputedValues = new float[width];
+  public static BitSet impute(float[] stored, DataSchema schema, RowLayout layout) {
+    float[] imputedValues = new float[layout.values()];
     int at = 0;
     for (FeatureColumn column : schema.columns()) {
-      for (Scale scale : column.scales()) {
-        imputedValues[layout.valueOf(at++)] = scale.apply(column.imputedValue());
+      imputedValues[layout.valueOf(at)] = column.scales().get(0).apply(column.imputedValue());
+      at += column.features();
+    }
+    BitSet missing = new BitSet();
+    for (int i = 0; i < stored.length; i++) {
+      if (Float.isNaN(stored[i])) {
+        stored[i] = imputedValues[i % imputedValues.length];
+        missing.set(i);
       }
     }
-    for (float[] part : parts) {
-      for (int i = 0; i < part.length; i++) {
-        if (Float.isNaN(part[i])) {
-          part[i] = imputedValues[i % width];
-        }
-      }
-    }
+    return missing;
   }
 }

@@ -9,6 +9,7 @@ import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.preprocessing.MedianImputer;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /** Collects the rows of a table under a fitted schema, in one pass. Used by one thread. */
 public final class DataSetBuilder implements SampleFile.Sink {
@@ -65,8 +66,9 @@ public final class DataSetBuilder implements SampleFile.Sink {
 
   /** Imputes the missing values, and returns the rows without copying them. */
   public DataSet build() {
-    MedianImputer.impute(new float[][] {stored}, schema, layout);
+    BitSet missing = MedianImputer.impute(stored, schema, layout);
     return new DataSet(
-        name, layout, schema.target().classes().size(), stored, Arrays.copyOf(targets, size));
+            name, layout, schema.target().classes().size(), stored, Arrays.copyOf(targets, size))
+        .withMissing(missing);
   }
 }

@@ -15,6 +15,7 @@ import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.preprocessing.RobustScaling;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.ObjDoubleConsumer;
 import java.util.function.UnaryOperator;
@@ -160,9 +161,6 @@ public final class SampleReader {
   private static SampleReader like(SampleFile file, byte[] partOf, int parts, DataSchema schema) {
     SampleReader reader = new SampleReader(file, partOf, parts, ALL, true);
     reader.fill(schema);
-    if (reader.sparse == null) {
-      MedianImputer.impute(reader.features, schema, file.layout(schema));
-    }
     return reader;
   }
 
@@ -196,12 +194,15 @@ public final class SampleReader {
           sparseFeatures[part],
           targets[part]);
     }
+    RowLayout layout = file.layout(schema);
+    BitSet missing = MedianImputer.impute(features[part], schema, layout);
     return new DataSet(
-        file.name() + suffix,
-        file.layout(schema),
-        schema.target().classes().size(),
-        features[part],
-        targets[part]);
+            file.name() + suffix,
+            layout,
+            schema.target().classes().size(),
+            features[part],
+            targets[part])
+        .withMissing(missing);
   }
 
   private boolean isFitted(int part) {
@@ -276,10 +277,7 @@ public final class SampleReader {
     if (sparse != null) {
       return measured;
     }
-    DataSchema imputed =
-        new MedianImputer(features, sizes, this::isFitted).fit(measured, file.layout(measured));
-    MedianImputer.impute(features, imputed, file.layout(imputed));
-    return imputed;
+    return new MedianImputer(features, sizes, this::isFitted).fit(measured, file.layout(measured));
   }
 
   private void fill(DataSchema schema) {

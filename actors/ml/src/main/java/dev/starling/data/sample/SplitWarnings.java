@@ -3,6 +3,7 @@ package dev.starling.data.sample;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.RowLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -98,7 +99,7 @@ public final class SplitWarnings {
     List<String> warnings = new ArrayList<>();
     int first = 0;
     for (FeatureColumn column : columns) {
-      double[] values = values(train, rows, first, column);
+      double[] values = values(train, rows, first);
       first += column.features();
       if (leaks(values, targets, column.isCategorical(), train.classes())) {
         warnings.add(
@@ -112,21 +113,12 @@ public final class SplitWarnings {
   }
 
   /** Returns a numeric column's first feature, or the index of a categorical column's category. */
-  private static double[] values(DataSet set, int[] rows, int first, FeatureColumn column) {
-
-    double[] values = new double[rows.length];
-    for (int i = 0; i < rows.length; i++) {
-      int row = rows[i];
-      int largest = 0;
-      for (int feature = 1; feature < column.features(); feature++) {
-        largest =
-            set.feature(row, first + feature) > set.feature(row, first + largest)
-                ? feature
-                : largest;
-      }
-      values[i] = column.isCategorical() ? (double) largest : set.feature(row, first);
-    }
-    return values;
+  private static double[] values(DataSet set, int[] rows, int first) {
+    RowLayout layout = set.layout();
+    int value = layout.valueOf(first);
+    return Arrays.stream(rows)
+        .mapToDouble(row -> set.storedRows()[row * layout.values() + value])
+        .toArray();
   }
 
   private static Optional<String> identifier(String name, double[] values) {

@@ -18,6 +18,7 @@ final class ColumnSurvey {
   private final boolean hasMarkers;
   private final TimeColumnGuess times;
   private final CategoryIndex texts;
+  private final int maxFew;
   private long rows;
   private long missingValues;
   private long missingNumbers;
@@ -33,14 +34,16 @@ final class ColumnSurvey {
   private double previous;
 
   /**
-   * @param maxDistinct maximum number of distinct cell values to count
+   * @param maxFew the number of distinct values up to which every column is counted
+   * @param maxCounted the same for a column of text
    * @param hasMarkers whether texts such as NA stand for missing values
    */
-  ColumnSurvey(int maxDistinct, boolean hasMarkers, ReadingVersion reading) {
+  ColumnSurvey(int maxFew, int maxCounted, boolean hasMarkers, ReadingVersion reading) {
     this.reading = reading;
     this.hasMarkers = hasMarkers;
     times = new TimeColumnGuess(reading);
-    texts = new CategoryIndex(maxDistinct);
+    texts = new CategoryIndex(maxCounted);
+    this.maxFew = maxFew;
   }
 
   void add(Row row, int column) {
@@ -56,9 +59,10 @@ final class ColumnSurvey {
       return;
     }
     int distinct = texts.size();
-    // Only a column that is declared categorical needs exact counts after an overflow.
-    if (!texts.hasOverflowed() || texts.size() == FrequentCategories.MAX_COUNTED) {
+    if (isCounted()) {
       texts.add(text, from, to, row.line());
+    } else {
+      texts.markOverflowed();
     }
     counting &= !Double.isNaN(value);
     if (mayBeMarker && NumberText.isMissingNumber(text, from, to)) {
@@ -77,7 +81,7 @@ final class ColumnSurvey {
       return;
     }
     numeric++;
-    distinctNumbers += texts.size() - distinct;
+    distinctNumbers += hasManyValues() ? 0 : texts.size() - distinct;
     leadingZeros += to - from > 2 && text[from] == '0' && value >= 1 ? 1 : 0;
     whole &= value == Math.rint(value);
     counting &= rows == 1 || value == previous + 1;
@@ -92,6 +96,17 @@ final class ColumnSurvey {
       firstText = new String(text, from, to - from);
       firstTextLine = line;
     }
+  }
+
+  /** Returns false once the column has many values, unless they may become categories. */
+  private boolean isCounted() {
+    return !hasManyValues()
+        || maxFew == FrequentCategories.MAX_COUNTED
+        || (texts.maxSize() > maxFew && !firstText.isEmpty() && times.isGivenUp());
+  }
+
+  boolean hasManyValues() {
+    return texts.hasOverflowed() || texts.size() > maxFew;
   }
 
   long rows() {
@@ -132,8 +147,8 @@ final class ColumnSurvey {
       return true;
     }
     // A few repeating numbers may be categories, such as 0, 1, 2 and 3+.
-    boolean differ = texts.hasOverflowed() || 2L * texts.size() > rows - missingValues;
-    return textCells > 0 && differ && (texts.hasOverflowed() ? 10 : 5) * textCells <= numeric;
+    boolean differ = hasManyValues() || 2L * texts.size() > rows - missingValues;
+    return textCells > 0 && differ && (hasManyValues() ? 10 : 5) * textCells <= numeric;
   }
 
   private long textCells() {
@@ -173,7 +188,7 @@ final class ColumnSurvey {
    * its rows.
    */
   boolean isIdentifier() {
-    return !holdsNumbers() && 2L * texts.size() > rows;
+    return !holdsNumbers() && 2L * Math.min(maxFew, texts.size()) > rows;
   }
 
   /** Returns the distinct non-missing values and their counts. */

@@ -2,6 +2,7 @@ package dev.starling.data.table;
 
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -25,14 +26,15 @@ final class FrequentCategories {
 
   /**
    * Returns the selected categories, sorted: all of them if they are few, and otherwise the {@code
-   * max} most frequent of those with at least {@link #MIN_ROWS} rows. A category such as NA is
-   * always selected, since it would otherwise be read as missing.
+   * max} most frequent of those with enough rows. A category such as NA is always selected, since
+   * it would otherwise be read as missing.
    */
-  static List<String> of(CategoryIndex counted, int max) {
+  static List<String> of(CategoryIndex counted, TableOptions options) {
+    int max = options.maxCategories();
     boolean areFew = counted.size() <= Math.min(max, TableColumns.MAX_CATEGORIES);
     Stream<String> frequent =
         IntStream.range(0, counted.size())
-            .filter(index -> areFew || counted.count(index) >= MIN_ROWS)
+            .filter(index -> areFew || counted.count(index) >= options.minCategoryRows())
             .boxed()
             .sorted(
                 Comparator.comparingLong((Integer index) -> -counted.count(index))
@@ -43,5 +45,15 @@ final class FrequentCategories {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /**
+   * Returns whether a quarter of the counted rows have a category that is frequent enough to be
+   * learnt.
+   */
+  static boolean repeat(CategoryIndex counted) {
+    long[] counts = IntStream.range(0, counted.size()).mapToLong(counted::count).toArray();
+    return 4 * Arrays.stream(counts).filter(rows -> rows >= MIN_ROWS).sum()
+        >= Arrays.stream(counts).sum();
   }
 }

@@ -1,5 +1,7 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.text.NumberText;
 import java.util.HashSet;
 import java.util.List;
@@ -20,11 +22,13 @@ final class HeaderGuess {
   private int namesAboveNumbers;
   private int namesAboveCategories;
   private int cellsLikeOthers;
+  private final ReadingVersion reading;
 
   /**
    * @param rows the candidate header followed by the other rows, each with {@code columns} cells
    */
-  HeaderGuess(List<SampleRow> rows, int columns, NumberText numbers) {
+  HeaderGuess(List<SampleRow> rows, int columns, NumberText numbers, ReadingVersion reading) {
+    this.reading = reading;
     this.rows = rows;
     this.columns = columns;
     this.numbers = numbers;
@@ -38,6 +42,7 @@ final class HeaderGuess {
       return rows.get(0).cells().stream().allMatch(this::isText);
     }
     return countsColumns()
+        || hasMostlyNames()
         || (namesAboveNumbers > 0
             ? namesAboveNumbers >= cellsLikeOthers
             : namesAboveCategories > 0 && cellsLikeOthers == 0);
@@ -46,8 +51,17 @@ final class HeaderGuess {
   /** Returns whether the evidence is ambiguous. */
   boolean isDoubtful() {
     return countsColumns()
-        || (cellsLikeOthers > 0 && namesAboveNumbers > 0)
+        || (cellsLikeOthers > 0 && (namesAboveNumbers > 0 || hasMostlyNames()))
         || (rows.size() > 1 && namesAboveNumbers + namesAboveCategories + cellsLikeOthers == 0);
+  }
+
+  /** Returns whether the first row has distinct texts, of which less than a third recur below. */
+  private boolean hasMostlyNames() {
+    List<String> cells = rows.get(0).cells();
+    return reading.has(Change.NAMES_AMONG_VALUES)
+        && namesAboveNumbers + namesAboveCategories > 2 * cellsLikeOthers
+        && cells.stream().allMatch(cell -> cell.isEmpty() || isText(cell))
+        && Set.copyOf(cells).size() == cells.size();
   }
 
   private void inspect(int column) {

@@ -3,7 +3,9 @@ package dev.starling.data.table;
 import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.TextCell;
 import dev.starling.data.text.TimeText;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,7 +22,10 @@ import java.util.stream.Collectors;
  * one-hot, and dates as time features. Empty columns and row indices are dropped with a note.
  */
 final class TableColumns {
-  /** Maximum number of categories in a one-hot encoded column. */
+  /**
+   * A column with more distinct values is categorical only if they repeat, and its rare ones are
+   * pooled.
+   */
   static final int MAX_CATEGORIES = 100;
 
   /** Maximum number of columns listed in a message. */
@@ -92,7 +97,7 @@ final class TableColumns {
    * Returns the encoders of the feature columns.
    *
    * @param notes receives notes on the preprocessing
-   * @throws DataException if no feature remains, or a categorical column has too many categories
+   * @throws DataException if no feature remains
    */
   static List<ColumnEncoder> features(
       Table table, TableSurvey survey, TableOptions options, int target, List<String> notes) {
@@ -154,27 +159,40 @@ final class TableColumns {
     return isNamed ? format.nameOf(column) : Integer.toString(column + 1);
   }
 
-  /** Adds a column that the user declared categorical, pooling its rare values. */
+  /** Adds a categorical column, pooling its rare values. */
   private void addPooled(int column, String name, ColumnSurvey cells) {
-    List<String> frequent = FrequentCategories.of(cells.texts(), options.maxCategories());
+    List<String> frequent = FrequentCategories.of(cells.texts(), options);
     if (frequent.isEmpty()) {
       throw new DataException(
           "%s: no value of %s occurs in %d rows or more; exclude the column with --without '%s'"
               .formatted(
-                  file, format.describe(column), FrequentCategories.MIN_ROWS, optionValue(column)));
+                  file, format.describe(column), options.minCategoryRows(), optionValue(column)));
     }
     int rare = cells.texts().size() - frequent.size();
     if (rare > 0) {
       notes.add(
-          "%s keeps its %,d most frequent categories; %s%,d rarer %s pooled in one feature"
+          "%s keeps its %,d most frequent categories; %s%,d rarer %s pooled in one feature%s"
               .formatted(
                   format.describe(column),
                   frequent.size(),
                   cells.texts().hasOverflowed() ? "more than " : "",
                   rare,
-                  rare == 1 ? "one is" : "ones are"));
+                  rare == 1 ? "one is" : "ones are",
+                  frequent.size() < options.maxCategories()
+                      ? ""
+                      : " (%.0f %% of the rows; add max-categories=N to the data source to keep more)"
+                          .formatted(pooledPercent(cells, frequent))));
     }
-    addOneHot(column, name, frequent, rare > 0);
+    addOneHot(column, name, frequent, rare > 0 || cells.texts().hasOverflowed());
+  }
+
+  private static double pooledPercent(ColumnSurvey cells, List<String> kept) {
+    CategoryIndex texts = cells.texts();
+    long rows =
+        kept.stream()
+            .mapToLong(each -> texts.count(texts.find(each.toCharArray(), 0, each.length())))
+            .sum();
+    return 100.0 * (cells.rows() - cells.emptyCells() - rows) / cells.rows();
   }
 
   /** Drops row indices, which carry no information, unless there is no other feature. */
@@ -213,9 +231,11 @@ final class TableColumns {
   }
 
   private void addCategorical(int column, String name, ColumnSurvey cells) {
-    boolean hasTooMany = cells.texts().hasOverflowed() || cells.texts().size() > MAX_CATEGORIES;
+    boolean hasTooMany = cells.hasManyValues();
     if (options.reading().has(Change.MORE_TIME_FORMS)
-        && cells.texts().categories().stream().allMatch(TimeText::resemblesTime)) {
+        && cells.texts().categories().stream()
+            .limit(MAX_CATEGORIES)
+            .allMatch(TimeText::resemblesTime)) {
       String advice =
           "%s looks like dates in a form that Starling does not read, such as '%s'; write them as 2024-01-31 or 2024-01-31T17:30:00+01:00"
               .formatted(format.describe(column), cells.texts().category(0));
@@ -225,11 +245,14 @@ final class TableColumns {
       }
       notes.add(advice + ", or they stay categories");
     }
-    if (hasTooMany) {
-      highCardinality.add(format.hasHeader() ? name : Integer.toString(column + 1));
+    if (hasTooMany && !FrequentCategories.repeat(cells.texts())) {
+      highCardinality.add(format.describe(column));
+      notes.add(
+          "%s has values that hardly repeat, such as '%s', and was dropped"
+              .formatted(format.describe(column), TextCell.cut(cells.firstText(), 40)));
       return;
     }
-    if (cells.isIdentifier() && cells.texts().size() > MAX_CATEGORIES / 5) {
+    if (!hasTooMany && cells.isIdentifier() && cells.texts().size() > MAX_CATEGORIES / 5) {
       notes.add(
           ("%s has a different value in most rows and may be an identifier: exclude it with "
                   + "--without '%s'")
@@ -240,7 +263,11 @@ final class TableColumns {
           "%s is categorical although most of its cells are numbers, because row %d contains '%s'"
               .formatted(format.describe(column), cells.firstTextLine(), cells.firstText()));
     }
-    addOneHot(column, name, cells.texts().categories().stream().sorted().toList(), false);
+    if (hasTooMany) {
+      addPooled(column, name, cells);
+    } else {
+      addOneHot(column, name, cells.texts().categories().stream().sorted().toList(), false);
+    }
   }
 
   private void addOneHot(int column, String name, List<String> values, boolean isPooled) {
@@ -283,32 +310,15 @@ final class TableColumns {
 
   private void requireSome() {
 
-    if (!highCardinality.isEmpty()) {
+    if (encoders.isEmpty() && !highCardinality.isEmpty()) {
       throw new DataException(
-          ("%s: more than %d categories in %s; exclude non-categorical columns with --without"
-                  + " '%s', or name categorical ones in --categorical")
-              .formatted(
-                  file,
-                  MAX_CATEGORIES,
-                  highCardinality.stream()
-                      .map(name -> "'" + name + "'")
-                      .collect(Collectors.joining(", ")),
-                  suggestedWithout()));
+          "%s has no feature: the values of %s hardly repeat; a column of numbers, dates or categories is needed"
+              .formatted(file, ColumnMatch.listed(highCardinality)));
     }
     if (encoders.isEmpty()) {
       throw new DataException(
           "%s has no feature column besides %s; at least a feature and a target are needed"
               .formatted(file, format.nameOf(target)));
     }
-  }
-
-  /**
-   * Returns the {@code --without} value to suggest, including the columns that the user already
-   * excluded.
-   */
-  private String suggestedWithout() {
-    List<String> all = new ArrayList<>(options.without());
-    all.addAll(highCardinality);
-    return String.join(",", all);
   }
 }

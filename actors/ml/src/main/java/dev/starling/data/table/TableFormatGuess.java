@@ -277,7 +277,7 @@ public final class TableFormatGuess {
         .filter(row -> row.size() == first.size())
         .filter(row -> !mayRepeat || !row.cells().equals(first.cells()))
         .forEach(alike::add);
-    HeaderGuess guessed = new HeaderGuess(alike, first.size(), numbers);
+    HeaderGuess guessed = new HeaderGuess(alike, first.size(), numbers, reading);
     if (guessed.isDoubtful()) {
       warnings.add(
           guessed.isHeader()

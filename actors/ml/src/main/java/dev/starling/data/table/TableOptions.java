@@ -19,6 +19,7 @@ import java.util.TreeSet;
  * @param keep names or numbers of columns to keep even if they look like a row index
  * @param categorical names or numbers of columns that are categorical, whatever their cells
  * @param maxCategories number of categories above which those of such a column are pooled
+ * @param minCategoryRows number of rows below which one of many categories is pooled
  * @param dates the reading of dates such as 03/04/2024
  * @param sampleWeights name or number of the column of sample weights, which is also among {@code
  *     without}; "" for none
@@ -32,6 +33,7 @@ public record TableOptions(
     List<String> keep,
     List<String> categorical,
     int maxCategories,
+    int minCategoryRows,
     DateOrder dates,
     String sampleWeights,
     boolean hasRobustScaling,
@@ -54,6 +56,7 @@ public record TableOptions(
               "holdout-by",
               "categorical",
               "max-categories",
+              "min-category-rows",
               "dates",
               "sample-weights",
               "header",
@@ -117,6 +120,7 @@ public record TableOptions(
         spec.list("keep"),
         spec.list("categorical"),
         spec.whole("max-categories", FrequentCategories.DEFAULT_MAX, 1),
+        spec.whole("min-category-rows", FrequentCategories.MIN_ROWS, 1),
         DateOrder.parse(spec.options().getOrDefault("dates", "auto")),
         sampleWeights,
         Scaling.isRobust(spec),

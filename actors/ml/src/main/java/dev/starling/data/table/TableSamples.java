@@ -147,11 +147,7 @@ final class TableSamples implements SampleFile {
         });
     List<ColumnEncoder> fitted =
         encoders.stream()
-            .map(
-                all ->
-                    all.categories() == null
-                        ? all
-                        : counts.get(all.column()).encoder(options.maxCategories()))
+            .map(all -> all.categories() == null ? all : counts.get(all.column()).encoder(options))
             .toList();
     TableColumns.recountCategories(format, fitted, notes);
     DataSchema own = unscaled(fitted, schema.target());

@@ -33,6 +33,7 @@ final class TableSurvey {
     this.format = format;
     this.options = options;
     this.target = target;
+    List<Integer> without = format.columnsOf(options.without(), file);
     List<Integer> categorical = format.columnsOf(options.categorical(), file);
     for (int column = 0; column < format.columns(); column++) {
       int maxDistinct =
@@ -41,7 +42,13 @@ final class TableSurvey {
               : categorical.contains(column) || format.categorical().contains(column)
                   ? FrequentCategories.MAX_COUNTED
                   : TableColumns.MAX_CATEGORIES;
-      columns.add(new ColumnSurvey(maxDistinct, !format.hasOwnMissingMark(), options.reading()));
+      int maxCounted =
+          column == target || without.contains(column)
+              ? maxDistinct
+              : FrequentCategories.MAX_COUNTED;
+      columns.add(
+          new ColumnSurvey(
+              maxDistinct, maxCounted, !format.hasOwnMissingMark(), options.reading()));
     }
   }
 

@@ -45,6 +45,10 @@ final class TimeColumnGuess {
     isGivenUp = cells - times > Math.max(MAX_OTHERS, times);
   }
 
+  boolean isGivenUp() {
+    return isGivenUp;
+  }
+
   private double inOrder(DateOrder order, String cell, double unambiguousSeconds) {
     return Double.isNaN(unambiguousSeconds)
         ? TimeText.epochSeconds(cell, order, reading)

@@ -36,16 +36,12 @@ final class TrainingCategories {
     }
   }
 
-  /**
-   * Returns the encoder with the categories of the rows that were added.
-   *
-   * @param maxCategories the limit for a column whose rare categories are pooled
-   */
-  ColumnEncoder encoder(int maxCategories) {
+  /** Returns the encoder with the categories of the rows that were added. */
+  ColumnEncoder encoder(TableOptions options) {
     List<String> categories =
         new ArrayList<>(
             encoder.isPooled()
-                ? FrequentCategories.of(counted, maxCategories)
+                ? FrequentCategories.of(counted, options)
                 : counted.categories().stream().sorted().toList());
     // An encoder needs a category, even if the training rows repeat none.
     if (hasMissingValues || categories.isEmpty()) {

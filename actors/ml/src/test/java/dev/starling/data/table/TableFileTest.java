@@ -192,17 +192,28 @@ class TableFileTest {
   }
 
   @Test
-  void shouldSayWhichColumnsHaveTooManyCategories() {
-    StringBuilder text = new StringBuilder("name,a,ticket,y\n");
-    for (int i = 0; i < 150; i++) {
-      text.append("n%d,%d,t%d,%d%n".formatted(i, i % 7, i, i % 2));
+  void shouldKeepManyCategoriesOnlyIfTheyRepeat() {
+    StringBuilder text = new StringBuilder("name,a,shop,y\n");
+    for (int i = 0; i < 600; i++) {
+      text.append("n%d,%d,s%d,%d%n".formatted(i, i % 7, i % 150, i % 2));
     }
 
-    assertThatThrownBy(() -> read(text.toString(), ""))
-        .hasMessage(
-            "f: more than 100 categories in 'name', 'ticket'; exclude non-categorical "
-                + "columns with --without 'name,ticket', or name categorical ones in --categorical");
-    assertThat(read(text.toString(), "?without=name,ticket").names()).containsExactly("a");
+    ReadSamples read = read(text.toString(), "");
+
+    assertThat(read.names()).containsExactly("a", "shop");
+    assertThat(read.schema().columns().get(1).categories()).hasSize(150);
+    assertThat(read.notes())
+        .contains("column 'name' has values that hardly repeat, such as 'n0', and was dropped");
+    assertThatThrownBy(() -> read(text.toString(), "?without=a,shop"))
+        .hasMessageContaining("the values of column 'name' hardly repeat");
+  }
+
+  @Test
+  void shouldRecognizeAHeaderOfWhichOneNameIsAlsoAValue() {
+    String text = "a1,b1,c1,won\n" + "c0,c1,c1,c0\nc1,c0,c0,c1\n".repeat(5);
+
+    assertThat(read(text, "").names()).containsExactly("a1", "b1", "c1");
+    assertThat(read(text, "?reading=5&task=classification").targets()).hasSize(11);
   }
 
   @ParameterizedTest
