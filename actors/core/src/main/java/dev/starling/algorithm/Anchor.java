@@ -1,5 +1,7 @@
 package dev.starling.algorithm;
 
+import dev.starling.change.Behaviour;
+import dev.starling.change.Change;
 import dev.starling.params.AnchorKernels;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
@@ -37,7 +39,7 @@ import java.util.function.Consumer;
  *
  * <p>Owns z and p. Used by one thread.
  */
-public final class Anchor implements AutoCloseable {
+public final class Anchor implements Averaging {
   public static final Setting ANCHOR_RATE =
       Setting.ofDouble(
           "anchor-rate",
@@ -156,12 +158,18 @@ public final class Anchor implements AutoCloseable {
     pending = ParameterVector.allocate(point.length());
   }
 
-  /** Returns z; this object keeps ownership. */
-  public ParameterVector model() {
+  @Override
+  public ParameterVector model(ParameterVector y) {
     return anchor;
   }
 
+  @Override
+  public boolean tracksPeers() {
+    return true;
+  }
+
   /** Sets z = y and p = 0, at the start and after y has been replaced. */
+  @Override
   public void resetTo(ParameterVector y) {
     anchor.copyFrom(y);
     limit.reset();
@@ -172,6 +180,7 @@ public final class Anchor implements AutoCloseable {
    * Marks y, z and p as outdated. The next model replaces y and discards p, and the m-th model
    * enters z with a weight of at least 1/m.
    */
+  @Override
   public void onReturned() {
     receiptsSinceReturn = 0;
   }
@@ -180,15 +189,25 @@ public final class Anchor implements AutoCloseable {
    * Returns the objective scale that pending steps can absorb, which grows with R. A learner whose
    * peers only seem faster, as when a network partition heals, must not take very long steps.
    */
+  @Override
   public double absorbableScale() {
     return 1.5 * receiptsPerUpdate;
+  }
+
+  @Override
+  public void followExchanges(int updateLength, int machineLearners, Behaviour behaviour) {
+    boolean exchanges = updateLength > 0;
+    boolean isAlone = exchanges && machineLearners == 1;
+    allowLag(updateLength);
+    shareMoves(exchanges && behaviour.has(Change.SHARED_MOVES) ? machineLearners : 1);
+    allowDrift(isAlone && behaviour.has(Change.DRIFT_FOLLOWS_STALENESS) ? updateLength : 1);
   }
 
   /**
    * Raises L to the staleness that a slow link has set, in updates. With a shorter lag, the anchor
    * would follow the learner's own y between two moves, and drift with it toward the local data.
    */
-  public void allowLag(double updates) {
+  void allowLag(double updates) {
     linkLag = updates;
   }
 
@@ -199,7 +218,7 @@ public final class Anchor implements AutoCloseable {
    * @param updates the update length of the node's plan; 1 if pushes also reach the learner,
    *     because a large drift then shows that its neighbours stall
    */
-  public void allowDrift(int updates) {
+  void allowDrift(int updates) {
     limit.setUpdateLength(updates <= maxLag ? updates : 1);
   }
 
@@ -211,24 +230,26 @@ public final class Anchor implements AutoCloseable {
    * @param meanUpdates updates per learner so far
    * @param progress the share of the schedule that has passed
    */
-  public double warmupFactor(double meanUpdates, double progress) {
+  double warmupFactor(double meanUpdates, double progress) {
     boolean exchanges = linkLag > 0;
     return exchanges && meanUpdates + 1 < warmupUpdates
         ? Math.min(1, Math.max((meanUpdates + 1) / warmupUpdates, progress / MAX_WARMUP_PROGRESS))
         : 1;
   }
 
-  /** Records the objective scale of the update that is starting. */
-  public void observeScale(double objectiveScale) {
+  @Override
+  public double beginUpdate(double objectiveScale, double meanUpdates, double progress) {
     limit.observeScale(objectiveScale);
+    return warmupFactor(meanUpdates, progress);
   }
 
   /** Returns the factor of the {@link DriftLimit} on the learning rate, in (0, 1]. */
-  public double rateFactor() {
+  @Override
+  public double stepFactor() {
     return limit.rateFactor();
   }
 
-  /** Returns x, at which the caller must take the gradient and the optimizer's step. */
+  @Override
   public ParameterVector beginStep(ParameterVector y) {
     stepDrift = -1;
     if (limit.countStep()) {
@@ -253,6 +274,7 @@ public final class Anchor implements AutoCloseable {
    *
    * @param endsUpdate whether this is the last step of an update
    */
+  @Override
   public void endStep(ParameterVector y, boolean endsUpdate) {
     boolean isMeasured = stepDrift >= 0;
     if (isMeasured) {
@@ -277,16 +299,9 @@ public final class Anchor implements AutoCloseable {
    * Mixes a slice of a received model into y and z, and releases that slice of p.
    *
    * @param weight w
-   */
-  public void mix(ParameterVector y, int offset, ParameterView received, double weight) {
-    mix(y, offset, received, weight, 1);
-  }
-
-  /**
-   * Mixes a slice of a model whose source is heard more or less often than the others.
-   *
    * @param importance factor on a, with a mean of 1 over the received models
    */
+  @Override
   public void mix(
       ParameterVector y, int offset, ParameterView received, double weight, double importance) {
     boolean replaces = receiptsSinceReturn >= 0 && receiptsSinceReturn < 1;
@@ -319,7 +334,7 @@ public final class Anchor implements AutoCloseable {
   }
 
   /** Sets k, the number of learners that apply each {@link #move} together; at least 1. */
-  public void shareMoves(int machineLearners) {
+  void shareMoves(int machineLearners) {
     machineShare = 1f / machineLearners;
   }
 
@@ -329,6 +344,7 @@ public final class Anchor implements AutoCloseable {
    * as 1/k of a received model. A larger weight would pull z, and so the point of the gradient,
    * toward the learner's own data.
    */
+  @Override
   public void move(ParameterVector y, int offset, ParameterView move) {
     double share = pendingSteps > NEGLIGIBLE_STEPS ? releasedShare() : 0;
     AnchorKernels.move(
@@ -340,15 +356,18 @@ public final class Anchor implements AutoCloseable {
   }
 
   /** Returns the mean age of the models in the anchor, in own updates, at the current rates. */
-  public double lagUpdates() {
+  @Override
+  public double lagUpdates(int stepsPerUpdate) {
     return Math.min(lagBound(), 1 / (minRate * receiptsPerUpdate));
   }
 
   /** Returns how many of the learner's steps are not yet in y; a step counts by its share. */
+  @Override
   public double pendingSteps() {
     return pendingSteps;
   }
 
+  @Override
   public void save(StateWriter out) {
     out.putDouble(HAS_DRIFT_LIMIT);
     limit.save(out);
@@ -361,6 +380,7 @@ public final class Anchor implements AutoCloseable {
     out.putParameters(pending);
   }
 
+  @Override
   public void restore(StateReader in) {
     receiptsPerUpdate = in.getDouble();
     if (receiptsPerUpdate == HAS_DRIFT_LIMIT) {

@@ -40,7 +40,7 @@ import dev.starling.params.StateWriter;
  *
  * <p>Owns z and x. Used by one thread.
  */
-public final class PrimalAveraging implements AutoCloseable {
+public final class PrimalAveraging implements Averaging {
   public static final Setting HORIZON =
       Setting.ofDouble(
           "horizon",
@@ -109,32 +109,51 @@ public final class PrimalAveraging implements AutoCloseable {
     start = ParameterVector.allocate(parameters);
   }
 
-  /** Returns z; this object keeps ownership. */
-  public ParameterVector model() {
+  @Override
+  public ParameterVector model(ParameterVector y) {
     return average;
   }
 
-  /** Returns x, at which the caller takes the gradient and the optimizer's step. */
-  public ParameterVector point() {
+  @Override
+  public boolean hasBlocks() {
+    return true;
+  }
+
+  @Override
+  public ParameterVector beginStep(ParameterVector y) {
     return point;
   }
 
   /** Returns ν, by which the caller multiplies the learning rate. */
-  public double rateFactor() {
+  @Override
+  public double beginUpdate(double objectiveScale, double meanUpdates, double progress) {
     return rateFactor;
   }
 
-  /** Sets the staleness that the gossip rate or the link gives. */
+  @Override
   public void expectStaleness(double steps) {
     horizonSteps = Math.max(minHorizonSteps, steps);
   }
 
+  /**
+   * A partition drifts once it has been read many times. A move between machines of unequal speed
+   * shows mostly the faster one's lead, which is no drift, so its weight is the square of the
+   * speeds' ratio. The faster machine applies its correction more often, and takes that ratio once
+   * more to keep the sum at 0.
+   */
+  @Override
+  public double moveWeight(double plainWeight, double peerSpeed) {
+    double ratio = Math.min(peerSpeed, 1 / peerSpeed);
+    return localWeight() * ratio * ratio * Math.min(1, peerSpeed);
+  }
+
   /** Returns ν/G, by which x moves when y moves by 1. */
-  public double localWeight() {
+  double localWeight() {
     return rateFactor / gain;
   }
 
   /** Sets x = z = y and t = 0, at the start and after y has been replaced. */
+  @Override
   public void resetTo(ParameterVector y) {
     average.copyFrom(y);
     point.copyFrom(y);
@@ -150,12 +169,14 @@ public final class PrimalAveraging implements AutoCloseable {
    * Drops the steps of the current block, after a peer's model has replaced the y of a checkpoint.
    * z and the gain stay: a single y is far noisier than z, which catches up as t advances.
    */
+  @Override
   public void discardBlock() {
     point.copyFrom(start);
     pendingSteps = 0;
   }
 
   /** Counts a step on x, and returns whether the block must end. */
+  @Override
   public boolean countStep() {
     // The first blocks are shorter, so that a run of a few steps evaluates a trained model.
     return ++pendingSteps >= Math.min(BLOCK_STEPS, lagSteps());
@@ -168,6 +189,7 @@ public final class PrimalAveraging implements AutoCloseable {
    * @param learners n
    * @param rateShare η/η₀, from 0 to 1
    */
+  @Override
   public void endBlock(ParameterVector y, double meanSteps, int learners, double rateShare) {
     double meanIncrease =
         Double.isNaN(startMeanSteps) ? pendingSteps : Math.max(0, meanSteps - startMeanSteps);
@@ -195,16 +217,23 @@ public final class PrimalAveraging implements AutoCloseable {
     }
   }
 
+  @Override
+  public double lagUpdates(int stepsPerUpdate) {
+    return lagSteps() / stepsPerUpdate;
+  }
+
   /** Returns L, the steps by which z trails y. */
-  public double lagSteps() {
+  double lagSteps() {
     return Math.min(gain * horizonSteps, 1 + LAG_PER_STEP * ageSteps);
   }
 
   /** Returns the steps that are in x but not yet in y. */
-  public int pendingSteps() {
+  @Override
+  public double pendingSteps() {
     return pendingSteps;
   }
 
+  @Override
   public void save(StateWriter out) {
     out.putInt(pendingSteps);
     out.putDouble(gain);
@@ -216,6 +245,7 @@ public final class PrimalAveraging implements AutoCloseable {
     out.putParameters(start);
   }
 
+  @Override
   public void restore(StateReader in) {
     pendingSteps = in.getInt();
     gain = in.getDouble();

@@ -1,6 +1,7 @@
 package dev.starling.learning;
 
 import dev.starling.algorithm.AdamOptimizer;
+import dev.starling.algorithm.Averaging;
 import dev.starling.learning.exchange.ExchangedModel;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.DivergenceGuard;
@@ -21,7 +22,8 @@ public record ExchangedLearner(Learner learner, NanoClock clock) implements Exch
 
   @Override
   public ParameterVector anchor() {
-    return learner.parts().anchor().isPresent() ? learner.parts().anchor().get().model() : null;
+    Averaging averaging = learner.parts().averaging();
+    return averaging.tracksPeers() ? averaging.model(parameters()) : null;
   }
 
   @Override

@@ -1,9 +1,5 @@
 package dev.starling.learning;
 
-import dev.starling.algorithm.Anchor;
-import dev.starling.algorithm.PrimalAveraging;
-import dev.starling.change.Behaviour;
-import dev.starling.change.Change;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameView;
@@ -313,7 +309,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     boolean knewNoPeer = versions.isCatchingUp() && versions.countHeard(learner -> true) == 1;
     boolean isOutdated = silence.isActive(nowNs);
     if (isOutdated) {
-      parts.anchor().ifPresent(Anchor::onReturned);
+      parts.averaging().onReturned();
     }
     GossipProtocol.Mixed mixed = protocol.onFrame(frame, replacing, nowNs, effects);
     if (!replacing) {
@@ -333,7 +329,7 @@ public final class Learner implements LearnerView, AutoCloseable {
       restart(nowNs, effects);
     } else {
       if (isOutdated) {
-        parts.primal().ifPresent(PrimalAveraging::discardBlock);
+        parts.averaging().discardBlock();
       }
       armGossip(nowNs, effects);
       if (state == LearnerState.RUNNING) {
@@ -371,16 +367,10 @@ public final class Learner implements LearnerView, AutoCloseable {
   /** Follows the node's controller from now on; {@link GossipPlan#NONE} ends that. */
   public void onPlan(GossipPlan plan, long nowNs, LearnerEffects effects) {
     peers.follow(plan);
-    if (parts.anchor().isPresent()) {
-      Anchor anchor = parts.anchor().get();
-      anchor.allowLag(plan.isLocal() ? plan.updateLength() : 0);
-      Behaviour behaviour = settings.updates().behaviour();
-      boolean isAlone = plan.isLocal() && plan.neighbours().length == 1;
-      anchor.shareMoves(
-          plan.isLocal() && behaviour.has(Change.SHARED_MOVES) ? plan.neighbours().length : 1);
-      anchor.allowDrift(
-          isAlone && behaviour.has(Change.DRIFT_FOLLOWS_STALENESS) ? plan.updateLength() : 1);
-    }
+    int updateLength = plan.isLocal() ? plan.updateLength() : 0;
+    parts
+        .averaging()
+        .followExchanges(updateLength, plan.neighbours().length, settings.updates().behaviour());
     updates.follow(plan);
     gossip.follow(plan, nowNs, effects);
   }
@@ -422,10 +412,7 @@ public final class Learner implements LearnerView, AutoCloseable {
   }
 
   private ParameterVector currentModel() {
-    if (parts.primal().isPresent()) {
-      return parts.primal().get().model();
-    }
-    return parts.anchor().isPresent() ? parts.anchor().get().model() : theta;
+    return parts.averaging().model(theta);
   }
 
   private void resetAverage() {
@@ -436,18 +423,12 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /** Returns the updates by which the moving average trails the pushed models; NaN without one. */
   public double anchorLagUpdates() {
-    if (parts.primal().isPresent()) {
-      return parts.primal().get().lagSteps() / settings.updates().stepsPerUpdate();
-    }
-    return parts.anchor().isPresent() ? parts.anchor().get().lagUpdates() : Double.NaN;
+    return parts.averaging().lagUpdates(settings.updates().stepsPerUpdate());
   }
 
   /** Returns the steps that anchored or primal gossip has not yet applied to θ; otherwise NaN. */
   public double pendingSteps() {
-    if (parts.primal().isPresent()) {
-      return parts.primal().get().pendingSteps();
-    }
-    return parts.anchor().isPresent() ? parts.anchor().get().pendingSteps() : Double.NaN;
+    return parts.averaging().pendingSteps();
   }
 
   /**
@@ -603,7 +584,7 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /** Ends the current block of primal gossip, which changes θ. */
   private void endBlock(long nowNs) {
-    if (parts.primal().isPresent()) {
+    if (parts.averaging().hasBlocks()) {
       check.forget();
       updates.endBlock(theta, nowNs);
     }
@@ -673,7 +654,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     }
     state = activeState();
     if (state == LearnerState.RUNNING) {
-      boolean waitsForPush = protocol.isSending() && parts.primal().isEmpty();
+      boolean waitsForPush = protocol.isSending() && !parts.averaging().hasBlocks();
       timer.next(waitsForPush, protocol.nextUpdateNs(nowNs), nowNs, effects);
     } else {
       endBlock(nowNs);
@@ -705,8 +686,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     counters.increment(LearnerCounter.RESTARTS);
     countHeard();
     updates.reset();
-    parts.anchor().ifPresent(anchor -> anchor.resetTo(theta));
-    parts.primal().ifPresent(primal -> primal.resetTo(theta));
+    parts.averaging().resetTo(theta);
     resetAverage();
     resume(nowNs, effects);
   }

@@ -3,6 +3,7 @@ package dev.starling.learning;
 import dev.starling.algorithm.AdamOptimizer;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Anchor;
+import dev.starling.algorithm.Averaging;
 import dev.starling.algorithm.DriftLimit;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.PrimalAveraging;
@@ -63,8 +64,7 @@ record LearnerParts(
     FirstModels firstModels,
     ReturnSilence silence,
     GossipProtocol protocol,
-    Optional<Anchor> anchor,
-    Optional<PrimalAveraging> primal,
+    Averaging averaging,
     IncomingMoves moves,
     AdamOptimizer sharedAdam,
     DivergenceGuard guard) {
@@ -112,7 +112,7 @@ record LearnerParts(
             topology.isComplete(),
             readers);
 
-    Anchor anchor = anchorOf(settings, task, topology, shared);
+    Averaging averaging = averagingOf(settings, task, topology, shared);
     Method method =
         method(
             settings,
@@ -123,25 +123,10 @@ record LearnerParts(
             versions,
             peers,
             shared,
-            anchor);
+            averaging);
     ParameterVector theta =
         initialised(task, RandomStream.named(seed, "init", settings.commonInit() ? 0 : id));
-    if (anchor != null) {
-      anchor.resetTo(theta);
-    }
-    Optional<PrimalAveraging> primal =
-        settings
-            .gossip()
-            .algorithm()
-            .filter(AlgorithmSettings::isPrimal)
-            .map(
-                values ->
-                    new PrimalAveraging(
-                        values,
-                        task.parameters(),
-                        settings.optimizer().momentum(),
-                        task.runningStatistics()));
-    primal.ifPresent(each -> each.resetTo(theta));
+    averaging.resetTo(theta);
     StalenessBound bound = new StalenessBound(settings, topology.size(), versions, peers);
     UpdateTimer timer =
         new UpdateTimer(
@@ -165,8 +150,7 @@ record LearnerParts(
                     counters),
                 guard,
                 streams.named("data-order"),
-                anchor,
-                primal.orElse(null)),
+                averaging),
             guard,
             versions,
             peers,
@@ -187,7 +171,7 @@ record LearnerParts(
             rates,
             gossip,
             counters,
-            anchor);
+            averaging);
     GossipProtocol protocol = method.protocol().apply(model);
     return new LearnerParts(
         theta,
@@ -204,10 +188,9 @@ record LearnerParts(
         task.passes()
             .<GossipProtocol>map(passes -> new StageProtocol(protocol, passes, model))
             .orElse(protocol),
-        Optional.ofNullable(anchor),
-        primal,
+        averaging,
         new IncomingMoves(model, updates, task.runningVariances()),
-        anchor != null && method.optimizer() instanceof AdamOptimizer adam ? adam : null,
+        averaging.tracksPeers() && method.optimizer() instanceof AdamOptimizer adam ? adam : null,
         guard);
   }
 
@@ -221,8 +204,7 @@ record LearnerParts(
     peers.save(out);
     protocol.save(out);
     counters.save(out);
-    anchor.ifPresent(each -> each.save(out));
-    primal.ifPresent(each -> each.save(out));
+    averaging.save(out);
   }
 
   /**
@@ -240,8 +222,7 @@ record LearnerParts(
     peers.restore(saved);
     protocol.restore(saved);
     counters.restore(saved);
-    anchor.ifPresent(each -> each.restore(saved));
-    primal.ifPresent(each -> each.restore(saved));
+    averaging.restore(saved);
   }
 
   /** Returns hashes of the seeded random draws so far. */
@@ -260,25 +241,25 @@ record LearnerParts(
     protocol.close();
     moves.close();
     updates.close();
-    anchor.ifPresent(Anchor::close);
-    primal.ifPresent(PrimalAveraging::close);
+    averaging.close();
     theta.close();
   }
 
-  /** Creates the anchor; returns null unless the algorithm is anchored gossip. */
-  private static Anchor anchorOf(
+  private static Averaging averagingOf(
       LearnerSettings settings, LocalTask task, Topology topology, SharedParts shared) {
-    Optional<AlgorithmSettings> anchored =
-        settings.gossip().algorithm().filter(AlgorithmSettings::isAnchored);
-    if (anchored.isEmpty()) {
-      return null;
+    AlgorithmSettings algorithm = settings.gossip().algorithm().orElse(AlgorithmSettings.GOSSIP);
+    if (algorithm.isPrimal()) {
+      return new PrimalAveraging(
+          algorithm, task.parameters(), settings.optimizer().momentum(), task.runningStatistics());
+    }
+    if (!algorithm.isAnchored()) {
+      return Averaging.NONE;
     }
     return new Anchor(
-        anchored.get(),
+        algorithm,
         topology.size(),
         settings.optimizer().momentum(),
-        new DriftLimit(
-            anchored.get(), settings.updates().stepsPerUpdate(), settings.plainRateFactor()),
+        new DriftLimit(algorithm, settings.updates().stepsPerUpdate(), settings.plainRateFactor()),
         task.runningStatistics(),
         shared.borrowScratch(task.parameters()),
         shared::giveBack);
@@ -294,11 +275,11 @@ record LearnerParts(
       VersionVector versions,
       LivePeers peers,
       SharedParts shared,
-      Anchor anchor) {
+      Averaging averaging) {
     GossipSettings gossip = settings.gossip();
     Optimizer local = settings.optimizer().create(parameters);
     Optional<AdamOptimizer> sharedAdam =
-        anchor != null && local instanceof AdamOptimizer adam
+        averaging.tracksPeers() && local instanceof AdamOptimizer adam
             ? Optional.of(adam)
             : Optional.empty();
     return switch (gossip.protocol()) {
@@ -319,7 +300,7 @@ record LearnerParts(
         CompressedPush push =
             new CompressedPush(
                 asyncSetup(gossip, local, parameters, seed, incarnation, topology, versions),
-                anchor);
+                averaging);
         yield new Method(
             push,
             false,

@@ -1,9 +1,8 @@
 package dev.starling.learning;
 
-import dev.starling.algorithm.Anchor;
+import dev.starling.algorithm.Averaging;
 import dev.starling.algorithm.DriftCorrection;
 import dev.starling.algorithm.Optimizer;
-import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.change.Change;
 import dev.starling.learning.mixing.DivergenceGuard;
@@ -36,11 +35,7 @@ final class LocalTraining implements AutoCloseable {
    */
   private final boolean decouplesDecay;
 
-  /** Null unless the algorithm is anchored gossip. */
-  private final Anchor anchor;
-
-  /** Null unless the algorithm is primal gossip. */
-  private final PrimalAveraging primal;
+  private final Averaging averaging;
 
   private final DriftCorrection correction;
 
@@ -60,8 +55,7 @@ final class LocalTraining implements AutoCloseable {
 
   /**
    * @param optimizer owned by this object from now on
-   * @param anchor borrowed; null unless the algorithm is anchored gossip
-   * @param primal borrowed; null unless the algorithm is primal gossip
+   * @param averaging borrowed
    */
   LocalTraining(
       LocalTask task,
@@ -71,11 +65,9 @@ final class LocalTraining implements AutoCloseable {
       ObjectiveScale scale,
       DivergenceGuard guard,
       RandomStream order,
-      Anchor anchor,
-      PrimalAveraging primal) {
+      Averaging averaging) {
     this.task = task;
-    this.anchor = anchor;
-    this.primal = primal;
+    this.averaging = averaging;
     schedule = settings.schedule();
     decouplesDecay = settings.rule() != OptimizerSettings.Rule.SGD;
     this.scale = scale;
@@ -94,33 +86,18 @@ final class LocalTraining implements AutoCloseable {
    * @param taper further factor on the learning rate, in [0, 1]
    */
   void beginUpdate(double updates, long elapsedNs, double taper) {
-    double factor =
-        anchor == null
-            ? scale.next()
-            : scale.next(Math.max(Objective.DEFAULT_SCALE_CAP, anchor.absorbableScale()));
+    double factor = scale.next(Math.max(Objective.DEFAULT_SCALE_CAP, averaging.absorbableScale()));
     optimizer.observeScale(factor);
-    if (anchor != null) {
-      anchor.observeScale(factor);
-    }
     scheduledRate = schedule.rateAt(updates, elapsedNs) * anneal.factorAt(updates);
     // The limits of a run that may stop early are only a cap, and often a generous one.
     runUpdates =
         updateSettings.mayStopEarly() ? updates : schedule.expectedUpdates(updates, elapsedNs);
     stepSize = scheduledRate * factor * taper;
-    if (primal != null) {
-      stepSize *= primal.rateFactor();
-    } else if (anchor != null) {
-      stepSize *= anchor.warmupFactor(updates, schedule.progressAt(updates, elapsedNs));
-    }
+    stepSize *= averaging.beginUpdate(factor, updates, schedule.progressAt(updates, elapsedNs));
   }
 
-  /** Returns null unless the algorithm is primal gossip. */
-  PrimalAveraging primal() {
-    return primal;
-  }
-
-  boolean isAnchored() {
-    return anchor != null;
+  Averaging averaging() {
+    return averaging;
   }
 
   /**
@@ -136,22 +113,20 @@ final class LocalTraining implements AutoCloseable {
       return lastLoss;
     }
     task.beforeStep(step, decouplesDecay);
-    ParameterVector point = beginStep(theta);
+    ParameterVector point = averaging.beginStep(theta);
     double loss = task.nextBatch(point, order);
     lastLoss = loss;
     if (guard.isSane(loss)) {
       optimizer.observe(loss);
-      double rate = anchor == null ? stepSize : stepSize * anchor.rateFactor();
+      double rate = stepSize * averaging.stepFactor();
       optimizer.step(point, task.gradient(), rate);
       task.afterStep(point, rate);
-      if (primal == null) {
+      if (!averaging.hasBlocks()) {
         // A slow machine corrects as much per second as a fast one, which keeps the sum at 0.
         correctDrift(point, scale.speedRatio());
       }
     }
-    if (anchor != null) {
-      anchor.endStep(theta, endsUpdate);
-    }
+    averaging.endStep(theta, endsUpdate);
     return loss;
   }
 
@@ -163,8 +138,9 @@ final class LocalTraining implements AutoCloseable {
    */
   void endBlock(ParameterVector theta, double updates, double steps, long elapsedNs, int learners) {
     scheduledRate = schedule.rateAt(updates, elapsedNs) * anneal.factorAt(updates);
-    correctDrift(primal.point(), primal.pendingSteps());
-    primal.endBlock(theta, steps, learners, scheduledRate / schedule.initialRate());
+    // The correction is one more step on x.
+    correctDrift(averaging.beginStep(theta), averaging.pendingSteps());
+    averaging.endBlock(theta, steps, learners, scheduledRate / schedule.initialRate());
   }
 
   private void correctDrift(ParameterVector point, double steps) {
@@ -173,31 +149,17 @@ final class LocalTraining implements AutoCloseable {
     }
   }
 
-  /** Returns the model at which the gradient is taken, and which the optimizer moves. */
-  private ParameterVector beginStep(ParameterVector theta) {
-    if (primal != null) {
-      return primal.point();
-    }
-    return anchor == null ? theta : anchor.beginStep(theta);
-  }
-
   /**
-   * See {@link DriftCorrection#onMove}. Under primal gossip, a partition drifts once it has been
-   * read many times. A move between machines of unequal speed shows mostly the faster one's lead,
-   * which is no drift, so its weight is the square of the speeds' ratio. The faster machine applies
-   * its correction more often, and takes that ratio once more to keep the sum at 0.
+   * See {@link DriftCorrection#onMove}.
    *
    * @param peerSpeed the peer's updates divided by this learner's; above 0
    */
   void onMove(int offset, ParameterView move, double moveRate, double peerSpeed) {
-    correction.onMove(offset, move, moveWeight(moveRate, peerSpeed), moveRate, scheduledRate);
+    double weight = averaging.moveWeight(plainMoveWeight(moveRate), peerSpeed);
+    correction.onMove(offset, move, weight, moveRate, scheduledRate);
   }
 
-  private double moveWeight(double moveRate, double peerSpeed) {
-    if (primal != null) {
-      double ratio = Math.min(peerSpeed, 1 / peerSpeed);
-      return primal.localWeight() * ratio * ratio * Math.min(1, peerSpeed);
-    }
+  private double plainMoveWeight(double moveRate) {
     return !updateSettings.behaviour().has(Change.CORRECTION_FOLLOWS_LENGTH)
         ? 1
         : DriftCorrection.weightInRun(moveRate, runUpdates * updateSettings.stepsPerUpdate());
@@ -212,10 +174,9 @@ final class LocalTraining implements AutoCloseable {
    */
   void putBackOwn(ParameterVector theta) {
     task.putBackOwn(theta);
-    if (anchor != null) {
-      task.putBackOwn(anchor.model());
-    } else if (primal != null) {
-      task.putBackOwn(primal.model());
+    ParameterVector average = averaging.model(theta);
+    if (average != theta) {
+      task.putBackOwn(average);
     }
   }
 

@@ -53,12 +53,7 @@ public final class ObjectiveScale {
     return spansRun ? rates.ratioOfAll() : rates.ratio();
   }
 
-  /** Returns the multiplier for the next update, and counts each time it is capped. */
-  double next() {
-    return next(cap);
-  }
-
-  /** Returns the multiplier like {@link #next()}, capped at {@code limit} too. */
+  /** Returns the multiplier for the next update, at most {@code limit}, and counts each cap. */
   double next(double limit) {
     double lowest = Math.min(cap, limit);
     if (!pooled) {

@@ -1,6 +1,6 @@
 package dev.starling.learning;
 
-import dev.starling.algorithm.PrimalAveraging;
+import dev.starling.algorithm.Averaging;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.message.FrameView;
@@ -41,10 +41,9 @@ final class UpdateProcess implements AutoCloseable {
   /** The staleness target in update lengths, and at least 1. */
   private final double expectedStaleness;
 
-  /** Null unless the algorithm is primal gossip. */
-  private final PrimalAveraging primal;
+  private final Averaging averaging;
 
-  /** Null unless the algorithm is primal gossip. */
+  /** Null unless the averaging has blocks. */
   private final PeerSpeeds peerSpeeds;
 
   /** Null unless the learners share the update limit. */
@@ -85,8 +84,8 @@ final class UpdateProcess implements AutoCloseable {
         learnerSettings.capacity() instanceof CapacitySettings.Law law
             ? Math.max(1, law.target())
             : 1;
-    primal = training.primal();
-    peerSpeeds = primal == null ? null : new PeerSpeeds();
+    averaging = training.averaging();
+    peerSpeeds = averaging.hasBlocks() ? new PeerSpeeds() : null;
     this.timer = timer;
     this.training = training;
     this.guard = guard;
@@ -139,10 +138,10 @@ final class UpdateProcess implements AutoCloseable {
   /** Applies the plan from the next update on. */
   void follow(GossipPlan plan) {
     timer.follow(plan);
-    if (primal != null) {
+    if (averaging.hasBlocks()) {
       double staleness = expectedStaleness * plan.updateLength();
       rates.scaleWindow(staleness);
-      primal.expectStaleness(staleness * settings.stepsPerUpdate());
+      averaging.expectStaleness(staleness * settings.stepsPerUpdate());
     }
   }
 
@@ -170,7 +169,7 @@ final class UpdateProcess implements AutoCloseable {
    * learners need no factor, because the lead keeps them together.
    */
   private double taper() {
-    if (!training.isAnchored() || !timer.isPaced() || limit == 0) {
+    if (!averaging.tracksPeers() || !timer.isPaced() || limit == 0) {
       return 1;
     }
     double stillTraining = versions.shareBelow(limit);
@@ -217,7 +216,7 @@ final class UpdateProcess implements AutoCloseable {
       loss = training.step(theta, step, stepsDone + 1 == settings.stepsPerUpdate());
       counters.increment(LearnerCounter.STEPS);
       stepsDone++;
-      if (primal != null && primal.countStep()) {
+      if (averaging.countStep()) {
         endBlock(theta, nowNs);
       }
       effects.record(LearnerEffects.Measure.BATCH_LOSS, loss);
@@ -228,7 +227,7 @@ final class UpdateProcess implements AutoCloseable {
     return loss;
   }
 
-  /** Ends the current block of {@link PrimalAveraging}; only under primal gossip. */
+  /** Ends the current block; only if the averaging {@link Averaging#hasBlocks}. */
   void endBlock(ParameterVector theta, long nowNs) {
     double updates = progress();
     double steps = updates * settings.stepsPerUpdate() + (double) stepsDone / versions.heard();
@@ -255,9 +254,9 @@ final class UpdateProcess implements AutoCloseable {
   /** Learns from a move between machines, which also shows that they have not stalled. */
   void onMove(FrameView frame, ParameterView move, long nowNs, LearnerEffects effects) {
     double peerSpeed =
-        primal == null
-            ? 1
-            : peerSpeeds.ratio(frame.source(), frame.sourceVersion(), versions.own());
+        averaging.hasBlocks()
+            ? peerSpeeds.ratio(frame.source(), frame.sourceVersion(), versions.own())
+            : 1;
     training.onMove(frame.offset(), move, frame.capacityIntegral(), peerSpeed);
     timer.onMove(nowNs, effects);
   }

@@ -37,9 +37,9 @@ class AnchorTest {
       step(1);
     }
 
-    assertThat(anchor.lagUpdates()).isEqualTo(100);
+    assertThat(anchor.lagUpdates(1)).isEqualTo(100);
     // A moving average with the weight 1/L trails steps of 1 by L − 1.
-    assertThat(anchor.model().get(LAST) - y.get(LAST)).isCloseTo(99, within(0.5f));
+    assertThat(anchor.model(y).get(LAST) - y.get(LAST)).isCloseTo(99, within(0.5f));
   }
 
   @Test
@@ -50,16 +50,16 @@ class AnchorTest {
     assertThat(y.get(LAST)).isCloseTo(-0.2f, within(1e-5f));
 
     received.fill(10);
-    anchor.mix(y, 0, new ParameterView().wrap(received, 0, 300), 0.5);
-    anchor.mix(y, 300, new ParameterView().wrap(received, 300, LENGTH - 300), 0.5);
+    anchor.mix(y, 0, new ParameterView().wrap(received, 0, 300), 0.5, 1);
+    anchor.mix(y, 300, new ParameterView().wrap(received, 300, LENGTH - 300), 0.5, 1);
 
-    assertThat(anchor.model().get(LAST)).isCloseTo(0.02f * 10, within(1e-5f));
+    assertThat(anchor.model(y).get(LAST)).isCloseTo(0.02f * 10, within(1e-5f));
     assertThat(y.get(LAST)).isCloseTo((10 - 0.2f) / 2 - 0.2f * 0.8f, within(1e-5f));
     assertThat(y.get(0)).isCloseTo(y.get(LAST), within(1e-5f));
     ParameterVector x = anchor.beginStep(y);
     assertThat(x.get(LAST)).isCloseTo(0.8f * 0.2f + 0.2f * y.get(LAST), within(1e-5f));
     assertThat(x.get(STATISTIC)).isEqualTo(y.get(STATISTIC));
-    assertThat(anchor.lagUpdates()).isCloseTo(1 / (0.02 * 4), within(1e-3));
+    assertThat(anchor.lagUpdates(1)).isCloseTo(1 / (0.02 * 4), within(1e-3));
   }
 
   @Test
@@ -72,11 +72,11 @@ class AnchorTest {
     // The slices of a move start anywhere, and wrap around.
     anchor.move(y, 300, new ParameterView().wrap(received, 300, LENGTH - 300));
     assertThat(y.get(299)).isCloseTo(-0.2f, within(1e-5f));
-    assertThat(anchor.model().get(299)).isZero();
+    assertThat(anchor.model(y).get(299)).isZero();
     anchor.move(y, 0, new ParameterView().wrap(received, 0, 300));
 
     for (int index : new int[] {0, 299, 300, LAST}) {
-      assertThat(anchor.model().get(index)).isCloseTo(0.02f * 10, within(1e-5f));
+      assertThat(anchor.model(y).get(index)).isCloseTo(0.02f * 10, within(1e-5f));
       assertThat(y.get(index)).isCloseTo((10 - 0.2f) / 2 - 0.2f * 0.8f, within(1e-5f));
     }
   }
@@ -91,7 +91,7 @@ class AnchorTest {
 
     anchor.move(y, 0, new ParameterView().wrap(received, 0, LENGTH));
 
-    assertThat(anchor.model().get(LAST)).isCloseTo(0.02f * (10 - 0.05f), within(1e-5f));
+    assertThat(anchor.model(y).get(LAST)).isCloseTo(0.02f * (10 - 0.05f), within(1e-5f));
     assertThat(y.get(LAST)).isCloseTo(5 - 0.2f - 0.2f * 0.8f, within(1e-5f));
   }
 
@@ -124,7 +124,7 @@ class AnchorTest {
     for (int i = 0; i < 300; i++) {
       step(0);
     }
-    assertThat(anchor.model().get(LAST)).isCloseTo(-1, within(1e-4f));
+    assertThat(anchor.model(y).get(LAST)).isCloseTo(-1, within(1e-4f));
   }
 
   @Test
@@ -136,15 +136,15 @@ class AnchorTest {
     assertThat(y.get(LAST)).isEqualTo(4);
     receive(8, 0.5);
     assertThat(y.get(LAST)).isEqualTo(6);
-    assertThat(anchor.model().get(LAST)).isEqualTo(6);
+    assertThat(anchor.model(y).get(LAST)).isEqualTo(6);
   }
 
   @Test
   void shouldTakeTheGradientNearThePushedModelAndLowerTheRateWhileTheAnchorIsFar() {
     limitTheDrift();
-    assertThat(anchor.rateFactor()).isEqualTo(MIN_RATE_FACTOR);
+    assertThat(anchor.stepFactor()).isEqualTo(MIN_RATE_FACTOR);
     // Without the limit, x would trail y by 0.8·(y − z), which is more than 30 here.
-    assertThat(y.get(LAST) - anchor.model().get(LAST)).isGreaterThan(40);
+    assertThat(y.get(LAST) - anchor.model(y).get(LAST)).isGreaterThan(40);
     assertThat(anchor.beginStep(y).get(LAST)).isCloseTo(y.get(LAST), within(3f));
   }
 
@@ -157,7 +157,7 @@ class AnchorTest {
         receive(100, 0.5);
       }
     }
-    assertThat(anchor.rateFactor()).isEqualTo(1);
+    assertThat(anchor.stepFactor()).isEqualTo(1);
   }
 
   @Test
@@ -189,9 +189,9 @@ class AnchorTest {
 
     anchor.restore(state.rewind());
     assertThat(state.remaining()).isZero();
-    assertThat(anchor.model().get(LAST)).isEqualTo(3);
+    assertThat(anchor.model(y).get(LAST)).isEqualTo(3);
     assertThat(anchor.pendingSteps()).isEqualTo(0.5);
-    assertThat(anchor.lagUpdates()).isCloseTo(1 / (0.02 * 4), within(1e-3));
+    assertThat(anchor.lagUpdates(1)).isCloseTo(1 / (0.02 * 4), within(1e-3));
   }
 
   @Test
@@ -202,10 +202,10 @@ class AnchorTest {
     anchor = anchor(AlgorithmSettings.GOSSIP, limit);
 
     anchor.allowDrift(16);
-    assertThat(anchor.rateFactor()).isEqualTo(1);
+    assertThat(anchor.stepFactor()).isEqualTo(1);
 
     anchor.allowDrift(17);
-    assertThat(anchor.rateFactor()).isEqualTo(MIN_RATE_FACTOR);
+    assertThat(anchor.stepFactor()).isEqualTo(MIN_RATE_FACTOR);
   }
 
   /** Lets the peers run far ahead of the anchor while the learner takes steps of length 1. */
@@ -235,7 +235,7 @@ class AnchorTest {
 
   private float[] afterNineSteps() {
     for (int update = 0; update < 9; update++) {
-      step((float) anchor.rateFactor());
+      step((float) anchor.stepFactor());
       receive(100, 0.5);
     }
     return y.toArray();
@@ -277,6 +277,6 @@ class AnchorTest {
 
   private void receive(float value, double weight) {
     received.fill(value);
-    anchor.mix(y, 0, new ParameterView().wrap(received, 0, LENGTH), weight);
+    anchor.mix(y, 0, new ParameterView().wrap(received, 0, LENGTH), weight, 1);
   }
 }

@@ -50,7 +50,7 @@ class EquationsPageTest {
         assertMatches("steps", steps, Math.ceil(Math.min(8, Math.min(gain * horizon, 1 + t / 2))));
         double delta = 0.01 * random.nextGaussian();
         double rateShare = 1 - (double) block / EVENTS;
-        primal.point().set(0, (float) (primal.point().get(0) + delta));
+        primal.beginStep(gossiped).set(0, (float) (primal.beginStep(gossiped).get(0) + delta));
 
         y += gain / nu * delta;
         t += steps;
@@ -59,8 +59,8 @@ class EquationsPageTest {
         primal.endBlock(gossiped, t, LEARNERS, rateShare);
 
         assertMatches("y", gossiped.get(0), y);
-        assertMatches("z", primal.model().get(0), z);
-        assertMatches("x", primal.point().get(0), z + nu / gain * (y - z));
+        assertMatches("z", primal.model(gossiped).get(0), z);
+        assertMatches("x", primal.beginStep(gossiped).get(0), z + nu / gain * (y - z));
       }
     }
   }
@@ -92,17 +92,17 @@ class EquationsPageTest {
           assertMatches("x", point.get(0), page.step(value));
           point.set(0, (float) (point.get(0) + value));
           anchor.endStep(gossiped, true);
-          assertMatches("rate", anchor.rateFactor(), Math.max(0.5, 1 / (1 + 4 * page.theta())));
+          assertMatches("rate", anchor.stepFactor(), Math.max(0.5, 1 / (1 + 4 * page.theta())));
           limitedSteps += page.theta() > 0 ? 1 : 0;
         } else if (kind == 2) {
-          anchor.mix(gossiped, 0, messageOf(5 * value), 0.5);
+          anchor.mix(gossiped, 0, messageOf(5 * value), 0.5, 1);
           page.push(5 * value);
         } else {
           anchor.move(gossiped, 0, messageOf(value));
           page.move(value);
         }
         assertMatches("y", gossiped.get(0), page.y);
-        assertMatches("z", anchor.model().get(0), page.z);
+        assertMatches("z", anchor.model(gossiped).get(0), page.z);
       }
     }
     assertThat(limitedSteps).as("steps under the overshoot limit, seed %d", SEED).isPositive();

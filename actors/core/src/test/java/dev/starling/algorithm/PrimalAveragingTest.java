@@ -46,14 +46,14 @@ class PrimalAveragingTest {
 
   @Test
   void shouldMoveTheGossipedModelByTheGainTimesAStepOfOneLearner() {
-    primal.point().set(LAST, (float) primal.rateFactor());
+    primal.beginStep(y).set(LAST, (float) primal.beginUpdate(1, 0, 0));
     step(8);
     primal.endBlock(y, 1008, 4, 1);
 
     assertThat(y.get(LAST)).isEqualTo(4);
-    assertThat(primal.model().get(LAST)).isEqualTo(4f * 8 / 128);
-    assertThat(primal.point().get(LAST)).isCloseTo(0.25f + 3.75f / 8, within(1e-6f));
-    assertThat(primal.model().get(0)).isEqualTo(FROZEN);
+    assertThat(primal.model(y).get(LAST)).isEqualTo(4f * 8 / 128);
+    assertThat(primal.beginStep(y).get(LAST)).isCloseTo(0.25f + 3.75f / 8, within(1e-6f));
+    assertThat(primal.model(y).get(0)).isEqualTo(FROZEN);
   }
 
   @Test
@@ -76,23 +76,23 @@ class PrimalAveragingTest {
 
   @Test
   void shouldKeepAVariancePositiveThatBothTrainingAndMixingLowered() {
-    primal.point().set(STATISTIC, 0.2f);
+    primal.beginStep(y).set(STATISTIC, 0.2f);
     y.set(STATISTIC, 0.3f);
     primal.endBlock(y, 1008, 4, 1);
 
-    assertThat(new float[] {y.get(STATISTIC), primal.model().get(STATISTIC)}).containsOnly(0.2f);
+    assertThat(new float[] {y.get(STATISTIC), primal.model(y).get(STATISTIC)}).containsOnly(0.2f);
   }
 
   @Test
   void shouldKeepTheAverageAndTheGainAfterAReturnFromACheckpoint() {
-    primal.point().set(LAST, 100);
+    primal.beginStep(y).set(LAST, 100);
     y.set(LAST, 2);
     primal.discardBlock();
     // One block makes up for a quarter of the 256 missed steps.
     primal.endBlock(y, 1256, 4, 1);
 
     assertThat(y.get(LAST)).isEqualTo(2);
-    assertThat(primal.model().get(LAST)).isEqualTo(2f * 64 / 128);
+    assertThat(primal.model(y).get(LAST)).isEqualTo(2f * 64 / 128);
   }
 
   @Test
@@ -103,13 +103,13 @@ class PrimalAveragingTest {
       for (int steps = 1; steps <= 960; steps++) {
         rule.countStep();
         if (steps % 8 == 0) {
-          float before = rule.model().get(0);
+          float before = rule.model(y).get(0);
           y.set(0, before + 1);
           int ofPeers = steps - steps % 96;
           rule.endBlock(y, (steps + 2.0 * ofPeers) / 3, 3, 1);
           if (steps > 480) {
             // A block of 8 steps, with L = 3 × 32.
-            assertThat(rule.model().get(0) - before).isCloseTo(8f / 96, within(0.01f));
+            assertThat(rule.model(y).get(0) - before).isCloseTo(8f / 96, within(0.01f));
           }
         }
       }

@@ -60,10 +60,14 @@ class LearningRulesTest {
   void shouldCapTheObjectiveScaleAndCountIt() {
     LearnerCounters counters = new LearnerCounters();
     Objective settings = new Objective(true, 10, 8);
-    assertThat(new ObjectiveScale(settings, 5, false, new UpdateRateEstimator(), counters).next())
+    assertThat(
+            new ObjectiveScale(settings, 5, false, new UpdateRateEstimator(), counters)
+                .next(Double.POSITIVE_INFINITY))
         .isEqualTo(0.5);
     assertThat(counters.get(LearnerCounter.SCALE_CAPPED)).isZero();
-    assertThat(new ObjectiveScale(settings, 100, false, new UpdateRateEstimator(), counters).next())
+    assertThat(
+            new ObjectiveScale(settings, 100, false, new UpdateRateEstimator(), counters)
+                .next(Double.POSITIVE_INFINITY))
         .isEqualTo(8);
     assertThat(counters.get(LearnerCounter.SCALE_CAPPED)).isEqualTo(1);
   }

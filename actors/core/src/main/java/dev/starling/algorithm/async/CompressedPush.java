@@ -1,6 +1,6 @@
 package dev.starling.algorithm.async;
 
-import dev.starling.algorithm.Anchor;
+import dev.starling.algorithm.Averaging;
 import dev.starling.algorithm.GraphRequirement;
 import dev.starling.algorithm.compress.Compressor;
 import dev.starling.algorithm.compress.Compressors;
@@ -42,15 +42,14 @@ public final class CompressedPush extends AsyncAlgorithm {
   private final float[] first;
   private final float[] values;
 
-  /** Null unless the algorithm is anchored gossip. */
-  private final Anchor anchor;
+  private final Averaging averaging;
 
   /**
-   * @param anchor also receives each model; borrowed, and null for plain gossip
+   * @param averaging mixes each model in; borrowed
    */
-  public CompressedPush(AsyncSetup setup, Anchor anchor) {
+  public CompressedPush(AsyncSetup setup, Averaging averaging) {
     super(setup.unpacked());
-    this.anchor = anchor;
+    this.averaging = averaging;
     int length = setup.parameters();
     isAdaptive = setup.settings().compression().equals(Compressors.ADAPTIVE);
     isHalfPrecision = setup.settings().compression().equals("half");
@@ -207,11 +206,7 @@ public final class CompressedPush extends AsyncAlgorithm {
     }
     double boldness = message.kind() == WHOLE ? 1 : compressorOf(message.kind()).boldness();
     float weight = (float) (Math.sqrt(boldness) / 2);
-    if (anchor == null) {
-      Kernels.mix(theta, 0, message.part(), weight);
-    } else {
-      anchor.mix(theta, 0, message.part(), weight);
-    }
+    averaging.mix(theta, 0, message.part(), weight, 1);
   }
 
   /**

@@ -1,12 +1,11 @@
 package dev.starling.learning.mixing;
 
-import dev.starling.algorithm.Anchor;
+import dev.starling.algorithm.Averaging;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.SourceMetadata;
 import dev.starling.learning.settings.GossipMixingRule;
-import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
@@ -27,8 +26,7 @@ public final class MixedModel {
   private final GossipProcess gossip;
   private final LearnerCounters counters;
 
-  /** Null unless the algorithm is anchored gossip. */
-  private final Anchor anchor;
+  private final Averaging averaging;
 
   public MixedModel(
       ParameterVector theta,
@@ -41,9 +39,9 @@ public final class MixedModel {
       UpdateRateEstimator rates,
       GossipProcess gossip,
       LearnerCounters counters,
-      Anchor anchor) {
+      Averaging averaging) {
     this.theta = theta;
-    this.anchor = anchor;
+    this.averaging = averaging;
     this.versions = versions;
     this.mixing = mixing;
     this.firstModels = firstModels;
@@ -89,21 +87,13 @@ public final class MixedModel {
 
   /** Mixes a slice of a received model into θ with the weight w, and into the anchor, if any. */
   public void mix(int source, int offset, ParameterView received, double weight) {
-    if (anchor == null) {
-      Kernels.mix(theta, offset, received, (float) weight);
-    } else {
-      anchor.mix(theta, offset, received, weight, gossip.importance(source));
-    }
+    averaging.mix(theta, offset, received, weight, gossip.importance(source));
   }
 
   /** Adds a slice of a move between machines to θ, and to the anchor, if any. */
   public void move(int offset, ParameterView move) {
     check.forget();
-    if (anchor == null) {
-      Kernels.axpy(1, move, theta, offset);
-    } else {
-      anchor.move(theta, offset, move);
-    }
+    averaging.move(theta, offset, move);
   }
 
   /** Returns the estimate r̂ of {@link UpdateRateEstimator}. */
