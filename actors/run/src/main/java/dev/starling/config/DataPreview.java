@@ -148,7 +148,8 @@ final class DataPreview {
   private Optional<DataSplit> data() {
     if (!isRead) {
       isRead = true;
-      data = readable(() -> read(TableKeys.source(settings), settings.get(Keys.SEED))).orElse(null);
+      data =
+          readable(() -> read(TableKeys.source(settings), TableKeys.seed(settings))).orElse(null);
     }
     return Optional.ofNullable(data);
   }

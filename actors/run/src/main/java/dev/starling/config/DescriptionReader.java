@@ -147,11 +147,12 @@ final class DescriptionReader {
           "has no effect with data.placement = local, where all rows of data.source are held out");
     }
     return new RunDescription.Data(
-        TableKeys.source(settings),
-        settings.get(Keys.SPLIT),
-        isLocal ? DataPlacement.LOCAL : DataPlacement.SHARED,
-        settings.get(Keys.CLASS_WEIGHTS).equals("balanced"),
-        "");
+            TableKeys.source(settings),
+            settings.get(Keys.SPLIT),
+            isLocal ? DataPlacement.LOCAL : DataPlacement.SHARED,
+            settings.get(Keys.CLASS_WEIGHTS).equals("balanced"),
+            "")
+        .withSeed(settings.unlessAuto(Keys.DATA_SEED).orElse(null));
   }
 
   private RunDescription.Limits limits() {

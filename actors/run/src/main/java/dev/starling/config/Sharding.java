@@ -34,7 +34,7 @@ public final class Sharding {
       return overrides;
     }
     try {
-      survey.accept(TableKeys.source(given), given.get(Keys.SEED));
+      survey.accept(TableKeys.source(given), TableKeys.seed(given));
     } catch (TableScan.TotalsException needsAllRows) {
       return overrides;
     }
@@ -49,7 +49,7 @@ public final class Sharding {
               .map("on"::equals)
               .orElseGet(
                   () ->
-                      ShardedTable.open(TableKeys.source(given), given.get(Keys.SEED), null)
+                      ShardedTable.open(TableKeys.source(given), TableKeys.seed(given), null)
                               .scan()
                               .cells()
                           >= MIN_CELLS);

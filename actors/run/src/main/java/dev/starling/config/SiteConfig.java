@@ -53,6 +53,11 @@ public final class SiteConfig {
     List<Config> layers = SettingLayers.read(file, overrides);
     Config merged = SettingLayers.merge(layers);
     settings = new Settings(merged);
+    if (settings.unlessAuto(Keys.DATA_SEED).isPresent()) {
+      throw settings.refused(
+          Keys.DATA_SEED.name(),
+          "does not apply among sites, which keep their own rows; remove it");
+    }
     Config ownKeys = ConfigFactory.empty();
     for (Map.Entry<String, ConfigValue> entry : merged.entrySet()) {
       String key = entry.getKey();

@@ -39,6 +39,11 @@ final class TableKeys {
 
   private TableKeys() {}
 
+  /** Returns the seed with which the source is read. */
+  static long seed(Settings settings) {
+    return settings.unlessAuto(Keys.DATA_SEED).orElseGet(() -> settings.get(Keys.SEED));
+  }
+
   /** Returns the data source with its options. */
   static String source(Settings settings) {
     String source = settings.text(SOURCE);

@@ -49,7 +49,7 @@ public final class Keys {
           .help(
               "Seed of the partitioning and of every random draw.",
               "The same seed repeats a simulation exactly; in real time it repeats the"
-                  + " partitions, mini-batches and peers.");
+                  + " partitions, mini-batches and peers. data.seed gives the data a seed of their own.");
 
   public static final Key<Long> UPDATES =
       longInteger("run.updates", "auto", "[0, inf)")
@@ -292,6 +292,13 @@ public final class Keys {
                   + " 'starling evaluate' reads a file by the run's version, or by the latest for a model outside"
                   + " its run directory; FILE?reading=N chooses another.")
           .auto(ReadingVersion.LATEST.toString(), "the latest version");
+
+  public static final Key<Long> DATA_SEED =
+      longInteger("data.seed", "auto", UNBOUNDED)
+          .help(
+              "Seed of the training, validation and test sets, of the partitions, and of synthetic data.",
+              "Set it to train on the same partitions with several values of run.seed. A run among sites refuses it.")
+          .auto("7", "run.seed");
 
   public static final Key<String> SPLIT =
       text("data.split", "auto")

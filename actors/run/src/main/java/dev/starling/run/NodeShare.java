@@ -64,11 +64,11 @@ record NodeShare(
 
   private static NodeShare ofSharded(RunDescription run, NodeData node) {
     ShardedTable table =
-        ShardedTable.open(run.data().source(), run.seed(), node.folder().orElse(null));
+        ShardedTable.open(run.data().source(), run.dataSeed(), node.folder().orElse(null));
     TablePlan plan = run.data().plan();
     DataSplit sample;
     if (plan.equals(TablePlan.NONE)) {
-      TableScan.Summary summary = TableWorkers.NONE.survey(run.data().source(), run.seed());
+      TableScan.Summary summary = TableWorkers.NONE.survey(run.data().source(), run.dataSeed());
       plan = TablePlan.of(table, summary);
       sample = summary.sample();
     } else {
@@ -116,11 +116,11 @@ record NodeShare(
             run,
             () ->
                 known.isPresent()
-                    ? DataSources.like(source, run.seed(), folder, known.get())
-                    : DataSources.open(source, run.seed(), folder));
+                    ? DataSources.like(source, run.dataSeed(), folder, known.get())
+                    : DataSources.open(source, run.dataSeed(), folder));
     Partitions partitions =
         RunInput.SPLIT.open(
-            run, () -> partitioner(run).partition(data, run.learners(), run.seed()));
+            run, () -> partitioner(run).partition(data, run.learners(), run.dataSeed()));
     return new NodeShare(data, partitions, partitions.meanSize());
   }
 
@@ -141,7 +141,7 @@ record NodeShare(
             run,
             () ->
                 partitioner(run)
-                    .partition(own, share.get().first(), share.get().learners(), run.seed()));
+                    .partition(own, share.get().first(), share.get().learners(), run.dataSeed()));
     return new NodeShare(
         new DataSplit(own, heldOut.validation(), heldOut.test(), heldOut.schema(), heldOut.notes()),
         partitions,
@@ -166,8 +166,8 @@ record NodeShare(
         run,
         () ->
             known.isPresent()
-                ? HeldOutData.like(source, run.seed(), folder, known.get())
-                : HeldOutData.open(source, run.seed(), folder));
+                ? HeldOutData.like(source, run.dataSeed(), folder, known.get())
+                : HeldOutData.open(source, run.dataSeed(), folder));
   }
 
   private static DataSet own(RunDescription run, NodeData node, HeldOutData heldOut) {

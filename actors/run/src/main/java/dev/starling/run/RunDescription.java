@@ -142,6 +142,11 @@ public record RunDescription(
     return stages > 1;
   }
 
+  /** Returns the seed of the hold-out, of the partitions and of synthetic data. */
+  public long dataSeed() {
+    return data.seed() == null ? seed : data.seed();
+  }
+
   /** Returns the version that {@code run.behaviour} selects. */
   public Behaviour behaviour() {
     return steps.updates().behaviour();
@@ -203,6 +208,7 @@ public record RunDescription(
    * @param fingerprint of the data that all nodes read ({@link dev.starling.data.DataFingerprint});
    *     "" until they have been read
    * @param plan {@link TablePlan#NONE} unless the data are a sharded table that has been surveyed
+   * @param seed null to follow the run's seed; see {@link RunDescription#dataSeed}
    */
   @RecordBuilder
   public record Data(
@@ -211,7 +217,8 @@ public record RunDescription(
       DataPlacement placement,
       boolean areClassesBalanced,
       String fingerprint,
-      TablePlan plan)
+      TablePlan plan,
+      Long seed)
       implements RunDescriptionDataBuilder.With {
     /** The source of a run among sites, each of which trains on its own table. */
     public static final String SITES = "csv:sites:";
@@ -221,14 +228,14 @@ public record RunDescription(
       Check.text("data.split", split);
     }
 
-    /** Creates a value without a plan. */
+    /** Creates a value without a plan or a seed of its own. */
     public Data(
         String source,
         String split,
         DataPlacement placement,
         boolean areClassesBalanced,
         String fingerprint) {
-      this(source, split, placement, areClassesBalanced, fingerprint, TablePlan.NONE);
+      this(source, split, placement, areClassesBalanced, fingerprint, TablePlan.NONE, null);
     }
 
     /** Returns whether each node holds only the rows of its learners. */

@@ -248,6 +248,7 @@ class ResolverTest {
             Keys.HEADER,
             Keys.SHARDED,
             Keys.BEHAVIOUR,
+            Keys.DATA_SEED,
             Keys.READING,
             Keys.LANES,
             Keys.AERON_DIRECTORY,

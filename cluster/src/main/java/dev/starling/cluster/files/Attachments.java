@@ -120,13 +120,7 @@ final class Attachments {
         data.source()
             .replaceFirst(
                 "(?<=[?&]schema=)[^&]*", Matcher.quoteReplacement(SourceSpec.encoded(path)));
-    return new RunDescription.Data(
-        source,
-        data.split(),
-        data.placement(),
-        data.areClassesBalanced(),
-        data.fingerprint(),
-        data.plan());
+    return data.withSource(source);
   }
 
   private static Map<String, Path> paths(RunDescription run) {

@@ -101,12 +101,12 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     }
     Optional<ShardedTable> sharded =
         run.data().isSharded()
-            ? Optional.of(ShardedTable.open(own, run.seed(), null))
+            ? Optional.of(ShardedTable.open(own, run.dataSeed(), null))
             : Optional.empty();
     DataSplit split =
         sharded
             .map(table -> table.scan().readSample(known))
-            .orElseGet(() -> DataSources.like(own, run.seed(), null, known));
+            .orElseGet(() -> DataSources.like(own, run.dataSeed(), null, known));
     return new EvaluatedModel(
         model,
         sharded
@@ -132,7 +132,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     DataSet samples =
         wanted.part() == null && isTable
             ? DataSources.like(source, known)
-            : wanted.partOrTest().of(DataSources.like(source, run.seed(), null, known));
+            : wanted.partOrTest().of(DataSources.like(source, run.dataSeed(), null, known));
     List<String> warnings = new ArrayList<>(DataSources.unknownCategories(source, known));
     if (wanted.part() != null && isTable) {
       warnings.add(newSplitWarning(wanted.data()));
@@ -149,7 +149,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
   }
 
   private static DataSet heldOut(RunDescription run, DataPart part, DataSchema known) {
-    HeldOutData heldOut = HeldOutData.like(run.data().source(), run.seed(), null, known);
+    HeldOutData heldOut = HeldOutData.like(run.data().source(), run.dataSeed(), null, known);
     return switch (part) {
       case VALIDATION -> heldOut.validation();
       case TEST -> heldOut.test();
@@ -196,10 +196,12 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
   /** Reads the data as training does: with the model's normalizer, if the model has one. */
   private static DataSplit scaledForModel(RunDescription run) {
     String source = run.data().source();
-    DataSplit plain = DataSources.open(source, run.seed());
+    DataSplit plain = DataSources.open(source, run.dataSeed());
     return Models.parse(run.model())
         .scaling()
-        .map(scaling -> DataSources.like(source, run.seed(), null, scaling.apply(plain.schema())))
+        .map(
+            scaling ->
+                DataSources.like(source, run.dataSeed(), null, scaling.apply(plain.schema())))
         .orElse(plain);
   }
 

@@ -16,7 +16,7 @@ record ShardedScores(int savedLearner, TestPredictions predictions) {
   static ShardedScores of(
       RunDescription run, int savedLearner, float[] theta, TableWorkers workers) {
     TableTask task =
-        new TableTask(run.data().source(), run.seed(), run.data().plan(), run.model(), theta);
+        new TableTask(run.data().source(), run.dataSeed(), run.data().plan(), run.model(), theta);
     return new ShardedScores(savedLearner, TestPredictions.collect(task, workers));
   }
 
