@@ -25,6 +25,10 @@ public record StalenessDetail(
   private static final double NS_PER_MS = 1e6;
   private static final double[] NONE = {};
 
+  /** The detail of a single learner, whose tables have a header and no rows. */
+  public static final StalenessDetail EMPTY =
+      new StalenessDetail(NONE, NONE, 0, NONE, new LinkTable(1, 0, List.of()));
+
   /** Returns the detail of a finished run; null if the run has no staleness. */
   public static StalenessDetail of(RunMeasurements measured) {
     StalenessSummary exact = measured.staleness();

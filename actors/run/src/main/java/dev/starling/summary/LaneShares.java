@@ -4,8 +4,8 @@ import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 
 /**
- * The shares of their time that lanes (worker threads) spent on each activity after the burn-in.
- * The remainder went into mailboxes and the duty cycle itself.
+ * The shares of their time that lanes (worker threads) spent on each activity after the burn-in, or
+ * else over the whole run. The remainder went into mailboxes and the duty cycle itself.
  *
  * @param count number of lanes
  * @param step computing mini-batches
@@ -17,9 +17,14 @@ import dev.starling.measure.LaneCounter;
 public record LaneShares(
     int count, double step, double poll, double send, double evaluation, double idle) {
 
+  /** Returns null if no lane has reported its time. */
   static LaneShares of(RunMeasurements measured) {
-    CounterTotals totals = measured.window().totals();
+    CounterTotals totals =
+        measured.window().isEmpty() ? measured.totals() : measured.window().totals();
     double laneNs = totals.get(LaneCounter.LANE_NS);
+    if (laneNs == 0) {
+      return null;
+    }
     return new LaneShares(
         measured.last().lanes(),
         totals.get(LaneCounter.STEP_NS) / laneNs,

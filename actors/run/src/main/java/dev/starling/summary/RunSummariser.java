@@ -51,7 +51,7 @@ public final class RunSummariser {
         .staleness(measured.hasStaleness() ? MeasuredStaleness.of(measured) : null)
         .anchor(AnchorSummary.of(measured))
         .divergence(divergence())
-        .lanes(host.isRealTime() && !measured.window().isEmpty() ? LaneShares.of(measured) : null)
+        .lanes(host.isRealTime() ? LaneShares.of(measured) : null)
         .checkpoints(
             host.isRealTime() && run.checkpoints().isOn() ? CheckpointSummary.of(measured) : null)
         .memory(MemorySummary.of(measured.last().memory(), run.learners()))

@@ -11,9 +11,9 @@ import java.util.Objects;
  * The contents of {@code summary.json}. The components, and their nested components, are the
  * documented keys in this order. Immutable.
  *
- * <p>A null component is omitted from the JSON. A section is null if it does not apply to the run,
- * and a non-finite number, such as the loss of a diverged learner, becomes null. 0 never means
- * "unknown".
+ * <p>A null component is omitted from the JSON, except for {@link SingleLearnerKeys}. A section is
+ * null if it does not apply to the run, and a non-finite number, such as the loss of a diverged
+ * learner, becomes null. 0 never means "unknown".
  *
  * @param run identity and end of the run; never null
  * @param problems reasons why models are unusable

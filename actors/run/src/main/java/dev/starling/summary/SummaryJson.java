@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
  * Converts a {@link RunSummary} to and from the text of {@code summary.json}, and a {@link
@@ -34,11 +35,15 @@ public final class SummaryJson {
 
   /** Returns indented JSON in the documented key order, with a final newline. */
   public static String write(RunSummary summary) {
-    return write(WRITER, summary) + "\n";
+    return write(WRITER, tree(summary)) + "\n";
   }
 
   public static JsonNode tree(RunSummary summary) {
-    return MAPPER.valueToTree(summary);
+    ObjectNode tree = MAPPER.valueToTree(summary);
+    if (summary.run().learners() == 1) {
+      SingleLearnerKeys.addTo(tree);
+    }
+    return tree;
   }
 
   public static JsonNode tree(TransportSummary transport) {
@@ -69,7 +74,7 @@ public final class SummaryJson {
       if (summary == null) {
         throw new IllegalArgumentException("not a run summary: the JSON text is null");
       }
-      return summary;
+      return summary.run().learners() == 1 ? SingleLearnerKeys.removeFrom(summary) : summary;
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
           "not a run summary: " + e.getOriginalMessage() + where(e), e);

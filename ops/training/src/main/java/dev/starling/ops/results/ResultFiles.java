@@ -68,6 +68,8 @@ public final class ResultFiles {
     }
     if (detail != null) {
       directory.writeStaleness(detail, sites);
+    } else if (request.run().learners() == 1) {
+      directory.writeStaleness(StalenessDetail.EMPTY, sites);
     }
     writeSummary(null);
   }

@@ -15,7 +15,8 @@ public final class KeyedFigures {
   private KeyedFigures() {}
 
   /**
-   * Returns the values by dotted key, such as {@code accuracy.min}, in file order; omits arrays.
+   * Returns the values by dotted key, such as {@code accuracy.min}, in file order; omits arrays and
+   * nulls.
    */
   public static Map<String, String> of(RunSummary summary) {
     Map<String, String> figures = new LinkedHashMap<>();
@@ -27,7 +28,7 @@ public final class KeyedFigures {
     if (value.isObject()) {
       String path = key.isEmpty() ? "" : key + ".";
       value.properties().forEach(each -> add(path + each.getKey(), each.getValue(), figures));
-    } else if (!value.isArray()) {
+    } else if (!value.isArray() && !value.isNull()) {
       figures.put(key, text(value));
     }
   }
