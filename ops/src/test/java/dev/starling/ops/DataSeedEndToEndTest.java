@@ -21,10 +21,9 @@ class DataSeedEndToEndTest {
     RunDirectory fixed = simulate("fixed", "--seed 2 --set data.seed=1");
     RunDirectory other = simulate("other", "--seed 2");
 
-    assertThat(hashesOfData(fixed))
-        .hasSize(2)
-        .isEqualTo(hashesOfData(plain))
-        .doesNotContainAnyElementsOf(hashesOfData(other));
+    assertThat(setsAndPartitions(fixed))
+        .isEqualTo(setsAndPartitions(plain))
+        .doesNotContainAnyElementsOf(setsAndPartitions(other));
     assertThat(fixed.readSummary().loss()).isNotEqualTo(plain.readSummary().loss());
     Capture evaluated = Capture.of("evaluate", fixed.root().toString(), "--format", "json");
     assertThat(evaluated.err()).doesNotContain("changed");
@@ -41,9 +40,12 @@ class DataSeedEndToEndTest {
     return RunDirectory.open(folder.resolve(name));
   }
 
-  private static List<String> hashesOfData(RunDirectory run) throws IOException {
-    return Files.readAllLines(run.versions()).stream()
-        .filter(line -> line.matches("(data|partition-hash) .*"))
-        .toList();
+  private static List<String> setsAndPartitions(RunDirectory run) throws IOException {
+    String hash =
+        Files.readAllLines(run.versions()).stream()
+            .filter(line -> line.startsWith("data "))
+            .findFirst()
+            .orElseThrow();
+    return List.of(hash, Files.readString(run.split()));
   }
 }
