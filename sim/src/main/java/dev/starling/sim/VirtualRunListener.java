@@ -33,7 +33,7 @@ public interface VirtualRunListener {
   /**
    * Called for each metrics row.
    *
-   * @param share the completed fraction of the run, in [0, 1]
+   * @param share the completed fraction of the run, in [0, 1]; NaN while its end is unknown
    */
   default void onRow(MetricsRow row, double share) {}
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.config.RunConfig;
 import dev.starling.learning.Learner;
 import dev.starling.learning.settings.Anneal;
+import dev.starling.learning.settings.StepSchedule;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.RunProgress;
 import dev.starling.recording.InputRecorder;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -141,6 +143,34 @@ class ValidatedRunTest {
     VirtualOutcome outcome = simulate("steps.schedule=plateau measuring.evaluation=10ms " + limit);
     assertThat(outcome.measured().end()).isEqualTo(end);
     assertThat(outcome.measured().last().anneal()).isEqualTo(Anneal.NONE);
+  }
+
+  @Test
+  void shouldWarmUpAndDecayBeforeTheCap() {
+    StepSchedule schedule =
+        config("steps.schedule=plateau run.updates=1000 steps.size=1")
+            .describe()
+            .steps()
+            .optimizer()
+            .schedule();
+    assertThat(DoubleStream.of(0, 100, 750, 875, 1000).map(updates -> schedule.rateAt(updates, 0)))
+        .containsExactly(0.05, 1.0, 1.0, 0.5, 0.0);
+  }
+
+  @Test
+  void shouldTrainUnderAnAnnealAsUnderACapWithTheSameDecay() {
+    String keys = "steps.schedule=plateau run.learners=1 run.keep-best=off";
+    VirtualOutcome annealed =
+        simulate(
+            config(keys),
+            new VirtualRunListener() {
+              @Override
+              public void onPlaced(VirtualCluster cluster) {
+                cluster.learner(0).onAnneal(new Anneal(48, 64));
+              }
+            });
+    assertThat(annealed.measured().test())
+        .isEqualTo(simulate(keys + " run.updates=64").measured().test());
   }
 
   @Test

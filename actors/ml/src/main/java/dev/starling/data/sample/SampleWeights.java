@@ -1,6 +1,7 @@
 package dev.starling.data.sample;
 
 import dev.starling.data.DataException;
+import dev.starling.data.DataSet;
 import dev.starling.data.ShareableText;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -25,6 +26,24 @@ public final class SampleWeights {
           line);
     }
     return weight;
+  }
+
+  /**
+   * Returns the held-out validation rows with their weights; unchanged if none of them has any
+   * weight.
+   *
+   * @param partOf the split of each sample of {@code file}
+   */
+  public static DataSet ofValidation(DataSet validation, SampleFile file, byte[] partOf) {
+    double[] weights = file.weights();
+    byte part = StratifiedHoldOut.VALIDATION;
+    boolean hasWeight =
+        weights != null
+            && IntStream.range(0, partOf.length)
+                .anyMatch(row -> partOf[row] == part && weights[row] > 0);
+    return hasWeight
+        ? validation.withWeights(normalized(file.name(), weights, partOf, part))
+        : validation;
   }
 
   /**

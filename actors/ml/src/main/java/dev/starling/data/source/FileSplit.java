@@ -3,12 +3,14 @@ package dev.starling.data.source;
 import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.Sites;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
+import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.sample.SplitWarnings;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.table.JoinedTable;
@@ -33,6 +35,8 @@ final class FileSplit {
 
   /** The source option that names the column by which rows are held out. */
   static final String HOLDOUT_BY = "holdout-by";
+
+  private static final String WEIGHTS = "sample-weights";
 
   private final SourceSpec source;
   private final FileSamples files;
@@ -91,6 +95,10 @@ final class FileSplit {
         known == null
             ? SampleReader.split(file, parts, FileSamples.isScaled(source), validation, test, notes)
             : SampleReader.splitLike(file, parts, known, validation, test);
+    if (validation == null && weighsValidation()) {
+      DataSet weighted = SampleWeights.ofValidation(data.validation(), file, parts);
+      data = new DataSplit(data.train(), weighted, data.test(), data.schema(), data.notes());
+    }
     return annotated(data, Sites.of(select(sites, parts, StratifiedHoldOut.TRAIN), testSites));
   }
 
@@ -158,6 +166,10 @@ final class FileSplit {
     return parts;
   }
 
+  private boolean weighsValidation() {
+    return ReadingVersion.of(source).has(Change.WEIGHTED_VALIDATION);
+  }
+
   private boolean isStratified() {
     return ReadingVersion.of(source).has(Change.STRATIFIED_SPLIT);
   }
@@ -201,6 +213,17 @@ final class FileSplit {
               if (part.equals("test") && other.file.hasColumn(other.siteColumn())) {
                 testSites = other.file.cells(other.siteColumn());
               }
+              String weights = source.option(WEIGHTS);
+              // In a file without weights, a column's number would select another column.
+              if (part.equals("validation")
+                  && weighsValidation()
+                  && !weights.matches("\\d*")
+                  && other.file.hasColumn(weights)) {
+                return FileSamples.read(
+                    beside.with(WEIGHTS, weights),
+                    schema,
+                    weighted -> SampleReader.all(weighted.samples(), schema));
+              }
               return SampleReader.all(other.file, schema);
             });
   }
@@ -214,6 +237,11 @@ final class FileSplit {
       all.add("the test set does not name its clients, so there are no scores per client");
     } else if (!trained.isEmpty() && untrained > 0) {
       all.add("clients with test rows only, which get no learner: %,d".formatted(untrained));
+    }
+    if (weighsValidation()
+        && data.train().weights() != null
+        && data.validation().weights() == null) {
+      all.add("the validation set has no sample weights, so the validation loss is unweighted");
     }
     if (known == null && isStratified()) {
       all.addAll(SplitWarnings.ofClasses(data));

@@ -43,6 +43,19 @@ class SampleWeightsTest {
   }
 
   @Test
+  void shouldWeighValidationRowsInNewRunsAndSaySoIfTheyHaveNoWeights() throws IOException {
+    String table = file("t.csv", "x,y,w\n", row -> row % 7 + "," + row % 2 + "," + weight(row));
+    String plain = file("v.csv", "x,y\n", row -> row % 7 + "," + row % 2);
+    String source = table + "?sample-weights=w";
+
+    assertThreeToOne(DataSources.open(source, SEED).validation());
+    assertThreeToOne(DataSources.open(source + "&validation=" + table, SEED).validation());
+    assertThat(DataSources.open(source + "&reading=5", SEED).validation().weights()).isNull();
+    assertThat(DataSources.open(source + "&validation=" + plain, SEED).notes())
+        .anyMatch(note -> note.contains("no sample weights"));
+  }
+
+  @Test
   void shouldNotNeedWeightsInATestFile() throws IOException {
     String table = file("t.csv", "x,y,w\n", row -> row % 7 + "," + row % 2 + "," + weight(row));
     String test = file("test.csv", "x,y\n", row -> row % 7 + "," + row % 2);
