@@ -10,8 +10,8 @@ import org.agrona.CloseHelper;
  * A reusable mini-batch: features as an off-heap row-major matrix that BLAS reads directly, and one
  * target per row. Allocated once for the largest batch size. Used by one thread at a time.
  *
- * <p>Rows of a sparse data set are held by reference, which is all that the built-in models need.
- * {@link #features()} writes them into the matrix for any other model.
+ * <p>Sparse rows, and rows with categories, are held by reference, since their matrix is mostly
+ * zeros. {@link #features()} writes them into the matrix for a model that asks for it.
  */
 public final class Batch implements AutoCloseable {
   /** A larger matrix is allocated on first use, which for sparse data may never come. */
@@ -24,12 +24,12 @@ public final class Batch implements AutoCloseable {
   private final float[] sampleWeights;
   private int rows;
 
-  /** The matrix that all rows come from, if it is sparse; otherwise null. */
-  private SparseRows sparseSource;
+  /** The data set that all rows come from; null if there is no single one. */
+  private DataSet source;
 
   private final int[] sourceRows;
 
-  /** Number of leading rows of a sparse batch that {@link #features} already holds. */
+  /** Number of leading rows that {@link #features} already holds. */
   private int expandedRows;
 
   private float[] classWeights;
@@ -82,7 +82,7 @@ public final class Batch implements AutoCloseable {
   /** Removes all rows. */
   public void clear() {
     rows = 0;
-    sparseSource = null;
+    source = null;
     expandedRows = 0;
   }
 
@@ -94,11 +94,12 @@ public final class Batch implements AutoCloseable {
     for (int i = from; i < from + count; i++) {
       add(data, indices[i]);
     }
+    expandIfPlain(data);
   }
 
   private void add(DataSet data, int index) {
-    if (data.isSparse() && (rows == 0 || sparseSource == data.sparseRows())) {
-      sparseSource = data.sparseRows();
+    if (rows == 0 || source == data) {
+      source = data;
       sourceRows[rows] = index;
     } else {
       DenseRows.copy(data, index, denseMatrix(), rows * width);
@@ -110,16 +111,15 @@ public final class Batch implements AutoCloseable {
   /** Appends {@code count} consecutive samples of {@code data}. */
   public void addRange(DataSet data, int first, int count) {
     requireRoom(data, count);
-    if (data.isSparse() || !data.layout().isPlain()) {
-      for (int i = 0; i < count; i++) {
-        add(data, first + i);
-      }
-      return;
-    }
-    denseMatrix().copyFrom(rows * width, data.storedRows(), first * width, count * width);
     for (int i = 0; i < count; i++) {
-      sampleWeights[rows] = data.weight(first + i);
-      targets[rows++] = data.target(first + i);
+      add(data, first + i);
+    }
+    expandIfPlain(data);
+  }
+
+  private void expandIfPlain(DataSet data) {
+    if (!data.isSparse() && data.layout().isPlain()) {
+      expand();
     }
   }
 
@@ -137,12 +137,12 @@ public final class Batch implements AutoCloseable {
   /**
    * Replaces the content with targets only; the features are not set.
    *
-   * @param source holds the targets, starting at index {@code from}
+   * @param values holds the targets, starting at index {@code from}
    */
-  void takeTargets(ParameterVector source, int from, int count) {
+  void takeTargets(ParameterVector values, int from, int count) {
     clear();
     requireRoom(count);
-    source.copyTo(from, targets, 0, count);
+    values.copyTo(from, targets, 0, count);
     rows = count;
   }
 
@@ -166,19 +166,23 @@ public final class Batch implements AutoCloseable {
    * values after the last row are stale.
    */
   public ParameterVector features() {
-    if (features == null) {
-      features = allocateMatrix();
-    }
-    for (; sparseSource != null && expandedRows < rows; expandedRows++) {
-      DenseRows.copy(sparseSource, sourceRows[expandedRows], features, expandedRows * width);
-    }
+    expand();
     return features;
   }
 
-  /** Returns the matrix for appending a dense row, after which the batch is no longer sparse. */
+  private void expand() {
+    if (features == null) {
+      features = allocateMatrix();
+    }
+    for (; source != null && expandedRows < rows; expandedRows++) {
+      DenseRows.copy(source, sourceRows[expandedRows], features, expandedRows * width);
+    }
+  }
+
+  /** Returns the matrix for appending a dense row, after which the batch has no single source. */
   private ParameterVector denseMatrix() {
     ParameterVector matrix = features();
-    sparseSource = null;
+    source = null;
     return matrix;
   }
 
@@ -193,7 +197,62 @@ public final class Batch implements AutoCloseable {
 
   /** Returns the sparse matrix that all rows come from; null if the batch is dense. */
   SparseRows sparseSource() {
-    return sparseSource;
+    return source == null ? null : source.sparseRows();
+  }
+
+  /**
+   * Writes a numeric feature of each row to {@code to}, with NaN for a missing value. Only rows of
+   * a single data set are known to be missing.
+   */
+  void copyNumbers(int feature, float[] to) {
+    if (source == null || source.isSparse()) {
+      for (int row = 0; row < rows; row++) {
+        to[row] = features().get(row * width + feature);
+      }
+      return;
+    }
+    float[] stored = source.storedRows();
+    int stride = source.layout().values();
+    int value = source.layout().valueOf(feature);
+    for (int row = 0; row < rows; row++) {
+      int index = sourceRows[row];
+      to[row] = source.isMissing(index, value) ? Float.NaN : stored[index * stride + value];
+    }
+  }
+
+  /**
+   * Writes the category of each row to {@code to}, or {@code categories} for a pooled or unknown
+   * one.
+   *
+   * @param feature the column's first feature
+   */
+  void copyCategories(int feature, int categories, int[] to) {
+    int value = source == null ? 0 : source.layout().valueOf(feature);
+    if (source == null || !source.layout().isOneHot(value)) {
+      for (int row = 0; row < rows; row++) {
+        to[row] = firstNonZero(row, feature, categories);
+      }
+      return;
+    }
+    float[] stored = source.storedRows();
+    int stride = source.layout().values();
+    for (int row = 0; row < rows; row++) {
+      int hot = (int) stored[sourceRows[row] * stride + value];
+      to[row] = hot < 0 ? categories : hot - feature;
+    }
+  }
+
+  private int firstNonZero(int row, int feature, int count) {
+    for (int i = 0; i < count; i++) {
+      float value =
+          source == null
+              ? features.get(row * width + feature + i)
+              : source.feature(sourceRows[row], feature + i);
+      if (value != 0) {
+        return i;
+      }
+    }
+    return count;
   }
 
   /** Returns the index in {@link #sparseSource()} of {@code row}. */

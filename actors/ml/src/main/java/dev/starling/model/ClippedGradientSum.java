@@ -30,7 +30,7 @@ public final class ClippedGradientSum {
    * @throws IllegalArgumentException if the model is not linear, logistic, softmax or an MLP
    */
   public ClippedGradientSum(Model model, Batch sharedBatch) {
-    if (!(model instanceof Network dense)) {
+    if (!(model instanceof Network dense) || !dense.isAllDense()) {
       throw new IllegalArgumentException(
           "DP-SGD needs a built-in dense model: linear, logistic, softmax or mlp");
     }

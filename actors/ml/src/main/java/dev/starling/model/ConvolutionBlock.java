@@ -306,7 +306,7 @@ final class ConvolutionBlock implements AutoCloseable {
         poolMaps(corner, across, down, y * pooledSide + x, area, row * pooled.length);
       }
     }
-    Activation.RELU.apply(pooled, pooled.length);
+    Activation.RELU.apply(pooled, null, pooled.length);
     activated.copyFrom(row * pooled.length, pooled, 0, pooled.length);
   }
 
@@ -332,7 +332,7 @@ final class ConvolutionBlock implements AutoCloseable {
     int first = row * pooled.length;
     byOutputs.copyTo(first, deltas, 0, deltas.length);
     activated.copyTo(first, pooled, 0, pooled.length);
-    Activation.RELU.multiplyByDerivative(deltas, pooled, deltas.length);
+    Activation.RELU.multiplyByDerivative(deltas, pooled, null, deltas.length);
     Arrays.fill(sums, 0);
     int area = pooledSide * pooledSide;
     for (int map = 0; map < maps; map++) {

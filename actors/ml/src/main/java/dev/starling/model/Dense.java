@@ -27,23 +27,33 @@ final class Dense implements AutoCloseable {
   private final float[] values;
   private final float[] deltas;
   private final float[] bias;
+  private final float[] memo;
+  private final Dropout dropout;
   private final SparseProducts sparse;
   private final MatrixView left = new MatrixView();
   private final MatrixView right = new MatrixView();
   private final MatrixView result = new MatrixView();
 
   /**
+   * @param dropout the probability of dropping an activation in training
    * @param firstParameter offset of this layer's slice in θ
    * @param maxRows maximum batch size
    */
-  Dense(int inputs, int outputs, Activation activation, int firstParameter, int maxRows) {
-    this(inputs, outputs, activation, firstParameter, maxRows, false);
+  Dense(
+      int inputs,
+      int outputs,
+      Activation activation,
+      double dropout,
+      int firstParameter,
+      int maxRows) {
+    this(inputs, outputs, activation, dropout, firstParameter, maxRows, false);
   }
 
   private Dense(
       int inputs,
       int outputs,
       Activation activation,
+      double dropout,
       int firstParameter,
       int maxRows,
       boolean isTransposed) {
@@ -59,13 +69,15 @@ final class Dense implements AutoCloseable {
     values = new float[most];
     deltas = new float[most];
     bias = new float[outputs];
+    memo = new float[activation.needsMemo() ? most : 0];
+    this.dropout = new Dropout(dropout, most);
     sparse = new SparseProducts(firstWeight, outputs);
   }
 
   /** Returns a layer whose W is outputs × inputs, as in DL4J. It cannot be a first layer. */
   static Dense transposed(
       int inputs, int outputs, Activation activation, int firstParameter, int maxRows) {
-    return new Dense(inputs, outputs, activation, firstParameter, maxRows, true);
+    return new Dense(inputs, outputs, activation, 0, firstParameter, maxRows, true);
   }
 
   /**
@@ -84,9 +96,11 @@ final class Dense implements AutoCloseable {
     return outputs;
   }
 
-  /** Returns a layer of the same shape at another offset in θ, with its own buffers. */
+  /**
+   * Returns a layer of the same shape at another offset in θ, with its own buffers and no dropout.
+   */
   Dense movedTo(int firstParameter, int maxRows) {
-    return new Dense(inputs, outputs, activation, firstParameter, maxRows, isTransposed);
+    return new Dense(inputs, outputs, activation, 0, firstParameter, maxRows, isTransposed);
   }
 
   /** Advances {@code random} past the values that {@link #initialise} would draw. */
@@ -134,6 +148,11 @@ final class Dense implements AutoCloseable {
     }
   }
 
+  /** Draws the dropout mask of the next pass; keeps all activations if {@code noise} is null. */
+  void drawDropout(RandomStream noise, int rows) {
+    dropout.draw(noise, rows * outputs);
+  }
+
   /** Fills {@link #values()}, and {@link #activated()} unless this is the last layer. */
   void forward(ParameterVector theta, ParameterVector input, int rows) {
     if (rows == 1 && outputs == 1 && activation == Activation.LINEAR) {
@@ -164,10 +183,10 @@ final class Dense implements AutoCloseable {
 
   private void activate(ParameterVector theta, int rows) {
     int count = rows * outputs;
-    theta.copyTo(firstBias, bias, 0, outputs);
-    addBias(rows);
+    addBias(theta, count);
     if (activation != Activation.LINEAR) {
-      activation.apply(values, count);
+      activation.apply(values, memo, count);
+      dropout.apply(values, count);
       products.copyFrom(0, values, 0, count);
     }
   }
@@ -238,7 +257,8 @@ final class Dense implements AutoCloseable {
   void takeDerivatives(ParameterVector derivatives, int rows) {
     int count = rows * outputs;
     derivatives.copyTo(0, deltas, 0, count);
-    activation.multiplyByDerivative(deltas, values, count);
+    dropout.apply(deltas, count);
+    activation.multiplyByDerivative(deltas, values, memo, count);
   }
 
   @Override
@@ -247,26 +267,34 @@ final class Dense implements AutoCloseable {
     deltaProducts.close();
   }
 
-  private void addBias(int rows) {
-    if (outputs == 1) {
-      // Setting up a one-iteration inner loop per row would cost more than the matrix product.
-      float only = bias[0];
-      for (int row = 0; row < rows; row++) {
-        values[row] += only;
-      }
-      return;
+  /**
+   * Repeats the biases for all rows, because Java 17 vectorizes a loop only if its arrays share one
+   * index. The deltas are free until the backward pass.
+   */
+  private void addBias(ParameterVector theta, int count) {
+    theta.copyTo(firstBias, deltas, 0, outputs);
+    for (int done = outputs; done < count; done += Math.min(done, count - done)) {
+      System.arraycopy(deltas, 0, deltas, done, Math.min(done, count - done));
     }
-    for (int row = 0; row < rows; row++) {
-      int from = row * outputs;
-      for (int i = 0; i < outputs; i++) {
-        values[from + i] += bias[i];
-      }
+    for (int i = 0; i < count; i++) {
+      values[i] += deltas[i];
     }
   }
 
+  /** Adds the rows in their order, on which stored runs depend; four at a time, to save stores. */
   private void sumDeltas(int rows) {
     System.arraycopy(deltas, 0, bias, 0, outputs);
-    for (int row = 1; row < rows; row++) {
+    int row = 1;
+    for (; row + 4 <= rows; row += 4) {
+      int a = row * outputs;
+      int b = a + outputs;
+      int c = b + outputs;
+      int d = c + outputs;
+      for (int i = 0; i < outputs; i++) {
+        bias[i] = bias[i] + deltas[a + i] + deltas[b + i] + deltas[c + i] + deltas[d + i];
+      }
+    }
+    for (; row < rows; row++) {
       int from = row * outputs;
       for (int i = 0; i < outputs; i++) {
         bias[i] += deltas[from + i];

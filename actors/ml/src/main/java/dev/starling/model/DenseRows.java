@@ -36,7 +36,7 @@ public final class DenseRows {
     }
   }
 
-  static void copy(SparseRows matrix, int row, ParameterVector to, int offset) {
+  private static void copy(SparseRows matrix, int row, ParameterVector to, int offset) {
     Kernels.clear(to, offset, matrix.width());
     for (int entry = matrix.start(row); entry < matrix.start(row + 1); entry++) {
       to.set(offset + matrix.column(entry), matrix.value(entry));

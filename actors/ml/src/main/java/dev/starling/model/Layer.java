@@ -19,6 +19,8 @@ public record Layer(int inputs, int outputs, End end, int weights, int biases) {
     /** max(0, x). */
     RELU,
     TANH,
+    /** x·(1 + x/√(x² + 3))/2, which resembles SiLU. */
+    ALGEBRAIC_SILU,
     /** 1/(1+e^−x): the probability of the second of two classes. */
     SIGMOID,
     /** e^x normalized over all outputs: the probability of each class. */

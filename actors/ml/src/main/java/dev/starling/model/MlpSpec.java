@@ -18,7 +18,7 @@ final class MlpSpec implements ModelSpec {
     int colon = text.indexOf(':');
     String widths = colon < 0 ? text : text.substring(0, colon);
     String activation = colon < 0 ? "relu" : text.substring(colon + 1);
-    return new MlpSpec(parseWidths(widths), parseActivation(activation));
+    return new MlpSpec(parseWidths("mlp", widths), parseActivation(activation));
   }
 
   @Override
@@ -28,31 +28,31 @@ final class MlpSpec implements ModelSpec {
         : new Network(features, widths, activation, classes, Loss.SOFTMAX, maxBatch);
   }
 
-  private static int[] parseWidths(String text) {
+  /** Parses the hidden widths of the model {@code kind}. */
+  static int[] parseWidths(String kind, String text) {
     String[] parts = text.split(",", -1);
     int[] widths = new int[parts.length];
     for (int i = 0; i < parts.length; i++) {
-      widths[i] = parseWidth(parts[i].trim());
+      widths[i] = parseWidth(kind, parts[i].trim());
     }
     return widths;
   }
 
-  private static int parseWidth(String text) {
+  private static int parseWidth(String kind, String text) {
     try {
       int width = Integer.parseInt(text);
       if (width > 0) {
         return width;
       }
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(widthMessage(text), e);
+      throw new IllegalArgumentException(widthMessage(kind, text), e);
     }
-    throw new IllegalArgumentException(widthMessage(text));
+    throw new IllegalArgumentException(widthMessage(kind, text));
   }
 
-  private static String widthMessage(String text) {
-    return "'"
-        + text
-        + "' is not a valid hidden layer width; use, for example, mlp:100 or mlp:100,50";
+  private static String widthMessage(String kind, String text) {
+    return "'%s' is not a valid hidden layer width; use, for example, %s:100 or %s:100,50"
+        .formatted(text, kind, kind);
   }
 
   private static Activation parseActivation(String text) {

@@ -1,6 +1,7 @@
 package dev.starling.model;
 
 import dev.starling.data.DataSchema;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -17,6 +18,15 @@ public interface ModelSpec {
    * @throws IllegalArgumentException if this architecture does not fit such data
    */
   Model create(int features, int classes, int maxBatch);
+
+  /**
+   * Returns this architecture with the constants that a model which {@link
+   * ModelTraits#embedsColumns embeds columns} needs before {@link #create}. Other models return
+   * themselves.
+   */
+  default ModelSpec withEmbeddings(List<ColumnEmbedding> fitted) {
+    return this;
+  }
 
   /**
    * Returns the architecture definition stored with a saved model, so that the model can be

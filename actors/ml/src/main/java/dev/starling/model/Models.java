@@ -9,7 +9,7 @@ import java.util.ServiceLoader;
 /** Resolves the model names of a run. The package documentation lists them. */
 public final class Models {
   private static final List<String> KINDS =
-      List.of("linear", "logistic", "softmax", "mlp", "lenet", "dl4j", "class");
+      List.of("linear", "logistic", "softmax", "mlp", "tabular", "lenet", "dl4j", "class");
 
   private static final List<String> LENETS = List.of("lenet", "lenet:dl4j");
   private static final int[] NONE = {};
@@ -28,6 +28,7 @@ public final class Models {
     String rest = colon < 0 ? "" : spec.substring(colon + 1);
     return switch (kind) {
       case "mlp" -> MlpSpec.parse(rest);
+      case "tabular" -> TabularSpec.parse(spec);
       case "class" -> UserModelSpec.load(rest);
       default ->
           family(kind)
@@ -54,6 +55,9 @@ public final class Models {
 
   /** Returns whether two model names denote the same function of θ, whoever computes it. */
   public static boolean areInterchangeable(String spec, String other) {
+    if (ModelTraits.of(spec).embedsColumns() && ModelTraits.of(other).embedsColumns()) {
+      return TabularSpec.parse(spec).hasWidthsOf(TabularSpec.parse(other));
+    }
     return spec.equals(other) || (LENETS.contains(spec) && LENETS.contains(other));
   }
 
@@ -80,7 +84,7 @@ public final class Models {
    * @throws IllegalArgumentException if the model cannot be split in that way
    */
   public static int[] cut(Model model, int stages, List<Integer> counts) {
-    if (!(model instanceof Network network)) {
+    if (!(model instanceof Network network) || !network.isAllDense()) {
       throw new IllegalArgumentException(
           ("run.stages = %d needs a model of dense layers, such as mlp:512,512,512: other "
                       + "models cannot be")
@@ -107,7 +111,9 @@ public final class Models {
 
   /** Returns the parameter count of each layer; empty for a model that cannot be cut. */
   public static long[] layerParameters(Model model) {
-    return model instanceof Network network ? network.layerParameters() : new long[0];
+    return model instanceof Network network && network.isAllDense()
+        ? network.layerParameters()
+        : new long[0];
   }
 
   private static ModelSpec withoutOptions(String spec) {
@@ -122,7 +128,7 @@ public final class Models {
                   + "'"
                   + NearestName.question(spec.split(":", 2)[0], KINDS)
                   + "; known: linear, logistic, softmax, mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet,"
-                  + " dl4j:FILE and class:NAME");
+                  + " tabular[:WIDTH,…], dl4j:FILE and class:NAME");
     };
   }
 

@@ -7,17 +7,30 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A feed-forward network of dense layers with a loss. The linear, logistic and softmax models have
- * a single layer; an MLP adds hidden layers. θ concatenates the layers in order, each as W (inputs
- * × outputs, row-major) and then b. Used by one thread at a time.
+ * A feed-forward network: an {@link InputBlock}, dense layers and a loss. The linear, logistic and
+ * softmax models have a single layer, an MLP adds hidden layers, and {@code tabular} embeds the
+ * columns first. θ holds the input block's parameters and then the layers in order, each as W
+ * (inputs × outputs, row-major) and then b. Used by one thread at a time.
  */
 final class Network implements Model {
-  private final int features;
+  /**
+   * The hidden layers; a linear model has no widths.
+   *
+   * @param hasZeroOutputLayer whether the layer after them starts at 0, so that the initial model
+   *     predicts a constant
+   */
+  record Hidden(int[] widths, Activation activation, double dropout, boolean hasZeroOutputLayer) {}
+
+  private final InputBlock input;
   private final int maxBatch;
   private final int parameters;
   private final Loss loss;
   private final Dense[] layers;
   private final Dense last;
+  private final boolean hasZeroOutputLayer;
+
+  /** The source of dropout for the next training batch; null otherwise. */
+  private RandomStream noise;
 
   /**
    * @param hidden widths of the hidden layers; empty for a linear model
@@ -25,24 +38,42 @@ final class Network implements Model {
    * @param maxBatch maximum batch size
    */
   Network(int features, int[] hidden, Activation activation, int outputs, Loss loss, int maxBatch) {
-    this.features = features;
+    this(
+        new InputBlock.Features(features),
+        new Hidden(hidden, activation, 0, hidden.length == 0),
+        outputs,
+        loss,
+        maxBatch);
+  }
+
+  /** Creates a network that owns {@code input}. */
+  Network(InputBlock input, Hidden shape, int outputs, Loss loss, int maxBatch) {
+    int[] hidden = shape.widths();
+    this.input = input;
+    hasZeroOutputLayer = shape.hasZeroOutputLayer();
     this.maxBatch = maxBatch;
     this.loss = loss;
-    this.parameters = countParameters(features, hidden, outputs);
+    this.parameters = countParameters(input, hidden, outputs);
     long units = Arrays.stream(hidden).asLongStream().sum() + outputs;
     HeapFullException.requireArrays(
         2 * units * maxBatch * Float.BYTES,
         () -> "the model has %,d units, and a batch of %,d samples".formatted(units, maxBatch));
     layers = new Dense[hidden.length + 1];
-    int inputs = features;
-    int first = 0;
+    int inputs = input.outputs();
+    int first = input.parameters();
     for (int i = 0; i < hidden.length; i++) {
-      layers[i] = new Dense(inputs, hidden[i], activation, first, maxBatch);
+      layers[i] =
+          new Dense(inputs, hidden[i], shape.activation(), shape.dropout(), first, maxBatch);
       first += (int) Dense.parameters(inputs, hidden[i]);
       inputs = hidden[i];
     }
-    last = new Dense(inputs, outputs, Activation.LINEAR, first, maxBatch);
+    last = new Dense(inputs, outputs, Activation.LINEAR, 0, first, maxBatch);
     layers[hidden.length] = last;
+  }
+
+  /** Returns whether all parameters are in dense layers, as pipeline stages and DP-SGD assume. */
+  boolean isAllDense() {
+    return input.parameters() == 0;
   }
 
   /** Describes the layers in their order in θ, each with its activation. */
@@ -86,32 +117,38 @@ final class Network implements Model {
   @Override
   public void initialise(ParameterVector theta, RandomStream random) {
     requireLength("θ", theta, parameters);
-    if (layers.length == 1) {
-      theta.fill(0);
-      return;
-    }
+    theta.fill(0);
+    input.initialise(theta, random);
     for (Dense layer : layers) {
-      layer.initialise(theta, random);
+      if (layer != last || !hasZeroOutputLayer) {
+        layer.initialise(theta, random);
+      }
     }
+  }
+
+  @Override
+  public void beforeBatch(RandomStream random) {
+    noise = random;
   }
 
   @Override
   public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
     requireLength("the gradient", gradient, parameters);
-    forward(theta, batch);
+    forward(theta, batch, noise);
+    noise = null;
     int rows = batch.rows();
     double mean = loss.lossAndDeltas(last.values(), last.outputs(), batch, last.deltas());
     for (int i = layers.length - 1; i > 0; i--) {
       layers[i].gradient(layers[i - 1].activated(), rows, gradient);
       layers[i].propagate(theta, rows, layers[i - 1]);
     }
-    layers[0].gradient(batch, gradient);
+    input.backward(theta, batch, layers[0], gradient);
     return mean;
   }
 
   /** Computes the activations and the deltas of every layer for a batch, but no gradient. */
   void backpropagate(ParameterVector theta, Batch batch) {
-    forward(theta, batch);
+    forward(theta, batch, null);
     loss.lossAndDeltas(last.values(), last.outputs(), batch, last.deltas());
     for (int i = layers.length - 1; i > 0; i--) {
       layers[i].loadDeltas(batch.rows());
@@ -131,7 +168,7 @@ final class Network implements Model {
 
   @Override
   public void predict(ParameterVector theta, Batch batch, float[] outputs) {
-    forward(theta, batch);
+    forward(theta, batch, null);
     System.arraycopy(last.values(), 0, outputs, 0, batch.rows() * last.outputs());
     loss.toPredictions(outputs, last.outputs(), batch.rows());
   }
@@ -143,15 +180,19 @@ final class Network implements Model {
 
   @Override
   public void close() {
+    input.close();
     for (Dense layer : layers) {
       layer.close();
     }
   }
 
-  private void forward(ParameterVector theta, Batch batch) {
+  private void forward(ParameterVector theta, Batch batch, RandomStream dropoutNoise) {
     requireLength("θ", theta, parameters);
-    requireFit(batch, features, maxBatch);
-    layers[0].forward(theta, batch);
+    requireFit(batch, input.features(), maxBatch);
+    for (int i = 0; i < layers.length - 1; i++) {
+      layers[i].drawDropout(dropoutNoise, batch.rows());
+    }
+    input.forward(theta, batch, dropoutNoise, layers[0]);
     for (int i = 1; i < layers.length; i++) {
       layers[i].forward(theta, layers[i - 1].activated(), batch.rows());
     }
@@ -175,9 +216,9 @@ final class Network implements Model {
     }
   }
 
-  private static int countParameters(int features, int[] hidden, int outputs) {
-    long sum = 0;
-    int inputs = features;
+  private static int countParameters(InputBlock input, int[] hidden, int outputs) {
+    long sum = input.parameters();
+    int inputs = input.outputs();
     for (int width : hidden) {
       sum += Dense.parameters(inputs, width);
       inputs = width;

@@ -1,6 +1,7 @@
 package dev.starling.saved;
 
 import dev.starling.data.DataSchema;
+import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.Layer;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
@@ -15,6 +16,8 @@ import java.util.Objects;
  * @param starling the Starling version that wrote the description
  * @param model the model name, such as {@code mlp:64}
  * @param parameters length of θ
+ * @param embeddings the embeddings, which precede the layers in θ; empty unless the model is {@code
+ *     tabular}
  * @param layers the layers in their order in θ; empty if the layout is opaque
  * @param definition see {@link ModelSpec#definition()}; empty if {@code model} fully defines the
  *     architecture
@@ -24,6 +27,7 @@ public record ModelDescription(
     String starling,
     String model,
     int parameters,
+    List<ColumnEmbedding> embeddings,
     List<Layer> layers,
     String definition,
     DataSchema data) {
@@ -34,6 +38,7 @@ public record ModelDescription(
     Objects.requireNonNull(model, "model");
     Objects.requireNonNull(definition, "definition");
     Objects.requireNonNull(data, "data");
+    embeddings = List.copyOf(embeddings);
     layers = List.copyOf(layers);
   }
 
@@ -43,10 +48,22 @@ public record ModelDescription(
    * @throws IllegalArgumentException if there is no such model or it does not fit the data
    */
   public static ModelDescription of(String starling, String model, DataSchema data) {
-    ModelSpec spec = Models.parse(model);
+    return of(starling, model, data, List.of());
+  }
+
+  /** Describes a model together with its fitted embeddings. */
+  public static ModelDescription of(
+      String starling, String model, DataSchema data, List<ColumnEmbedding> embeddings) {
+    ModelSpec spec = Models.parse(model).withEmbeddings(embeddings);
     try (Model made = create(spec, data, 1)) {
       return new ModelDescription(
-          starling, model, made.parameters(), Models.layers(made), spec.definition(), data);
+          starling,
+          model,
+          made.parameters(),
+          embeddings,
+          Models.layers(made),
+          spec.definition(),
+          data);
     }
   }
 
@@ -57,7 +74,7 @@ public record ModelDescription(
 
   /** Returns the architecture, without needing the file that it originally came from. */
   public ModelSpec spec() {
-    return Models.restore(model, definition);
+    return Models.restore(model, definition).withEmbeddings(embeddings);
   }
 
   /**

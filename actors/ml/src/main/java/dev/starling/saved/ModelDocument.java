@@ -9,7 +9,10 @@ import dev.starling.data.FeatureColumn;
 import dev.starling.data.NumberedColumns;
 import dev.starling.data.schema.SchemaEntries.ColumnEntry;
 import dev.starling.data.schema.SchemaEntries.TargetEntry;
+import dev.starling.model.ColumnEmbedding;
+import dev.starling.model.EmbeddingFit;
 import dev.starling.model.Layer;
+import dev.starling.model.ModelTraits;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,14 +21,17 @@ import java.util.Map;
 
 /**
  * The JSON binding of {@code model.json}. The names and order of the components define the file
- * format.
+ * format. A model with embeddings lists its layers as {@code network}, so that a script for MLPs
+ * fails instead of misreading it.
  */
 record ModelDocument(
     int format,
     String starling,
     String model,
     int parameters,
-    List<LayerEntry> layers,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<LayerEntry> layers,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<EmbeddingEntry> embeddings,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<LayerEntry> network,
     @JsonInclude(JsonInclude.Include.NON_NULL) String definition,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<ColumnEntry> features,
     @JsonInclude(JsonInclude.Include.NON_NULL) NumberedEntry numbered,
@@ -42,12 +48,16 @@ record ModelDocument(
   static ModelDocument of(int format, ModelDescription model) {
     List<FeatureColumn> columns = model.data().columns();
     boolean isNumbered = isNumbered(model.data());
+    boolean embeds = !model.embeddings().isEmpty();
+    List<LayerEntry> layers = model.layers().stream().map(LayerEntry::of).toList();
     return new ModelDocument(
         format,
         model.starling(),
         model.model(),
         model.parameters(),
-        model.layers().stream().map(LayerEntry::of).toList(),
+        embeds ? null : layers,
+        embeds ? model.embeddings().stream().map(EmbeddingEntry::of).toList() : null,
+        embeds ? layers : null,
         model.definition().isEmpty() ? null : model.definition(),
         isNumbered ? null : columns.stream().map(ColumnEntry::of).toList(),
         isNumbered ? NumberedEntry.of((NumberedColumns) columns) : null,
@@ -60,17 +70,61 @@ record ModelDocument(
    * @throws IllegalArgumentException naming the missing or invalid key
    */
   ModelDescription description() {
-    return new ModelDescription(
-        present("starling", starling),
-        present("model", model),
-        parameters,
-        whole("layers", layers).stream().map(LayerEntry::layer).toList(),
-        definition == null ? "" : definition,
-        new DataSchema(
-            numbered == null
-                ? whole("features", features).stream().map(ColumnEntry::column).toList()
-                : numbered.columns(),
-            present("target", target).target()));
+    boolean embeds = ModelTraits.of(present("model", model)).embedsColumns();
+    ModelDescription description =
+        new ModelDescription(
+            present("starling", starling),
+            model,
+            parameters,
+            embeds
+                ? whole("embeddings", embeddings).stream().map(EmbeddingEntry::embedding).toList()
+                : List.of(),
+            (embeds ? whole("network", network) : whole("layers", layers))
+                .stream().map(LayerEntry::layer).toList(),
+            definition == null ? "" : definition,
+            new DataSchema(
+                numbered == null
+                    ? whole("features", features).stream().map(ColumnEntry::column).toList()
+                    : numbered.columns(),
+                present("target", target).target()));
+    if (embeds && !EmbeddingFit.matches(description.embeddings(), description.data())) {
+      throw new IllegalArgumentException("damaged: 'embeddings' does not match 'features'");
+    }
+    return description;
+  }
+
+  /** A categorical column has {@code rows}, and a number has the other three. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record EmbeddingEntry(
+      int feature, int width, Float median, Float spread, float[] knots, int[] rows) {
+    static EmbeddingEntry of(ColumnEmbedding column) {
+      return column instanceof ColumnEmbedding.Numeric number
+          ? new EmbeddingEntry(
+              column.feature(),
+              column.width(),
+              number.median(),
+              number.spread(),
+              number.knots(),
+              null)
+          : new EmbeddingEntry(
+              column.feature(),
+              column.width(),
+              null,
+              null,
+              null,
+              ((ColumnEmbedding.Categorical) column).rows());
+    }
+
+    ColumnEmbedding embedding() {
+      return rows != null
+          ? new ColumnEmbedding.Categorical(feature, width, rows)
+          : new ColumnEmbedding.Numeric(
+              feature,
+              width,
+              present("knots", knots),
+              present("median", median),
+              present("spread", spread));
+    }
   }
 
   /** θ[weights…] is W, inputs × outputs and row-major; θ[biases…] is b. */

@@ -16,9 +16,10 @@ public final class ModelJson {
   /**
    * The newest format version; increment it when a reader of the previous version would misread the
    * file. Format 2 adds time columns, pooled categories, asinh and numbered features, and is
-   * written only for a model that has one of them.
+   * written only for a model that has one of them. Format 3 is written only for a model with
+   * embeddings.
    */
-  static final int FORMAT = 2;
+  static final int FORMAT = 3;
 
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
@@ -45,12 +46,15 @@ public final class ModelJson {
   }
 
   private static int formatOf(ModelDescription model) {
+    if (!model.embeddings().isEmpty()) {
+      return FORMAT;
+    }
     boolean fitsFirst =
         !ModelDocument.isNumbered(model.data())
             && model.data().columns().stream()
                 .noneMatch(column -> column.isTime() || column.isPooled())
             && model.data().scales().stream().allMatch(Scale::isLinear);
-    return fitsFirst ? 1 : FORMAT;
+    return fitsFirst ? 1 : 2;
   }
 
   /**

@@ -14,12 +14,15 @@ import dev.starling.data.source.ShardedTable;
 import dev.starling.data.table.TableScan;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.model.EmbeddingFit;
 import dev.starling.model.Model;
+import dev.starling.model.ModelTraits;
 import dev.starling.model.Models;
 import dev.starling.run.shard.TableWorkers;
 import dev.starling.saved.SavedModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -112,17 +115,25 @@ final class DataPreview {
   /** Returns the size of a model for these data; empty if they are unreadable or do not fit it. */
   Optional<Integer> parameters(String model) {
     return data()
-        .flatMap(split -> inspect(model, split.train(), Model::parameters))
+        .flatMap(split -> inspect(model, split, Model::parameters))
         .filter(parameters -> parameters > 0);
   }
 
   /** Returns {@link Models#layerParameters} for these data; empty like {@link #parameters}. */
   Optional<long[]> layerParameters(String model) {
-    return data().flatMap(split -> inspect(model, split.train(), Models::layerParameters));
+    return data().flatMap(split -> inspect(model, split, Models::layerParameters));
   }
 
-  private static <T> Optional<T> inspect(String name, DataSet train, Function<Model, T> property) {
-    try (Model model = Models.parse(name).create(train.features(), train.classes(), 1)) {
+  private static <T> Optional<T> inspect(
+      String name, DataSplit split, Function<Model, T> property) {
+    DataSet train = split.train();
+    try (Model model =
+        Models.parse(name)
+            .withEmbeddings(
+                ModelTraits.of(name).embedsColumns()
+                    ? EmbeddingFit.of(split.schema(), train)
+                    : List.of())
+            .create(train.features(), train.classes(), 1)) {
       return Optional.of(property.apply(model));
     } catch (RuntimeException reportedByTheRun) {
       return Optional.empty();

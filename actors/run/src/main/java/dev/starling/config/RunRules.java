@@ -31,6 +31,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
+import dev.starling.model.ModelTraits;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,7 +61,9 @@ final class RunRules {
               .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES, MEAN_UPDATES)
               .reads(SCHEDULE, EPOCHS)
               .alsoFor("0"),
-          Rule.of(BATCH, RunRules::batch).reads(STEP_SIZE, OPTIMIZER).reads(PrimalRules.KEYS),
+          Rule.of(BATCH, RunRules::batch)
+              .reads(MODEL, STEP_SIZE, OPTIMIZER)
+              .reads(PrimalRules.KEYS),
           Rule.of(CLOCK, RunRules::clock),
           Rule.of(EVALUATION, RunRules::evaluation),
           Rule.of(UPDATE_RATE, RunRules::updateRate).reads(CLOCK, DP_EPSILON),
@@ -69,6 +72,7 @@ final class RunRules {
               .reads(LEARNERS)
               .reads(PrimalRules.KEYS));
 
+  private static final int TABULAR_BATCH = 256;
   private static final long SITE_UPDATES = 1000;
   private static final int SITE_EPOCHS = 10;
   private static final int MIN_SITE_BATCH = 32;
@@ -142,6 +146,9 @@ final class RunRules {
   private static Choice<Integer> batch(Inputs in) {
     if (in.get(DP_EPSILON) > 0) {
       return null;
+    }
+    if (ModelTraits.of(in.get(MODEL)).embedsColumns()) {
+      return Choice.of(TABULAR_BATCH, "the batch size of tabular");
     }
     if (in.sites().isEmpty()) {
       return LengthRules.batch(in);

@@ -19,13 +19,13 @@ import dev.starling.change.Change;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.model.ModelTraits;
 import dev.starling.run.LearningRates;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The rules for the optimizer and its hyperparameters, which follow from the data, the model and
@@ -47,7 +47,8 @@ final class StepRules {
               .reads(SOURCE, SPLIT, PLACEMENT, MODEL)
               .reads(FROM, ALGORITHM, OPTIMIZER, DP_EPSILON));
 
-  private static final Set<String> LINEAR_MODELS = Set.of("linear", "logistic", "softmax");
+  private static final double TABULAR_RATE = 0.006;
+  private static final double TABULAR_DECAY = 0.05;
   private static final double MIN_ADAM_DECAY = 0.1;
   private static final double FULL_FLOOR_ROWS = 50_000;
   private static final double MAX_ADAM_DECAY = 10;
@@ -65,7 +66,7 @@ final class StepRules {
 
   /** Returns the training rows of a new linear model on sparse data; empty for any other run. */
   static Optional<DataPreview.Sparse> sparse(Inputs in) {
-    return LINEAR_MODELS.contains(in.get(MODEL)) && isFittedToData(in)
+    return traits(in) == ModelTraits.LINEAR && isFittedToData(in)
         ? in.data().sparse()
         : Optional.empty();
   }
@@ -82,6 +83,9 @@ final class StepRules {
     }
     if (in.algorithm().has(Capability.MOMENTUM_BY_DEFAULT)) {
       return Choice.of("momentum", in.algorithm().name() + " is defined with momentum");
+    }
+    if (traits(in).embedsColumns()) {
+      return Choice.of("adam", "the optimizer of tabular");
     }
     Choice<String> byData = optimizerByData(in);
     String selected = momentum.orElse(0.0) > 0 ? "momentum" : "sgd";
@@ -115,6 +119,9 @@ final class StepRules {
       boolean isLinearClassifier = model.equals("logistic") || model.equals("softmax");
       return Choice.of(isLinearClassifier ? 0.5 : 0.2, "the default of DP-SGD for " + model);
     }
+    if (optimizer.equals("adam") && traits(in).embedsColumns()) {
+      return Choice.of(TABULAR_RATE, "the rate of tabular");
+    }
     if (!optimizer.equals("adam") && sparse(in).isPresent()) {
       return sparseLearningRate(in, sparse(in).get().squaredNorm());
     }
@@ -130,7 +137,7 @@ final class StepRules {
         LearningRates.plainDefault(
             OptimizerSettings.Rule.valueOf(optimizer.toUpperCase(Locale.ROOT)), isTable);
     boolean isNewImageClassifier =
-        (model.equals("softmax") || model.startsWith("mlp"))
+        (model.equals("softmax") || traits(in) == ModelTraits.MLP)
             && !isTable
             && !in.get(SOURCE).startsWith("synthetic")
             && in.is(FROM, "");
@@ -178,12 +185,15 @@ final class StepRules {
   private static Choice<Double> weightDecay(Inputs in) {
     String model = in.get(MODEL);
     boolean isAdam = in.is(OPTIMIZER, "adam");
-    boolean isNetwork = model.startsWith("mlp");
+    boolean isNetwork = traits(in) == ModelTraits.MLP;
     if (in.get(DP_EPSILON) > 0) {
       return Choice.of(0.0, "no default of DP-SGD may depend on the rows");
     }
     if (model.startsWith("dl4j:")) {
       return Choice.of(0.0, "a DL4J network declares its own regularization");
+    }
+    if (isAdam && traits(in).embedsColumns()) {
+      return Choice.of(TABULAR_DECAY, "the decay of tabular");
     }
     long siteRows = in.sites().map(SiteConfig.Survey::rows).orElse(0L);
     if (siteRows > 0 && !isAdam) {
@@ -192,7 +202,7 @@ final class StepRules {
     }
     // With local data, the source is only the held-out set and does not give the number of rows.
     if (in.is(PLACEMENT, "shared")
-        && (isNetwork || LINEAR_MODELS.contains(model))
+        && (isNetwork || traits(in) == ModelTraits.LINEAR)
         && isFittedToData(in)) {
       Optional<Choice<Double>> fitted =
           sparse(in)
@@ -264,6 +274,10 @@ final class StepRules {
 
   private static boolean isAnchoredAdamOnNonIidData(Inputs in) {
     return in.is(OPTIMIZER, "adam") && isAnchored(in) && !isIid(in);
+  }
+
+  private static ModelTraits traits(Inputs in) {
+    return ModelTraits.of(in.get(MODEL));
   }
 
   private static boolean isAnchored(Inputs in) {

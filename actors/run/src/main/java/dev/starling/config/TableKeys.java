@@ -6,6 +6,7 @@ import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.keys.Keys;
+import dev.starling.model.ModelTraits;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,13 @@ final class TableKeys {
     for (String key : KEYS) {
       String value = settings.text(SECTION + key);
       options.put(key, SILENT.contains(value) ? "" : value);
+    }
+    if (ModelTraits.of(settings.text(Keys.MODEL.name())).embedsColumns()
+        && DataSources.isTable(source)) {
+      // An embedding's cost per row does not grow with its categories, and it regularizes rare ones
+      // itself.
+      options.put("max-categories", "100000");
+      options.put("min-category-rows", "1");
     }
     options.put("by", Partitioners.siteColumn(settings.text(Keys.SPLIT.name())));
     if (settings.text(Keys.SPLIT.name()).equals("sites")

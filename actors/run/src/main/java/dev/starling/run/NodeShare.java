@@ -15,10 +15,14 @@ import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.OwnData;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.data.table.TableScan;
+import dev.starling.model.ColumnEmbedding;
+import dev.starling.model.EmbeddingFit;
+import dev.starling.model.ModelTraits;
 import dev.starling.model.Models;
 import dev.starling.run.shard.LearnerRows;
 import dev.starling.run.shard.TablePlan;
 import dev.starling.run.shard.TableWorkers;
+import dev.starling.saved.SavedModel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,15 +35,39 @@ import java.util.Optional;
  * @param partitions the partitions of the learners that this node can host
  * @param meanSamples mean partition size over the whole run; 0 if unknown on this node
  * @param shards the training rows of a sharded table, of which {@code data} is only a sample
+ * @param embeddings the constants of the model's embeddings; empty if it has none
  */
 record NodeShare(
     DataSplit data,
     Partitions partitions,
     double meanSamples,
     TablePlan plan,
-    Optional<LearnerRows> shards) {
+    Optional<LearnerRows> shards,
+    List<ColumnEmbedding> embeddings) {
   NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
-    this(data, partitions, meanSamples, TablePlan.NONE, Optional.empty());
+    this(data, partitions, meanSamples, TablePlan.NONE, Optional.empty(), List.of());
+  }
+
+  /**
+   * Returns a copy with the embeddings of the starting model, or else with ones fitted on these
+   * data.
+   */
+  NodeShare withEmbeddings(RunDescription run, Optional<SavedModel> from) {
+    if (!ModelTraits.of(run.model()).embedsColumns()) {
+      return this;
+    }
+    return new NodeShare(
+        data,
+        partitions,
+        meanSamples,
+        plan,
+        shards,
+        from.map(model -> model.description().embeddings())
+            .orElseGet(() -> RunInput.MODEL.open(run, this::fitEmbeddings)));
+  }
+
+  private List<ColumnEmbedding> fitEmbeddings() {
+    return EmbeddingFit.of(data.schema(), data.train());
   }
 
   /**
@@ -79,7 +107,8 @@ record NodeShare(
         Partitions.none(sample.train()),
         (double) plan.trainingRows() / run.learners(),
         plan,
-        Optional.of(new LearnerRows(table.scan(), plan, run.learners())));
+        Optional.of(new LearnerRows(table.scan(), plan, run.learners())),
+        List.of());
   }
 
   /** Reads the data with the scaling that the run's model brings, or else with their own. */

@@ -18,10 +18,12 @@ import dev.starling.learning.stage.StageLoad;
 import dev.starling.learning.stage.StageNetwork;
 import dev.starling.learning.stage.StagePlace;
 import dev.starling.model.Batch;
+import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
+import dev.starling.model.ModelTraits;
 import dev.starling.model.Models;
 import dev.starling.model.PartitionTask;
 import dev.starling.model.StagedModel;
@@ -96,7 +98,10 @@ public final class RunAssembly {
             : curvePart;
     partitions = share.partitions();
     meanSamples = share.meanSamples();
-    model = RunInput.MODEL.open(description, () -> Models.parse(description.model()));
+    model =
+        RunInput.MODEL
+            .open(description, () -> Models.parse(description.model()))
+            .withEmbeddings(share.embeddings());
     // A node that lacks the user's class says so before any learner is created.
     AlgorithmRegistry.get(description.gossip().algorithm().name());
     topology =
@@ -232,7 +237,7 @@ public final class RunAssembly {
     return new RunAssembly(
         description.withData(
             description.data().withFingerprint(fingerprint).withPlan(share.plan())),
-        share,
+        share.withEmbeddings(description, from),
         from);
   }
 
@@ -243,6 +248,7 @@ public final class RunAssembly {
   private boolean hasDataOf(RunDescription run) {
     return run.seed() == description.seed()
         && run.learners() == description.learners()
+        && ModelTraits.of(run.model()) == ModelTraits.of(description.model())
         && run.privacy().equals(description.privacy())
         && run.from().equals(description.from())
         && run.data().equals(description.data());
@@ -267,6 +273,16 @@ public final class RunAssembly {
   /** Returns the run's description, including the fingerprint of its data. */
   public RunDescription description() {
     return description;
+  }
+
+  /** Returns the model's architecture, with its {@link #embeddings}. */
+  public ModelSpec model() {
+    return model;
+  }
+
+  /** Returns the constants of the model's embeddings; empty if it has none. */
+  public List<ColumnEmbedding> embeddings() {
+    return share.embeddings();
   }
 
   public DataSplit data() {

@@ -18,6 +18,7 @@ import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
+import dev.starling.model.ModelTraits;
 import dev.starling.run.shard.TablePlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -95,6 +96,7 @@ public record RunDescription(
       }
       StageRules.require(stages, learners, data, topology, steps, clock, gossip, churn);
     }
+    requireCanEmbed(model, data, stages, privacy);
     privacy.requireFits(data, model, limits, stages);
     if (limits.areUpdatesShared() && (privacy.isEnabled() || data.isAtSites())) {
       throw new IllegalArgumentException(
@@ -113,6 +115,28 @@ public record RunDescription(
               + gossip.algorithm().name()
               + ": synchronous learners would wait for that learner forever");
     }
+  }
+
+  /** Embeddings are fitted on the rows of all learners, and lie outside the dense layers. */
+  private static void requireCanEmbed(
+      String model, Data data, int stages, PrivacySettings privacy) {
+    if (!ModelTraits.of(model).embedsColumns()) {
+      return;
+    }
+    String obstacle;
+    if (privacy.isEnabled()) {
+      obstacle = "DP-SGD (privacy.epsilon)";
+    } else if (data.isAtSites()) {
+      obstacle = "sites";
+    } else if (data.placement().isLocal()) {
+      obstacle = "data.placement = local";
+    } else if (stages > 1) {
+      obstacle = "run.stages";
+    } else {
+      return;
+    }
+    throw new IllegalArgumentException(
+        "the model tabular cannot be used with " + obstacle + "; use an MLP, such as mlp:128,128");
   }
 
   private static void requireCanAttack(AttackPlan attacks, int learners, Gossip gossip) {

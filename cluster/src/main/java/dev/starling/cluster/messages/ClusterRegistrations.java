@@ -66,6 +66,7 @@ import dev.starling.measure.StalenessSum;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.measure.ValidationPoint;
 import dev.starling.measure.WorstModel;
+import dev.starling.model.ColumnEmbedding;
 import dev.starling.run.AnnealVote;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnEvent;
@@ -128,6 +129,8 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registry
         .record(640, TablePlan.class)
         .record(641, TableTask.class)
+        .record(647, ColumnEmbedding.Numeric.class)
+        .record(648, ColumnEmbedding.Categorical.class)
         .record(642, TableMessage.Execute.class)
         .record(643, TableMessage.Working.class)
         .record(644, TableMessage.Result.class)

@@ -39,8 +39,11 @@ import java.util.stream.Collectors;
  * replace a number's scale and imputed value, and a categorical column needs no scales. Stateless.
  */
 public final class SchemaJson {
-  /** The newest version of {@code model.json} whose entries this class knows. */
+  /** The version of schema files, which older sites must be able to read. */
   private static final int FORMAT = 2;
+
+  /** The newest version of {@code model.json} whose entries this class knows. */
+  private static final int MODEL_FORMAT = 3;
 
   private static final int MAX_CHARS = 1 << 24;
   private static final String RANGE = "range";
@@ -185,9 +188,10 @@ public final class SchemaJson {
 
   private static AgreedSchema schema(JsonNode tree) {
     int format = tree.path("format").asInt(FORMAT);
-    if (format < 1 || format > FORMAT) {
+    int newest = tree.has("model") ? MODEL_FORMAT : FORMAT;
+    if (format < 1 || format > newest) {
       throw new IllegalArgumentException(
-          "format %d; this version reads formats 1 to %d".formatted(format, FORMAT));
+          "format %d; this version reads formats 1 to %d".formatted(format, newest));
     }
     if (!tree.path("features").isArray() || !tree.path("target").isObject()) {
       throw new IllegalArgumentException(

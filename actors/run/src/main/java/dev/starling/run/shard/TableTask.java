@@ -2,6 +2,7 @@ package dev.starling.run.shard;
 
 import dev.starling.data.source.ShardedTable;
 import dev.starling.data.table.TableScan;
+import dev.starling.model.ColumnEmbedding;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,10 +14,16 @@ import java.util.List;
  * @param model "" for a survey
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-public record TableTask(String source, long seed, TablePlan plan, String model, float[] theta) {
+public record TableTask(
+    String source,
+    long seed,
+    TablePlan plan,
+    String model,
+    List<ColumnEmbedding> embeddings,
+    float[] theta) {
   static TableTask survey(String source, long seed, String digest) {
     return new TableTask(
-        source, seed, new TablePlan(digest, "", List.of(), List.of()), "", new float[0]);
+        source, seed, new TablePlan(digest, "", List.of(), List.of()), "", List.of(), new float[0]);
   }
 
   /**

@@ -75,6 +75,7 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
 
   private static Model create(TableTask task, DataSchema schema) {
     return Models.parse(task.model())
+        .withEmbeddings(task.embeddings())
         .create(schema.features(), schema.target().classes().size(), BATCH_ROWS);
   }
 

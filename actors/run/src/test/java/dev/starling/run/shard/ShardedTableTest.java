@@ -145,7 +145,7 @@ class ShardedTableTest {
 
     TestPredictions streamed =
         TestPredictions.collect(
-            new TableTask(source, SEED, plan(), "softmax", theta), TableWorkers.NONE);
+            new TableTask(source, SEED, plan(), "softmax", List.of(), theta), TableWorkers.NONE);
 
     assertThat(streamed.total().samples()).isEqualTo(test.size()).isEqualTo(streamed.rows().size());
     assertThat(streamed.total().accuracy()).isEqualTo(whole.accuracy());

@@ -36,8 +36,65 @@ final class FeatureNodes {
    * @return the name of the float32 tensor of shape rows × features
    */
   String add() {
-    String values = values();
+    String values = hasOneInput() ? oneInput() : concatenated(data.columns(), inputs());
+    return standardized(values, isNaN(values));
+  }
+
+  /**
+   * Adds the inputs, and preprocesses them for a model with embeddings.
+   *
+   * @return tensors of shape rows × 1 in the order of the columns: the int64 index of a category,
+   *     or each float32 feature of another column, with NaN for a missing value
+   */
+  List<String> addColumns() {
+    if (hasOneInput()) {
+      return separated(oneInput());
+    }
+    List<String> inputs = inputs();
+    List<FeatureColumn> numeric = new ArrayList<>();
+    List<String> numericInputs = new ArrayList<>();
+    for (int i = 0; i < inputs.size(); i++) {
+      if (!data.columns().get(i).isCategorical()) {
+        numeric.add(data.columns().get(i));
+        numericInputs.add(inputs.get(i));
+      }
+    }
+    List<String> tensors =
+        numeric.isEmpty()
+            ? new ArrayList<>()
+            : new FeatureNodes(graph, new DataSchema(numeric, data.target()))
+                .separated(concatenated(numeric, numericInputs));
+    int position = 0;
+    for (int i = 0; i < inputs.size(); i++) {
+      FeatureColumn column = data.columns().get(i);
+      if (column.isCategorical()) {
+        tensors.add(position, index(inputs.get(i), column));
+      }
+      position += column.isCategorical() ? 1 : column.features();
+    }
+    return tensors;
+  }
+
+  /** Returns a tensor per standardized feature, in which a missing value is NaN. */
+  private List<String> separated(String values) {
     String missing = isNaN(values);
+    String all =
+        apply(
+            "Where",
+            missing,
+            graph.constant("NaN", Tensors.scalar(Float.NaN)),
+            standardized(values, missing));
+    List<String> tensors = new ArrayList<>();
+    for (int feature = 0, count = data.features(); feature < count; feature++) {
+      String position = graph.constant("position " + feature, Tensors.list(feature));
+      tensors.add(
+          graph.node(
+              "number " + feature, "Gather", List.of(all, position), Tensors.attribute("axis", 1)));
+    }
+    return tensors;
+  }
+
+  private String standardized(String values, String missing) {
     String fillings = graph.constant("fillings", Tensors.row(fillings()));
     String filled = graph.node("filled", "Where", List.of(missing, fillings, values));
     return graph.node(
@@ -56,17 +113,25 @@ final class FeatureNodes {
     return graph.node(values + " cast", "Cast", List.of(values), Tensors.attribute("to", type));
   }
 
-  private String values() {
-    List<FeatureColumn> columns = data.columns();
-    if (!data.isNamed()
-        && columns.stream().noneMatch(column -> column.isCategorical() || column.isTime())) {
-      return graph.input(FEATURES, DataType.DOUBLE, columns.size());
-    }
+  private boolean hasOneInput() {
+    return !data.isNamed()
+        && data.columns().stream().noneMatch(column -> column.isCategorical() || column.isTime());
+  }
+
+  private String oneInput() {
+    return graph.input(FEATURES, DataType.DOUBLE, data.columns().size());
+  }
+
+  private List<String> inputs() {
     List<String> inputs = new ArrayList<>();
-    for (FeatureColumn column : columns) {
+    for (FeatureColumn column : data.columns()) {
       DataType type = column.isCategorical() ? DataType.STRING : DataType.DOUBLE;
       inputs.add(graph.input(column.name(), type, 1));
     }
+    return inputs;
+  }
+
+  private String concatenated(List<FeatureColumn> columns, List<String> inputs) {
     List<String> values = new ArrayList<>();
     for (int i = 0; i < inputs.size(); i++) {
       FeatureColumn column = columns.get(i);
@@ -78,17 +143,21 @@ final class FeatureNodes {
     return graph.node("values", "Concat", values, Tensors.attribute("axis", 1));
   }
 
+  /** Maps a category to its index, and an unknown one to the number of categories. */
+  private String index(String input, FeatureColumn column) {
+    Map<String, Long> indices = CategorySpellings.of(column);
+    return graph.tableNode(
+        input + " index",
+        "CategoryMapper",
+        input,
+        Tensors.attribute("cats_strings", List.copyOf(indices.keySet())),
+        Tensors.attribute("cats_int64s", indices.values().stream().mapToLong(i -> i).toArray()),
+        Tensors.attribute("default_int64", column.categories().size()));
+  }
+
   /** One-hot encodes a column; an unknown category becomes the pooled feature, or all zeros. */
   private String oneHot(String input, FeatureColumn column) {
-    Map<String, Long> indices = CategorySpellings.of(column);
-    String index =
-        graph.tableNode(
-            input + " index",
-            "CategoryMapper",
-            input,
-            Tensors.attribute("cats_strings", List.copyOf(indices.keySet())),
-            Tensors.attribute("cats_int64s", indices.values().stream().mapToLong(i -> i).toArray()),
-            Tensors.attribute("default_int64", column.categories().size()));
+    String index = index(input, column);
     String all =
         graph.constant(
             input + " indices", Tensors.list(LongStream.range(0, column.features()).toArray()));

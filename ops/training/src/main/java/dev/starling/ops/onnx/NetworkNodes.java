@@ -57,10 +57,22 @@ final class NetworkNodes {
       case LINEAR -> sums;
       case RELU -> graph.node(sums + " relu", "Relu", List.of(sums));
       case TANH -> graph.node(sums + " tanh", "Tanh", List.of(sums));
+      case ALGEBRAIC_SILU -> algebraicSilu(sums);
       case SIGMOID -> graph.node(sums + " sigmoid", "Sigmoid", List.of(sums));
       case SOFTMAX ->
           graph.node(sums + " softmax", "Softmax", List.of(sums), Tensors.attribute("axis", 1));
     };
+  }
+
+  private String algebraicSilu(String x) {
+    String three = graph.constant(x + " three", Tensors.scalar(3));
+    String half = graph.constant(x + " half", Tensors.scalar(0.5f));
+    String square = graph.node(x + " square", "Mul", List.of(x, x));
+    String shifted = graph.node(x + " shifted", "Add", List.of(square, three));
+    String root = graph.node(x + " root", "Sqrt", List.of(shifted));
+    String even = graph.node(x + " even part", "Div", List.of(square, root));
+    String twice = graph.node(x + " twice", "Add", List.of(x, even));
+    return graph.node(x + " silu", "Mul", List.of(twice, half));
   }
 
   /** Adds an argmax over the classes; the lower index wins a tie. */

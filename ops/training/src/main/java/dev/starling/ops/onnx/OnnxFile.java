@@ -71,7 +71,11 @@ public final class OnnxFile {
    */
   public static byte[] of(ModelDescription model, float[] theta) {
     Graph graph = new Graph();
-    String features = new FeatureNodes(graph, model.data()).add();
+    FeatureNodes columns = new FeatureNodes(graph, model.data());
+    String features =
+        model.embeddings().isEmpty()
+            ? columns.add()
+            : new EmbeddingNodes(graph).add(model.embeddings(), theta, columns.addColumns());
     new NetworkNodes(graph, model, theta).add(features);
     return Onnx.ModelProto.newBuilder()
         .setIrVersion(IR_VERSION)

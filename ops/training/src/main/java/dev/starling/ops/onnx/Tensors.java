@@ -43,6 +43,13 @@ final class Tensors {
     return raw(DataType.FLOAT, bytes);
   }
 
+  /** Returns a 1-D float32 tensor. */
+  static TensorProto list(float[] values) {
+    ByteBuffer bytes = littleEndian(values.length, Float.BYTES);
+    bytes.asFloatBuffer().put(values);
+    return raw(DataType.FLOAT, bytes, values.length);
+  }
+
   /** Returns a 1-D int64 tensor. */
   static TensorProto list(long... values) {
     ByteBuffer bytes = littleEndian(values.length, Long.BYTES);

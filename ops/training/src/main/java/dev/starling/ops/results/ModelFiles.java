@@ -67,7 +67,7 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
   /** Prefers the user's network file, whose normalizer can then be exported unchanged. */
   private ModelSpec specToExport() {
     try {
-      ModelSpec original = Models.parse(model.model());
+      ModelSpec original = Models.parse(model.model()).withEmbeddings(model.embeddings());
       return original.definition().equals(model.definition()) ? original : model.spec();
     } catch (IllegalArgumentException fileIsGone) {
       return model.spec();

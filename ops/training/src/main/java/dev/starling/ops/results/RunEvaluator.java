@@ -8,7 +8,6 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.Batch;
 import dev.starling.model.ModelSpec;
-import dev.starling.model.Models;
 import dev.starling.params.ParameterVector;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -64,8 +63,7 @@ public final class RunEvaluator {
     this.assembly = assembly;
     run = assembly.description();
     DataSplit data = assembly.data();
-    // Parse now, because a model file may change during training.
-    kind = Models.parse(run.model());
+    kind = assembly.model();
     this.data = DataFingerprint.of(data, !run.data().placement().isLocal());
     evaluationSet = new EvaluationSet(data.test(), data.schema().target());
     sites = new SiteEvaluator(assembly, evaluationSet);

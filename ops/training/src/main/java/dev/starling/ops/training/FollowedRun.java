@@ -165,7 +165,9 @@ final class FollowedRun implements AutoCloseable {
               console,
               request.quiet(),
               "scoring the test set",
-              () -> ShardedScores.of(assembly.description(), learner, theta, workers)));
+              () ->
+                  ShardedScores.of(
+                      assembly.description(), assembly.embeddings(), learner, theta, workers)));
     } catch (DataException error) {
       console
           .people()

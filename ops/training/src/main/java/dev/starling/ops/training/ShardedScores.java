@@ -2,10 +2,12 @@ package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LearnerScore;
+import dev.starling.model.ColumnEmbedding;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TableTask;
 import dev.starling.run.shard.TableWorkers;
 import dev.starling.run.shard.TestPredictions;
+import java.util.List;
 
 /**
  * Scores a run on all test rows of a sharded table. Only the saved model sees them all. Another
@@ -14,9 +16,14 @@ import dev.starling.run.shard.TestPredictions;
  */
 record ShardedScores(int savedLearner, TestPredictions predictions) {
   static ShardedScores of(
-      RunDescription run, int savedLearner, float[] theta, TableWorkers workers) {
+      RunDescription run,
+      List<ColumnEmbedding> embeddings,
+      int savedLearner,
+      float[] theta,
+      TableWorkers workers) {
     TableTask task =
-        new TableTask(run.data().source(), run.dataSeed(), run.data().plan(), run.model(), theta);
+        new TableTask(
+            run.data().source(), run.dataSeed(), run.data().plan(), run.model(), embeddings, theta);
     return new ShardedScores(savedLearner, TestPredictions.collect(task, workers));
   }
 

@@ -135,7 +135,8 @@ public final class TrainingRun {
     model =
         new ModelFiles(
             directory,
-            ModelDescription.of(Versions.starling(), run.model(), assembly.data().schema()));
+            ModelDescription.of(
+                Versions.starling(), run.model(), assembly.data().schema(), assembly.embeddings()));
     interruption.endAfter(() -> discard(directory, new RunFailedException("", null)));
     interruption.noticeWith(
         () ->

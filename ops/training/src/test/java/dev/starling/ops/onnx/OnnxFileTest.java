@@ -128,7 +128,13 @@ class OnnxFileTest {
   void shouldSayWhyAModelOfTheUsersHasNone() {
     ModelDescription own =
         new ModelDescription(
-            "1.2", "class:com.example.Mine", 3, List.of(), "", Schemas.plants(Schemas.weight()));
+            "1.2",
+            "class:com.example.Mine",
+            3,
+            List.of(),
+            List.of(),
+            "",
+            Schemas.plants(Schemas.weight()));
     assertThat(OnnxFile.obstacle(own))
         .get()
         .asString()

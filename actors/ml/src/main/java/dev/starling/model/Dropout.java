@@ -1,0 +1,57 @@
+package dev.starling.model;
+
+import dev.starling.random.RandomStream;
+
+/**
+ * Inverted dropout (Srivastava et al., 2014) of one layer's activations. A batch's mask is a window
+ * at a random offset of a fixed cyclic sequence, because a draw per activation would cost as much
+ * as the layer's matrix product. Used by one thread at a time.
+ */
+final class Dropout {
+  /** A prime, so that the rows of a batch have different masks at any width. */
+  private static final int SEQUENCE_LENGTH = 32_749;
+
+  private final float[] sequence;
+  private final float[] mask;
+  private boolean isActive;
+
+  /**
+   * @param probability of dropping an activation, in [0, 1)
+   * @param maxValues the activations of the largest batch
+   */
+  Dropout(double probability, int maxValues) {
+    sequence = new float[probability > 0 ? SEQUENCE_LENGTH : 0];
+    mask = new float[probability > 0 ? maxValues : 0];
+    RandomStream random = RandomStream.named(0, "dropout", 0);
+    for (int i = 0; i < sequence.length; i++) {
+      sequence[i] = random.nextDouble() < probability ? 0 : (float) (1 / (1 - probability));
+    }
+  }
+
+  /**
+   * Draws the mask of the next forward and backward pass. Draws nothing at a probability of 0.
+   *
+   * @param noise null to keep all activations
+   */
+  void draw(RandomStream noise, int count) {
+    isActive = noise != null && sequence.length > 0;
+    if (!isActive) {
+      return;
+    }
+    int from = noise.nextInt(SEQUENCE_LENGTH);
+    for (int done = 0; done < count; from = 0) {
+      int length = Math.min(count - done, SEQUENCE_LENGTH - from);
+      System.arraycopy(sequence, from, mask, done, length);
+      done += length;
+    }
+  }
+
+  /** Multiplies activations, or their derivatives, by the mask. */
+  void apply(float[] values, int count) {
+    if (isActive) {
+      for (int i = 0; i < count; i++) {
+        values[i] *= mask[i];
+      }
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package dev.starling.model;
+
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.RowLayout;
+import dev.starling.data.Scale;
+import dev.starling.random.RandomStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Fits the constants of the embeddings: the quantiles of each number, and the rows of each
+ * category. The result depends only on the data, so all nodes of a run agree on it. Stateless.
+ */
+public final class EmbeddingFit {
+  private static final int MAX_BINS = 512;
+  private static final int ROWS_PER_BIN = 32;
+  private static final int MAX_NUMERIC_WIDTH = 4;
+  private static final int MAX_CATEGORICAL_WIDTH = 8;
+
+  /** More rows are subsampled for the inner knots. */
+  private static final int QUANTILE_ROWS = 20_000;
+
+  /** The interquartile range of the standard normal distribution. */
+  private static final double NORMAL_IQR = 1.349;
+
+  private EmbeddingFit() {}
+
+  /**
+   * Fits the embeddings on the whole training set.
+   *
+   * @throws IllegalArgumentException if the data are sparse, or have scaled categories
+   */
+  public static List<ColumnEmbedding> of(DataSchema schema, DataSet train) {
+    requireColumns(schema, train);
+    int[] rowsOfFeatures = new int[train.features()];
+    RowLayout layout = train.layout();
+    for (int row = 0; row < train.size(); row++) {
+      for (int value = 0; value < layout.values(); value++) {
+        float stored = train.storedRows()[row * layout.values() + value];
+        if (layout.isOneHot(value) ? stored >= 0 : stored == 1) {
+          rowsOfFeatures[layout.isOneHot(value) ? (int) stored : layout.firstFeature(value)]++;
+        }
+      }
+    }
+    return of(schema, train, rowsOfFeatures, train.size());
+  }
+
+  /**
+   * Fits the embeddings on a sample of the training set.
+   *
+   * @param rowsOfFeatures for each one-hot feature, its rows in the whole training set
+   * @param rows the size of the whole training set
+   */
+  public static List<ColumnEmbedding> of(
+      DataSchema schema, DataSet sample, int[] rowsOfFeatures, long rows) {
+    requireColumns(schema, sample);
+    List<ColumnEmbedding> embeddings = new ArrayList<>();
+    int first = 0;
+    for (FeatureColumn column : schema.columns()) {
+      if (column.isCategorical()) {
+        embeddings.add(categorical(first, column.categories().size(), rowsOfFeatures, rows));
+      } else {
+        for (int feature = first; feature < first + column.features(); feature++) {
+          embeddings.add(numeric(feature, sortedValues(sample, feature)));
+        }
+      }
+      first += column.features();
+    }
+    return List.copyOf(embeddings);
+  }
+
+  /** Returns whether the embeddings are those of the schema's columns, in their order. */
+  public static boolean matches(List<ColumnEmbedding> embeddings, DataSchema schema) {
+    int next = 0;
+    int first = 0;
+    for (FeatureColumn column : schema.columns()) {
+      for (int i = 0; i < (column.isCategorical() ? 1 : column.features()); i++) {
+        if (next == embeddings.size()) {
+          return false;
+        }
+        ColumnEmbedding embedding = embeddings.get(next++);
+        int categories = embedding instanceof ColumnEmbedding.Numeric ? 0 : embedding.entries() - 1;
+        if (embedding.feature() != first + i || categories != column.categories().size()) {
+          return false;
+        }
+      }
+      first += column.features();
+    }
+    return next == embeddings.size();
+  }
+
+  private static void requireColumns(DataSchema schema, DataSet data) {
+    if (data.isSparse()) {
+      throw new IllegalArgumentException(
+          "the model tabular needs dense columns, but the data are sparse; use logistic, softmax, linear or mlp");
+    }
+    for (FeatureColumn column : schema.columns()) {
+      if (column.isCategorical() && !column.scales().stream().allMatch(Scale.NONE::equals)) {
+        throw new IllegalArgumentException(
+            "the model tabular embeds categories: remove the 'scales' of column '%s' from the schema"
+                .formatted(column.name()));
+      }
+    }
+  }
+
+  private static ColumnEmbedding categorical(
+      int feature, int categories, int[] rowsOfFeatures, long allRows) {
+    int[] rows = Arrays.copyOfRange(rowsOfFeatures, feature, feature + categories + 1);
+    long others = allRows - Arrays.stream(rows, 0, categories).asLongStream().sum();
+    rows[categories] = (int) Math.min(Integer.MAX_VALUE, others);
+    // A category's rows cannot determine more values than they are, and every push sends them all.
+    long width = Math.min(Math.min(MAX_CATEGORICAL_WIDTH, categories), allRows / categories);
+    return new ColumnEmbedding.Categorical(feature, (int) Math.max(1, width), rows);
+  }
+
+  /**
+   * Returns a sample of the values that are not missing, with their minimum and maximum; a single 0
+   * if all are missing.
+   */
+  private static float[] sortedValues(DataSet data, int feature) {
+    int value = data.layout().valueOf(feature);
+    float[] known = new float[data.size()];
+    int count = 0;
+    float min = Float.POSITIVE_INFINITY;
+    float max = Float.NEGATIVE_INFINITY;
+    for (int row = 0; row < data.size(); row++) {
+      if (!data.isMissing(row, value)) {
+        known[count] = data.storedRows()[row * data.layout().values() + value];
+        min = Math.min(min, known[count]);
+        max = Math.max(max, known[count++]);
+      }
+    }
+    if (count == 0) {
+      return new float[1];
+    }
+    // A fixed stride could meet the period of a sorted table.
+    RandomStream random = RandomStream.named(0, "quantiles", feature);
+    float[] sample = Arrays.copyOf(known, Math.min(count, QUANTILE_ROWS));
+    for (int i = 0; count > sample.length && i < sample.length; i++) {
+      sample[i] = known[random.nextInt(count)];
+    }
+    Arrays.sort(sample);
+    sample[0] = min;
+    sample[sample.length - 1] = max;
+    return sample;
+  }
+
+  private static ColumnEmbedding numeric(int feature, float[] sorted) {
+    int bins = Math.max(1, Math.min(MAX_BINS, sorted.length / ROWS_PER_BIN));
+    float[] knots = new float[bins + 1];
+    int count = 0;
+    for (int i = 0; i <= bins; i++) {
+      float knot = quantile(sorted, i, bins);
+      if (count == 0 || knot > knots[count - 1]) {
+        knots[count++] = knot;
+      }
+    }
+    if (count == 1) {
+      // A constant column can still be missing.
+      knots[count++] = knots[0] + Math.max(1, Math.ulp(knots[0]));
+    }
+    return new ColumnEmbedding.Numeric(
+        feature,
+        Math.min(MAX_NUMERIC_WIDTH, count - 1),
+        Arrays.copyOf(knots, count),
+        quantile(sorted, 1, 2),
+        spread(sorted));
+  }
+
+  /** Estimates the deviation from the quartiles or, if they are equal, from all values. */
+  private static float spread(float[] sorted) {
+    float robust =
+        (float) (((double) quantile(sorted, 3, 4) - quantile(sorted, 1, 4)) / NORMAL_IQR);
+    if (robust > 0) {
+      return robust;
+    }
+    double median = quantile(sorted, 1, 2);
+    double squares = 0;
+    for (float value : sorted) {
+      squares += (value - median) * (value - median);
+    }
+    float deviation = (float) Math.sqrt(squares / sorted.length);
+    return deviation > 0 ? deviation : 1;
+  }
+
+  private static float quantile(float[] sorted, int numerator, int denominator) {
+    return sorted[(sorted.length - 1) * numerator / denominator];
+  }
+}

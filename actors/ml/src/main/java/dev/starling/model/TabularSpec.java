@@ -1,0 +1,52 @@
+package dev.starling.model;
+
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The model {@code tabular}: a learnt embedding per column, and then an MLP with dropout. {@code
+ * docs/tabular.md} has the whole recipe.
+ */
+final class TabularSpec implements ModelSpec {
+  private static final String DEFAULT_WIDTHS = "128,128,128";
+  private static final double DROPOUT = 0.1;
+
+  private final int[] widths;
+  private final List<ColumnEmbedding> embeddings;
+
+  private TabularSpec(int[] widths, List<ColumnEmbedding> embeddings) {
+    this.widths = widths;
+    this.embeddings = embeddings;
+  }
+
+  /** Parses {@code tabular[:WIDTH[,WIDTH…]]}. */
+  static TabularSpec parse(String name) {
+    int colon = name.indexOf(':');
+    return new TabularSpec(
+        MlpSpec.parseWidths("tabular", colon < 0 ? DEFAULT_WIDTHS : name.substring(colon + 1)),
+        List.of());
+  }
+
+  boolean hasWidthsOf(TabularSpec other) {
+    return Arrays.equals(widths, other.widths);
+  }
+
+  @Override
+  public ModelSpec withEmbeddings(List<ColumnEmbedding> fitted) {
+    return new TabularSpec(widths, fitted);
+  }
+
+  @Override
+  public Model create(int features, int classes, int maxBatch) {
+    if (embeddings.isEmpty()) {
+      throw new IllegalArgumentException(
+          "the model tabular needs the embeddings that its run fitted and saved in model.json");
+    }
+    return new Network(
+        new EmbeddingBlock(features, embeddings, maxBatch),
+        new Network.Hidden(widths, Activation.ALGEBRAIC_SILU, DROPOUT, true),
+        Math.max(1, classes),
+        classes == 0 ? Loss.SQUARED : Loss.SOFTMAX,
+        maxBatch);
+  }
+}
