@@ -50,6 +50,7 @@ public enum Change {
   NAMES_AMONG_VALUES(
       Since.READING_6, "A header is recognized although some of its names occur as values."),
   WEIGHTED_VALIDATION(Since.READING_6, "Validation rows keep their sample weights."),
+  LARGER_VALIDATION_SAMPLE(Since.READING_6, "A sharded table validates on twice as many rows."),
 
   // Behaviour: these changes follow run.behaviour, or the recorded behaviour-version.
   BOUNDED_LEAD(Since.BEHAVIOUR_1, "A free-running learner has a staleness bound.", "clock.lead=0"),

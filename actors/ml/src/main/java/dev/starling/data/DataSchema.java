@@ -2,6 +2,7 @@ package dev.starling.data;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -86,5 +87,27 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
     return columns instanceof NumberedColumns
         ? columns.size()
         : columns.stream().mapToInt(FeatureColumn::features).sum();
+  }
+
+  /** Returns the indices of the columns that hold numbers or times. */
+  public int[] numericColumns() {
+    return IntStream.range(0, columns.size())
+        .filter(i -> !columns.get(i).isCategorical())
+        .toArray();
+  }
+
+  /**
+   * Returns a copy in which the first feature of some columns, given by their index, has another
+   * scale.
+   */
+  public DataSchema rescaled(Map<Integer, Scale> ofColumns, Scale ofTarget) {
+    List<FeatureColumn> scaled = new ArrayList<>(columns);
+    ofColumns.forEach(
+        (index, scale) -> {
+          List<Scale> scales = new ArrayList<>(scaled.get(index).scales());
+          scales.set(0, scale);
+          scaled.set(index, scaled.get(index).withScales(scales));
+        });
+    return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget));
   }
 }

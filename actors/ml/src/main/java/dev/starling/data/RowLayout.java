@@ -71,31 +71,6 @@ public final class RowLayout {
     return found >= 0 ? found : -found - 2;
   }
 
-  /**
-   * Scales a row's features and stores them from {@code offset} on. NaN, a missing value, stays
-   * NaN.
-   */
-  public void store(double[] row, Scale[] scales, float[] stored, int offset) {
-    for (int value = 0; value < values(); value++) {
-      int first = firstFeature(value);
-      if (isOneHot(value)) {
-        stored[offset + value] = hotFeature(row, first, starts[value + 1]);
-      } else {
-        stored[offset + value] =
-            Double.isNaN(row[first]) ? Float.NaN : scales[first].apply(row[first]);
-      }
-    }
-  }
-
-  private static int hotFeature(double[] row, int from, int to) {
-    for (int feature = from; feature < to; feature++) {
-      if (row[feature] != 0) {
-        return feature;
-      }
-    }
-    return -1;
-  }
-
   /** Writes all features of the row that is stored at {@code offset} to {@code row}. */
   void expand(float[] stored, int offset, float[] row) {
     Arrays.fill(row, 0);

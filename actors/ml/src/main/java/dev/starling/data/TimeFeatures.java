@@ -26,15 +26,13 @@ public record TimeFeatures(DateOrder order, List<Double> periodsSeconds) {
     return 1 + 2 * periodsSeconds.size();
   }
 
-  /** Writes {@link #size} unscaled features, starting at index {@code at}. */
-  public void encode(double epochSeconds, double[] features, int at) {
-    features[at] = epochSeconds;
-    boolean isMissing = Double.isNaN(epochSeconds);
-    for (int i = 0; i < periodsSeconds.size(); i++) {
-      double angle = epochSeconds * (2 * Math.PI / periodsSeconds.get(i));
-      // StrictMath, because nodes compare their features bit by bit.
-      features[at + 1 + 2 * i] = isMissing ? 0 : StrictMath.sin(angle);
-      features[at + 2 + 2 * i] = isMissing ? 0 : StrictMath.cos(angle);
+  /** Returns one of the {@link #size} unscaled features. */
+  public double feature(double epochSeconds, int index) {
+    if (index == 0 || Double.isNaN(epochSeconds)) {
+      return index == 0 ? epochSeconds : 0;
     }
+    double angle = epochSeconds * (2 * Math.PI / periodsSeconds.get((index - 1) / 2));
+    // StrictMath, because nodes compare their features bit by bit.
+    return index % 2 == 1 ? StrictMath.sin(angle) : StrictMath.cos(angle);
   }
 }

@@ -3,12 +3,15 @@ package dev.starling.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.data.source.DataSources;
+import dev.starling.data.source.PredictionInputs;
 import dev.starling.model.Batch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +35,13 @@ class RowLayoutTest {
     DataSet data = DataSources.like(file.toString(), schema);
 
     assertThat(data.storedRows()).hasSize(3 * 3);
+    DataSet reordered = data.subset(new int[] {2, 0, 1}).withWeights(new float[3]);
+    assertThat(IntStream.range(0, 9).filter(i -> reordered.isMissing(i / 3, i % 3)))
+        .containsExactly(7);
+    List<Boolean> inPrediction = new ArrayList<>();
+    PredictionInputs.open(file.toString(), schema)
+        .forEachBlock(block -> inPrediction.add(block.rows().isMissing(1, 1)));
+    assertThat(inPrediction).containsExactly(true);
     assertThat(data.featureArray()).containsExactly(oneHot);
     for (int i = 0; i < oneHot.length; i++) {
       assertThat(data.feature(i / 7, i % 7)).isEqualTo(oneHot[i]);

@@ -1,6 +1,6 @@
 package dev.starling.config;
 
-import dev.starling.data.table.TextTable;
+import dev.starling.data.table.format.TextTable;
 import dev.starling.run.ChurnEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -55,10 +55,7 @@ final class TableKeys {
     }
     if (ModelTraits.of(settings.text(Keys.MODEL.name())).embedsColumns()
         && DataSources.isTable(source)) {
-      // An embedding's cost per row does not grow with its categories, and it regularizes rare ones
-      // itself.
-      options.put("max-categories", "100000");
-      options.put("min-category-rows", "1");
+      options.put("embed", "yes");
     }
     options.put("by", Partitioners.siteColumn(settings.text(Keys.SPLIT.name())));
     if (settings.text(Keys.SPLIT.name()).equals("sites")

@@ -67,7 +67,9 @@ record NodeShare(
   }
 
   private List<ColumnEmbedding> fitEmbeddings() {
-    return EmbeddingFit.of(data.schema(), data.train());
+    return shards.isPresent()
+        ? EmbeddingFit.of(data.schema(), data.train(), plan.rowsOfFeatures(), plan.trainingRows())
+        : EmbeddingFit.of(data.schema(), data.train());
   }
 
   /**

@@ -5,7 +5,7 @@ import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteTables;
-import dev.starling.data.table.PartFolder;
+import dev.starling.data.table.format.PartFolder;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.platform.Platform;
 import dev.starling.policy.AuditLog;

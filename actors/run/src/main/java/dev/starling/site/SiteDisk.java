@@ -2,7 +2,7 @@ package dev.starling.site;
 
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteTables;
-import dev.starling.data.table.PartFolder;
+import dev.starling.data.table.format.PartFolder;
 import dev.starling.policy.AuditLog;
 import dev.starling.privacy.PrivacyLedger;
 import java.nio.file.Files;

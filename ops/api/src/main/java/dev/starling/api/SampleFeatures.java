@@ -1,8 +1,9 @@
 package dev.starling.api;
 
 import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.table.SampleEncoder;
+import dev.starling.data.table.encoding.SampleEncoder;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -10,15 +11,21 @@ import java.util.stream.Collectors;
 
 /** Encodes one sample's cell values as a model's feature vector. */
 final class SampleFeatures {
-  private SampleFeatures() {}
+  private final DataSchema schema;
+  private final SampleEncoder encoder;
+
+  SampleFeatures(DataSchema schema) {
+    this.schema = schema;
+    encoder = new SampleEncoder(schema);
+  }
 
   /**
-   * Returns the feature vector, imputed, one-hot encoded and scaled according to {@code schema}.
+   * Returns one row, imputed, encoded and scaled.
    *
    * @throws IllegalArgumentException naming an unknown column, or a value that does not fit its
    *     column
    */
-  static float[] of(DataSchema schema, Map<String, ?> cells) {
+  DataSet of(Map<String, ?> cells) {
     Set<String> unknown = new HashSet<>(cells.keySet());
     schema.columns().forEach(column -> unknown.remove(column.name()));
     if (!unknown.isEmpty()) {
@@ -27,6 +34,6 @@ final class SampleFeatures {
       throw new IllegalArgumentException(
           "no column " + unknown.iterator().next() + ": the columns are " + columns);
     }
-    return SampleEncoder.encode(schema, cells);
+    return encoder.row(cells);
   }
 }

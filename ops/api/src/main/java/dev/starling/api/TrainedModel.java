@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
  */
 public final class TrainedModel {
   private final SavedModel saved;
+  private final SampleFeatures features;
   private final Optional<Threshold> threshold;
 
   TrainedModel(SavedModel saved) {
@@ -32,6 +33,7 @@ public final class TrainedModel {
 
   private TrainedModel(SavedModel saved, Optional<Threshold> threshold) {
     this.saved = saved;
+    features = new SampleFeatures(saved.description().data());
     this.threshold = threshold;
   }
 
@@ -115,10 +117,10 @@ public final class TrainedModel {
    * @throws IllegalArgumentException for an unknown column, or a value that does not fit its column
    */
   public Prediction predict(Map<String, ?> cells) {
-    float[] features = SampleFeatures.of(saved.description().data(), cells);
+    DataSet sample = features.of(cells);
     try (Predictor predictor = new Predictor(saved.description(), saved.theta())) {
       predictor.decideBy(threshold);
-      predictor.take(new DataSet("the sample", features.length, 0, features, new float[1]));
+      predictor.take(sample);
       if (!predictor.classifies()) {
         return new Prediction("", Map.of(), predictor.number(0));
       }

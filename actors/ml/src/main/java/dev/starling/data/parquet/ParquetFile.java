@@ -3,7 +3,11 @@ package dev.starling.data.parquet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.data.DataException;
+import dev.starling.data.Parallel;
 import dev.starling.data.ShareableText;
+import dev.starling.data.table.block.Column;
+import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.block.Selection;
 import dev.starling.data.text.Compression;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
@@ -19,23 +23,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.LongPredicate;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.parquet.ParquetReadOptions;
 import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.column.ColumnReader;
-import org.apache.parquet.column.impl.ColumnReadStoreImpl;
 import org.apache.parquet.column.page.PageReadStore;
 import org.apache.parquet.conf.PlainParquetConfiguration;
-import org.apache.parquet.example.DummyRecordConverter;
 import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.hadoop.metadata.FileMetaData;
-import org.apache.parquet.schema.MessageType;
 
 /**
  * The scalar columns of a Parquet file. A named pandas index comes first, as in pandas' CSV, and an
@@ -57,15 +57,6 @@ public final class ParquetFile {
   private final Set<String> categorical = new HashSet<>();
   private final Set<String> repeated = new LinkedHashSet<>();
   private final long[] rowsOfGroups;
-
-  /** Receives rows one at a time. */
-  public interface Sink {
-    /**
-     * @param row one-based position in the file
-     * @param cells "" for null and NaN; valid only during this call
-     */
-    void accept(long row, List<String> cells);
-  }
 
   private interface Decoding<T> {
     T run() throws IOException;
@@ -237,31 +228,35 @@ public final class ParquetFile {
     return rowsOfGroups.length;
   }
 
-  /**
-   * Passes on the rows of the row groups from {@code fromGroup} to before {@code toGroup}.
-   *
-   * @throws DataException if one of them is damaged
-   */
-  public void forEachRow(int fromGroup, int toGroup, Sink sink) {
-    forEachRow(fromGroup, toGroup, row -> true, sink);
+  public ParquetType typeOf(int column) {
+    return ParquetType.of(columns.get(column).getPrimitiveType());
   }
 
-  /** Like {@link #forEachRow(int, int, Sink)}, but skips the rows whose position is not wanted. */
-  public void forEachRow(int fromGroup, int toGroup, LongPredicate wanted, Sink sink) {
-    List<Function<ColumnReader, String>> texts =
-        columns.stream().map(column -> CellText.of(column.getPrimitiveType())).toList();
-    long row = Arrays.stream(rowsOfGroups, 0, fromGroup).sum();
+  /**
+   * Decodes the selected columns on all cores, and leaves the others unread. Null and NaN become
+   * empty cells.
+   *
+   * @throws DataException if a row group is damaged
+   */
+  public void read(Selection selection, Consumer<ColumnBlock> sink) {
+    int[] used = IntStream.range(0, columns.size()).filter(selection.columns()).toArray();
+    long rowsBefore = Arrays.stream(rowsOfGroups, 0, selection.fromSlice()).sum();
     try (ParquetFileReader reader = open()) {
+      reader.setRequestedSchema(Arrays.stream(used).mapToObj(columns::get).toList());
       for (int group :
-          IntStream.range(fromGroup, toGroup).filter(each -> rowsOfGroups[each] != 0).toArray()) {
+          IntStream.range(selection.fromSlice(), selection.toSlice())
+              .filter(each -> rowsOfGroups[each] != 0)
+              .toArray()) {
         try (PageReadStore pages = decode(() -> reader.readRowGroup(group))) {
-          List<ColumnReader> readers = decode(() -> readers(pages, reader.getFileMetaData()));
-          for (long i = 0; i < pages.getRowCount(); i++) {
-            if (wanted.test(++row)) {
-              sink.accept(row, decode(() -> nextRow(readers, texts)));
-            } else {
-              skipRow(readers);
-            }
+          ColumnDecoder[] decoders = new ColumnDecoder[columns.size()];
+          Parallel.forEach(
+              used.length,
+              i -> decoders[used[i]] = decode(() -> decoder(pages, columns.get(used[i]))));
+          long end = rowsBefore + pages.getRowCount();
+          while (rowsBefore < end) {
+            int rows = (int) Math.min(end - rowsBefore, ColumnBlock.maxRows(columns.size()));
+            sink.accept(nextBlock(decoders, rowsBefore, rows, selection));
+            rowsBefore += rows;
           }
         }
       }
@@ -270,47 +265,34 @@ public final class ParquetFile {
     }
   }
 
-  private List<ColumnReader> readers(PageReadStore pages, FileMetaData file) throws IOException {
-    for (ColumnDescriptor column : columns) {
-      if (pages.getPageReader(column).getTotalValueCount() != pages.getRowCount()) {
-        throw new IOException("a column does not have one value per row");
-      }
+  private static ColumnDecoder decoder(PageReadStore pages, ColumnDescriptor column)
+      throws IOException {
+    if (pages.getPageReader(column).getTotalValueCount() != pages.getRowCount()) {
+      throw new IOException("a column does not have one value per row");
     }
-    MessageType schema = file.getSchema();
-    ColumnReadStoreImpl store =
-        new ColumnReadStoreImpl(
-            pages,
-            new DummyRecordConverter(schema).getRootConverter(),
-            schema,
-            file.getCreatedBy());
-    return columns.stream().map(store::getColumnReader).toList();
+    return new ColumnDecoder(column, pages.getPageReader(column));
   }
 
-  private void skipRow(List<ColumnReader> readers) {
-    try {
-      for (int column = 0; column < readers.size(); column++) {
-        ColumnReader reader = readers.get(column);
-        if (reader.getCurrentDefinitionLevel() == columns.get(column).getMaxDefinitionLevel()) {
-          reader.skip();
-        }
-        reader.consume();
-      }
-    } catch (RuntimeException error) {
-      throw damaged(error);
+  private ColumnBlock nextBlock(
+      ColumnDecoder[] decoders, long rowsBefore, int rows, Selection selection) {
+    long[] lines =
+        LongStream.rangeClosed(rowsBefore + 1, rowsBefore + rows)
+            .filter(selection.lines())
+            .toArray();
+    boolean[] isWanted = new boolean[rows];
+    for (long line : lines) {
+      isWanted[(int) (line - rowsBefore - 1)] = true;
     }
-  }
-
-  private List<String> nextRow(
-      List<ColumnReader> readers, List<Function<ColumnReader, String>> texts) {
-    List<String> cells = new ArrayList<>(readers.size());
-    for (int column = 0; column < readers.size(); column++) {
-      ColumnReader reader = readers.get(column);
-      boolean isNull =
-          reader.getCurrentDefinitionLevel() < columns.get(column).getMaxDefinitionLevel();
-      cells.add(isNull ? "" : texts.get(column).apply(reader));
-      reader.consume();
-    }
-    return cells;
+    Column[] cells = new Column[decoders.length];
+    Column unread = Column.empty(lines.length);
+    Parallel.forEach(
+        cells.length,
+        i ->
+            cells[i] =
+                decoders[i] == null
+                    ? unread
+                    : decode(() -> decoders[i].next(isWanted, selection.numbers())));
+    return ColumnBlock.of(lines, cells.length, i -> cells[i]);
   }
 
   /** The library reports damage by unchecked exceptions of many types, which may quote values. */

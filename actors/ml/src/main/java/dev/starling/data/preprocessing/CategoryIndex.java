@@ -10,17 +10,18 @@ import java.util.List;
 
 /**
  * An open-addressing hash table that numbers distinct categories from 0 in order of first
- * occurrence. Lookups take a character range and allocate no string. Used by one thread while it
- * grows.
+ * occurrence. Used by one thread while it grows.
  */
 public final class CategoryIndex {
   private static final int NOWHERE = -1;
 
   private final int maxSize;
   private final List<String> categories = new ArrayList<>();
-  private int[] slots = new int[64];
-  private long[] counts = new long[16];
-  private long[] lines = new long[16];
+  private int[] slots = new int[8];
+  private long[] counts = new long[4];
+  private long[] lines = new long[4];
+  private long[] trainingCounts = new long[4];
+  private long chars;
   private boolean overflowed;
 
   /**
@@ -33,47 +34,49 @@ public final class CategoryIndex {
 
   public static CategoryIndex of(List<String> categories) {
     CategoryIndex table = new CategoryIndex(categories.size());
-    categories.forEach(category -> table.add(category.toCharArray(), 0, category.length(), 0));
+    categories.forEach(category -> table.add(category, 0));
     return table;
   }
 
   /** Counts an occurrence of a category in {@code line}. */
-  public void add(char[] text, int from, int to, long line) {
-    add(text, from, to, line, 1);
-  }
-
-  private void add(char[] text, int from, int to, long line, long occurrences) {
-    int slot = slotOf(text, from, to);
-    int index = slots[slot];
-    if (index == NOWHERE) {
-      if (categories.size() == maxSize) {
-        overflowed = true;
-        return;
-      }
-      index = categories.size();
-      slots[slot] = index;
-      categories.add(new String(text, from, to - from));
-      grow(index);
-      lines[index] = line;
-    }
-    counts[index] += occurrences;
-  }
-
-  /** Returns the index of a category, or −1 if it is absent. */
-  public int find(char[] text, int from, int to) {
-    return slots[slotOf(text, from, to)];
+  public void add(String category, long line) {
+    increase(intern(category, line), 1, 0);
   }
 
   /**
-   * Writes the one-hot encoding of a category to {@link #size} features, starting at index {@code
-   * at}. An unknown category is encoded as all zeros.
+   * Returns the index of a category, adding it without an occurrence if it is new; −1 if there is
+   * no room.
    */
-  public void encodeOneHot(char[] text, int from, int to, double[] features, int at) {
-    Arrays.fill(features, at, at + size(), 0);
-    int index = find(text, from, to);
-    if (index >= 0) {
-      features[at + index] = 1;
+  public int intern(String category, long line) {
+    int slot = slotOf(category);
+    int index = slots[slot];
+    if (index == NOWHERE && size() < maxSize) {
+      index = size();
+      slots[slot] = index;
+      categories.add(category);
+      chars += category.length();
+      grow(index);
+      lines[index] = line;
     }
+    return index;
+  }
+
+  /**
+   * Counts occurrences, of which {@code inTraining} are in training rows. The index −1 sets the
+   * overflow flag.
+   */
+  public void increase(int index, long occurrences, long inTraining) {
+    if (index == NOWHERE) {
+      overflowed = true;
+    } else {
+      counts[index] += occurrences;
+      trainingCounts[index] += inTraining;
+    }
+  }
+
+  /** Returns the index of a category, or −1 if it is absent. */
+  public int find(String category) {
+    return slots[slotOf(category)];
   }
 
   /** Returns whether there were more distinct categories than the maximum. */
@@ -81,9 +84,9 @@ public final class CategoryIndex {
     return overflowed;
   }
 
-  /** Records that an occurrence was not counted. */
-  public void markOverflowed() {
-    overflowed = true;
+  /** Returns the total length of the categories. */
+  public long chars() {
+    return chars;
   }
 
   public int maxSize() {
@@ -112,43 +115,33 @@ public final class CategoryIndex {
     return lines[index];
   }
 
+  public long trainingCount(int index) {
+    return trainingCounts[index];
+  }
+
   private void grow(int index) {
     if (index == counts.length) {
       counts = Arrays.copyOf(counts, 2 * index);
+      trainingCounts = Arrays.copyOf(trainingCounts, 2 * index);
       lines = Arrays.copyOf(lines, 2 * index);
     }
     if (2 * categories.size() > slots.length) {
       slots = new int[2 * slots.length];
       Arrays.fill(slots, NOWHERE);
       for (int i = 0; i < categories.size(); i++) {
-        char[] category = categories.get(i).toCharArray();
-        slots[slotOf(category, 0, category.length)] = i;
+        slots[slotOf(categories.get(i))] = i;
       }
     }
   }
 
-  private int slotOf(char[] text, int from, int to) {
-    int hash = 0;
-    for (int i = from; i < to; i++) {
-      hash = 31 * hash + text[i];
-    }
+  private int slotOf(String category) {
+    // Similar names have consecutive hash codes, which would form long runs of slots.
+    int hash = category.hashCode() * 0x9E3779B9;
     int slot = (hash ^ (hash >>> 15)) & (slots.length - 1);
-    while (slots[slot] != NOWHERE && !matches(categories.get(slots[slot]), text, from, to)) {
+    while (slots[slot] != NOWHERE && !categories.get(slots[slot]).equals(category)) {
       slot = (slot + 1) & (slots.length - 1);
     }
     return slot;
-  }
-
-  private static boolean matches(String category, char[] text, int from, int to) {
-    if (category.length() != to - from) {
-      return false;
-    }
-    for (int i = 0; i < category.length(); i++) {
-      if (category.charAt(i) != text[from + i]) {
-        return false;
-      }
-    }
-    return true;
   }
 
   public void write(DataOutput out) throws IOException {
@@ -158,6 +151,7 @@ public final class CategoryIndex {
       BinaryText.write(out, category(index));
       out.writeLong(lines[index]);
       out.writeLong(counts[index]);
+      out.writeLong(trainingCounts[index]);
     }
   }
 
@@ -165,8 +159,7 @@ public final class CategoryIndex {
   public void merge(DataInputStream in) throws IOException {
     overflowed |= in.readBoolean();
     for (int left = in.readInt(); left > 0; left--) {
-      char[] category = BinaryText.read(in).toCharArray();
-      add(category, 0, category.length, in.readLong(), in.readLong());
+      increase(intern(BinaryText.read(in), in.readLong()), in.readLong(), in.readLong());
     }
   }
 }

@@ -53,6 +53,20 @@ public final class Moments {
     squares += before * (value - mean);
   }
 
+  /**
+   * Adds a column. Works on a copy, since another thread's moments may share this object's cache
+   * line.
+   */
+  public void add(SampleBlock.Values values) {
+    Moments local = new Moments(count, mean, squares);
+    for (char code : values.codes()) {
+      local.add(values.entries()[code]);
+    }
+    count = local.count;
+    mean = local.mean;
+    squares = local.squares;
+  }
+
   public double mean() {
     return mean;
   }

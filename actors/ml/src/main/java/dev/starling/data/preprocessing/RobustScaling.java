@@ -2,13 +2,14 @@ package dev.starling.data.preprocessing;
 
 import dev.starling.data.AsinhTransform;
 import dev.starling.data.DataSchema;
-import dev.starling.data.FeatureColumn;
+import dev.starling.data.Parallel;
 import dev.starling.data.Scale;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.ObjDoubleConsumer;
+import java.util.Map;
 
 /**
  * Finds the numeric columns whose standard deviation is set by outliers or a heavy tail, so that
@@ -38,13 +39,11 @@ public final class RobustScaling {
    * Returns {@code standardized} with new scales for the columns that need them.
    *
    * @param rows the number of samples that {@code samples} yields
-   * @param samples passes the unscaled features and the target of each training sample to its
-   *     argument; called once or twice
+   * @param samples the training samples
    */
-  public static DataSchema fit(
-      DataSchema standardized, int rows, Consumer<ObjDoubleConsumer<double[]>> samples) {
-    List<Scale> scales = new ArrayList<>(standardized.scales());
-    int[] numeric = numericFeatures(standardized);
+  public static DataSchema fit(DataSchema standardized, int rows, SampleBlock.Source samples) {
+    Map<Integer, Scale> scales = new HashMap<>();
+    int[] numeric = standardized.numericColumns();
     if (numeric.length == 0 || rows == 0) {
       return standardized;
     }
@@ -56,20 +55,23 @@ public final class RobustScaling {
       double[] distances =
           Arrays.stream(values).map(x -> Math.abs(x - median)).filter(d -> d > 0).toArray();
       double spread = SPREAD_PER_MAD * median(distances);
-      if (scales.get(numeric[i]).deviation() > MAX_DEVIATION_IN_SPREADS * spread) {
+      if (standardized.columns().get(numeric[i]).scales().get(0).deviation()
+          > MAX_DEVIATION_IN_SPREADS * spread) {
         candidates.add(new Candidate(numeric[i], new AsinhTransform(median, spread)));
       }
     }
     if (candidates.isEmpty()) {
       return standardized;
     }
-    samples.accept((features, target) -> candidates.forEach(each -> each.add(features, target)));
+    samples.forEachBlock(
+        row -> true,
+        block -> Parallel.forEach(candidates.size(), i -> candidates.get(i).add(block)));
     for (Candidate candidate : candidates) {
       if (!standardized.target().isNumber() || !candidate.isLinearInTarget()) {
-        scales.set(candidate.feature, candidate.scale());
+        scales.put(candidate.column, candidate.scale());
       }
     }
-    return standardized.scaled(scales, standardized.target().scale());
+    return standardized.rescaled(scales, standardized.target().scale());
   }
 
   /** Returns a line that names the columns with a transform, or no line if there are none. */
@@ -90,38 +92,30 @@ public final class RobustScaling {
                     listed < names.size() ? " and %,d more".formatted(names.size() - listed) : ""));
   }
 
-  /** Returns the first feature of each column that is not categorical. */
-  public static int[] numericFeatures(DataSchema schema) {
-    int[] features = new int[schema.columns().size()];
-    int count = 0;
-    int at = 0;
-    for (FeatureColumn column : schema.columns()) {
-      if (!column.isCategorical()) {
-        features[count++] = at;
-      }
-      at += column.features();
-    }
-    return Arrays.copyOf(features, count);
-  }
-
   /** Draws one row from each of equally long blocks, at offsets that no period of the data has. */
-  private static double[][] subsample(
-      int[] numeric, int rows, Consumer<ObjDoubleConsumer<double[]>> samples) {
+  private static double[][] subsample(int[] numeric, int rows, SampleBlock.Source samples) {
     int wanted = Math.max(100, Math.min(SAMPLED_ROWS, SAMPLED_VALUES / numeric.length));
     int blockRows = (rows - 1) / wanted + 1;
     double[][] sampled = new double[numeric.length][(rows - 1) / blockRows + 1];
     Arrays.stream(sampled).forEach(values -> Arrays.fill(values, Double.NaN));
     double goldenRatio = (Math.sqrt(5) - 1) / 2;
     int[] next = {0};
-    samples.accept(
-        (features, target) -> {
-          int row = next[0]++;
-          int block = row / blockRows;
-          if (row % blockRows == (int) ((block * goldenRatio) % 1 * blockRows)) {
-            for (int i = 0; i < numeric.length; i++) {
-              sampled[i][block] = features[numeric[i]];
-            }
-          }
+    BitSet drawn = new BitSet();
+    for (int run = 0; run < sampled[0].length; run++) {
+      drawn.set(run * blockRows + (int) ((run * goldenRatio) % 1 * blockRows));
+    }
+    samples.forEachBlock(
+        drawn::get,
+        block -> {
+          Parallel.forEach(
+              numeric.length,
+              i -> {
+                SampleBlock.Values values = block.column(numeric[i]);
+                for (int row = 0; row < block.rows(); row++) {
+                  sampled[i][next[0] + row] = values.get(row);
+                }
+              });
+          next[0] += block.rows();
         });
     return sampled;
   }
@@ -134,23 +128,27 @@ public final class RobustScaling {
 
   /** The statistics of one feature with and without its transform. */
   private static final class Candidate {
-    private final int feature;
+    private final int column;
     private final AsinhTransform asinh;
     private final Moments transformed = new Moments();
     private final Correlation before = new Correlation();
     private final Correlation after = new Correlation();
 
-    Candidate(int feature, AsinhTransform asinh) {
-      this.feature = feature;
+    Candidate(int column, AsinhTransform asinh) {
+      this.column = column;
       this.asinh = asinh;
     }
 
-    void add(double[] features, double target) {
-      if (!Double.isNaN(features[feature])) {
-        double value = asinh.apply(features[feature]);
-        transformed.add(value);
-        before.add(features[feature], target);
-        after.add(value, target);
+    void add(SampleBlock block) {
+      SampleBlock.Values values = block.column(column);
+      double[] compressed = Arrays.stream(values.entries()).map(asinh::apply).toArray();
+      for (int row = 0; row < block.rows(); row++) {
+        double value = compressed[values.codes()[row]];
+        if (!Double.isNaN(value)) {
+          transformed.add(value);
+          before.add(values.get(row), block.targets()[row]);
+          after.add(value, block.targets()[row]);
+        }
       }
     }
 

@@ -5,18 +5,18 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.RowLayout;
-import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
+import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.preprocessing.MedianImputer;
 import java.util.Arrays;
 import java.util.BitSet;
 
 /** Collects the rows of a table under a fitted schema, in one pass. Used by one thread. */
-public final class DataSetBuilder implements SampleFile.Sink {
+public final class DataSetBuilder implements CompactRows.Sink {
   private final String name;
   private final DataSchema schema;
   private final RowLayout layout;
-  private final Scale[] scales;
+
   private float[] stored = {};
   private float[] targets = {};
   private int size;
@@ -29,7 +29,7 @@ public final class DataSetBuilder implements SampleFile.Sink {
     this.name = name;
     this.schema = schema;
     layout = RowLayout.compact(schema);
-    scales = schema.scales().toArray(Scale[]::new);
+
     reserve((long) (expectedRows + 5 * Math.sqrt(expectedRows)));
   }
 
@@ -47,11 +47,11 @@ public final class DataSetBuilder implements SampleFile.Sink {
   }
 
   @Override
-  public void accept(double[] features, double target) {
+  public void accept(float[] rows, int offset, double target) {
     if (size == targets.length) {
       reserve(size + size / 2L + 1);
     }
-    layout.store(features, scales, stored, size * layout.values());
+    System.arraycopy(rows, offset, stored, size * layout.values(), layout.values());
     targets[size++] = schema.target().scale().apply(target);
   }
 

@@ -19,19 +19,12 @@ public interface PredictionInput {
   List<String> notes();
 
   /**
-   * Passes every row to {@code sink} once.
+   * Passes every row to {@code sink} once, in order and on the calling thread.
    *
    * @throws DataException if a cell is invalid for the model; the message names file, row and
    *     column
    */
-  void forEach(Sink sink);
-
-  /** Passes all rows to {@code sink}, in order and on the calling thread. */
-  default void forEachBlock(Consumer<Block> sink) {
-    RowBlocks blocks = new RowBlocks(sink);
-    forEach(blocks::add);
-    blocks.flush();
-  }
+  void forEachBlock(Consumer<Block> sink);
 
   /** Returns the type that the file declares for a column; empty for a text file. */
   default Optional<ParquetType> declaredType(int column) {
@@ -54,15 +47,6 @@ public interface PredictionInput {
    */
   default List<String> warnings() {
     return List.of();
-  }
-
-  /** Receives rows one at a time. */
-  interface Sink {
-    /**
-     * @param cells one per column
-     * @param features valid only during this call
-     */
-    void accept(List<Cell> cells, float[] features);
   }
 
   /**

@@ -6,9 +6,11 @@ import dev.starling.random.RandomStream;
  * Assigns a row to a set and to a learner by a hash of its position, so that machines agree without
  * reading the other rows. The sets have the shares of {@link HoldOut} in expectation.
  *
- * @param sampleShare the share of all rows that is drawn from each set as its sample
+ * @param sampleShare the share of all rows that is drawn as the sample of the training set, and of
+ *     the test set
+ * @param validationShare the same for the validation set
  */
-public record RowLottery(long seed, double sampleShare) {
+public record RowLottery(long seed, double sampleShare, double validationShare) {
   /** The training, validation and test set, numbered as in {@link StratifiedHoldOut}. */
   public static final int SETS = 3;
 
@@ -31,7 +33,9 @@ public record RowLottery(long seed, double sampleShare) {
   }
 
   public boolean isSampled(long line) {
-    return draw(line) - STARTS[setOf(line)] < sampleShare;
+    byte set = setOf(line);
+    return draw(line) - STARTS[set]
+        < (set == StratifiedHoldOut.VALIDATION ? validationShare : sampleShare);
   }
 
   /** Returns the learner that trains on a row; −1 for a held-out row. */

@@ -2,26 +2,21 @@ package dev.starling.data.sample;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.RowLayout;
+import dev.starling.data.preprocessing.SampleBlock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /** A file of samples that can be read in multiple passes. */
-public interface SampleFile {
+public interface SampleFile extends SampleBlock.Source {
   /** Returns the display name. */
   String name();
 
-  /** Returns the number of samples that {@link #forEach} yields, at least 0. */
+  /** Returns the number of samples , at least 0. */
   int size();
 
   /** Returns the unfitted schema: columns and target, without scales or imputation values. */
   DataSchema schema();
-
-  /** Returns the form in which dense samples are stored under the fitted schema. */
-  default RowLayout layout(DataSchema fitted) {
-    return RowLayout.plain(fitted.features());
-  }
 
   /** Returns whether columns with outliers or heavy tails are to be compressed before scaling. */
   default boolean hasRobustScaling() {
@@ -37,20 +32,8 @@ public interface SampleFile {
     return null;
   }
 
-  /**
-   * Passes every sample to {@code sink}, in file order.
-   *
-   * @throws DataException if a cell is invalid
-   */
-  void forEach(Sink sink);
-
   /** Returns each sample's target, in file order. */
-  default double[] targets() {
-    double[] targets = new double[size()];
-    int[] row = {0};
-    forEach((features, target) -> targets[row[0]++] = target);
-    return targets;
-  }
+  double[] targets();
 
   /** Returns whether {@link #cells} knows a column. */
   default boolean hasColumn(String column) {
@@ -85,15 +68,5 @@ public interface SampleFile {
   /** Returns the non-zero features if the samples are to be stored sparsely. */
   default Optional<SparseSamples> sparse() {
     return Optional.empty();
-  }
-
-  /** Receives samples one at a time. */
-  interface Sink {
-    /**
-     * @param features in their columns' units; NaN for a missing value. Valid only during this
-     *     call.
-     * @param target the zero-based class, or the regression target
-     */
-    void accept(double[] features, double target);
   }
 }

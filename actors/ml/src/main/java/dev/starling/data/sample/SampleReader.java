@@ -4,20 +4,25 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
-import dev.starling.data.FeatureColumn;
 import dev.starling.data.HeapFullException;
+import dev.starling.data.Parallel;
 import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SparseRows;
+import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.preprocessing.MedianImputer;
 import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.preprocessing.RobustScaling;
-import java.util.ArrayList;
+import dev.starling.data.preprocessing.SampleBlock;
+import dev.starling.data.table.block.ColumnBlock;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.ObjDoubleConsumer;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -194,7 +199,7 @@ public final class SampleReader {
           sparseFeatures[part],
           targets[part]);
     }
-    RowLayout layout = file.layout(schema);
+    RowLayout layout = RowLayout.compact(schema);
     BitSet missing = MedianImputer.impute(features[part], schema, layout);
     return new DataSet(
             file.name() + suffix,
@@ -222,54 +227,38 @@ public final class SampleReader {
     if (sparse != null) {
       return sparse.measured(plain, this::isFitted);
     }
-    Moments[] moments = new Moments[plain.features()];
-    Arrays.setAll(moments, i -> new Moments());
-    Moments ofTargets = new Moments();
-    int[] numeric = RobustScaling.numericFeatures(plain);
-    forEachFitted(
-        (values, target) -> {
-          for (int i : numeric) {
-            moments[i].add(values[i]);
-          }
-          ofTargets.add(target);
-        });
-    DataSchema standardized =
-        exact.apply(
-            plain.scaled(
-                scales(plain, moments),
-                plain.target().isNumber() ? ofTargets.scale() : Scale.NONE));
+    DataSchema standardized = exact.apply(standardized(plain));
     int rows = fittedPart == ALL ? partOf.length : sizes[fittedPart];
     return file.hasRobustScaling()
         ? RobustScaling.fit(standardized, rows, this::forEachFitted)
         : standardized;
   }
 
-  private void forEachFitted(ObjDoubleConsumer<double[]> action) {
-    int[] row = {0};
-    file.forEach(
-        (values, target) -> {
-          if (isFitted(partOf[row[0]++])) {
-            action.accept(values, target);
-          }
-        });
+  private void forEachFitted(IntPredicate isWanted, Consumer<SampleBlock> sink) {
+    int[] fitted = {0};
+    file.forEachBlock(row -> isFitted(partOf[row]) && isWanted.test(fitted[0]++), sink);
   }
 
   /**
-   * Standardizes numeric columns only. One-hot features stay 0 and 1: standardizing would make a
-   * rare category a hundred times larger than the other features, and networks would train worse.
+   * Standardizes numbers and trends only. One-hot features stay 0 and 1: standardizing would make a
+   * rare category a hundred times larger than the other features. Threads divide the columns rather
+   * than the rows, so that the sums keep their rounding.
    */
-  private static List<Scale> scales(DataSchema schema, Moments[] moments) {
-    List<Scale> scales = new ArrayList<>();
-    for (FeatureColumn column : schema.columns()) {
-      if (column.isCategorical()) {
-        scales.addAll(column.scales());
-      } else {
-        scales.add(moments[scales.size()].scale());
-        // The Fourier terms of a time are already between −1 and 1.
-        scales.addAll(column.scales().subList(1, column.features()));
-      }
+  private DataSchema standardized(DataSchema plain) {
+    int[] numeric = plain.numericColumns();
+    List<Moments> moments = Stream.generate(Moments::new).limit(numeric.length).toList();
+    Moments ofTargets = new Moments();
+    forEachFitted(
+        row -> true,
+        block -> {
+          Parallel.forEach(numeric.length, i -> moments.get(i).add(block.column(numeric[i])));
+          Arrays.stream(block.targets()).forEach(ofTargets::add);
+        });
+    Map<Integer, Scale> scales = new HashMap<>();
+    for (int i = 0; i < numeric.length; i++) {
+      scales.put(numeric[i], moments.get(i).scale());
     }
-    return scales;
+    return plain.rescaled(scales, plain.target().isNumber() ? ofTargets.scale() : Scale.NONE);
   }
 
   private DataSchema read(DataSchema measured) {
@@ -277,7 +266,8 @@ public final class SampleReader {
     if (sparse != null) {
       return measured;
     }
-    return new MedianImputer(features, sizes, this::isFitted).fit(measured, file.layout(measured));
+    return new MedianImputer(features, sizes, this::isFitted)
+        .fit(measured, RowLayout.compact(measured));
   }
 
   private void fill(DataSchema schema) {
@@ -285,20 +275,29 @@ public final class SampleReader {
       sparseFeatures = sparse.read(schema, sizes, targets);
       return;
     }
-    RowLayout layout = file.layout(schema);
-    int width = layout.values();
+    CompactRows rows = new CompactRows(schema);
+    int width = rows.layout().values();
     allocate(width);
-    Scale[] scales = schema.scales().toArray(Scale[]::new);
-    Scale ofTarget = schema.target().scale();
     int[] next = new int[sizes.length];
-    int[] row = {0};
-    file.forEach(
-        (values, target) -> {
-          int part = partOf[row[0]++];
-          int at = next[part]++;
-          layout.store(values, scales, features[part], at * width);
-          targets[part][at] = ofTarget.apply(target);
-        });
+    Parallel.<Map.Entry<float[], double[]>>inOrder(
+        ColumnBlock.maxAhead(width),
+        tasks ->
+            file.forEachBlock(
+                row -> true,
+                block -> tasks.accept(() -> Map.entry(rows.store(block), block.targets()))),
+        block -> append(block.getKey(), block.getValue(), width, schema.target().scale(), next));
+  }
+
+  /**
+   * @param next the number of rows that each split has so far
+   */
+  private void append(float[] stored, double[] ofRows, int width, Scale ofTarget, int[] next) {
+    int first = Arrays.stream(next).sum();
+    for (int row = 0; row < ofRows.length; row++) {
+      int part = partOf[first + row];
+      System.arraycopy(stored, row * width, features[part], next[part] * width, width);
+      targets[part][next[part]++] = ofTarget.apply(ofRows[row]);
+    }
   }
 
   private void allocate(int width) {

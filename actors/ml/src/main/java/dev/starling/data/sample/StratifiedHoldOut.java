@@ -4,10 +4,6 @@ import dev.starling.data.DataException;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -44,31 +40,40 @@ public record StratifiedHoldOut(String name, long seed, boolean validates, boole
     RandomStream random = RandomStream.named(seed, "split", 0);
     int[] shuffled = IntStream.range(0, size).toArray();
     random.shuffle(shuffled);
-    List<Integer> order =
-        Arrays.stream(shuffled)
-            .boxed()
-            .sorted(
-                Comparator.<Integer>comparingInt(row -> sites[row])
-                    .thenComparingInt(row -> classes[row]))
-            .toList();
+    int[] order = sortedBy(sites, sortedBy(classes, shuffled));
     BitSet kept = new BitSet();
     keepOneOfEach(sites, shuffled, kept);
     keepOneOfEach(classes, shuffled, kept);
     byte[] parts = new byte[size];
     boolean isComplete =
         !tests || take(order, HoldOut.share(size, HoldOut.TEST_SHARE), kept, random, parts, TEST);
-    List<Integer> rest = order.stream().filter(row -> parts[row] == TRAIN).toList();
+    int[] rest = Arrays.stream(order).filter(row -> parts[row] == TRAIN).toArray();
     int validation = HoldOut.share(size, HoldOut.VALIDATION_SHARE);
     isComplete &= !validates || take(rest, validation, kept, random, parts, VALIDATION);
     return isComplete ? parts : random(size);
   }
 
+  /** A stable counting sort by ids that are at least 0. */
+  private static int[] sortedBy(int[] ids, int[] rows) {
+    int[] starts = new int[Arrays.stream(ids).max().orElse(0) + 2];
+    for (int id : ids) {
+      starts[id + 1]++;
+    }
+    Arrays.setAll(starts, id -> id == 0 ? 0 : starts[id - 1] + starts[id]);
+    int[] sorted = new int[rows.length];
+    for (int row : rows) {
+      sorted[starts[ids[row]]++] = row;
+    }
+    return sorted;
+  }
+
   /** Reserves a sample of each id for training, unless the id has a reserved sample already. */
   private static void keepOneOfEach(int[] ids, int[] shuffled, BitSet kept) {
-    Set<Integer> seen = new HashSet<>();
-    kept.stream().forEach(row -> seen.add(ids[row]));
+    BitSet seen = new BitSet();
+    kept.stream().forEach(row -> seen.set(ids[row]));
     for (int row : shuffled) {
-      if (seen.add(ids[row])) {
+      if (!seen.get(ids[row])) {
+        seen.set(ids[row]);
         kept.set(row);
       }
     }
@@ -81,19 +86,19 @@ public record StratifiedHoldOut(String name, long seed, boolean validates, boole
    * @return whether any row was marked
    */
   private static boolean take(
-      List<Integer> rows, int count, BitSet kept, RandomStream random, byte[] parts, byte part) {
+      int[] rows, int count, BitSet kept, RandomStream random, byte[] parts, byte part) {
     double offset = random.nextDouble();
     int taken = 0;
-    for (int i = 0; i < rows.size(); i++) {
-      int due = (int) ((i + 1.0) * count / rows.size() + offset);
-      if (taken < due && !kept.get(rows.get(i))) {
-        parts[rows.get(i)] = part;
+    for (int i = 0; i < rows.length; i++) {
+      int due = (int) ((i + 1.0) * count / rows.length + offset);
+      if (taken < due && !kept.get(rows[i])) {
+        parts[rows[i]] = part;
         taken++;
       }
     }
-    for (int i = rows.size() - 1; i >= 0 && taken < count; i--) {
-      if (parts[rows.get(i)] == TRAIN && !kept.get(rows.get(i))) {
-        parts[rows.get(i)] = part;
+    for (int i = rows.length - 1; i >= 0 && taken < count; i--) {
+      if (parts[rows[i]] == TRAIN && !kept.get(rows[i])) {
+        parts[rows[i]] = part;
         taken++;
       }
     }

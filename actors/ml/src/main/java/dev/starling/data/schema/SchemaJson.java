@@ -20,7 +20,7 @@ import dev.starling.data.Target;
 import dev.starling.data.schema.SchemaEntries.ColumnEntry;
 import dev.starling.data.schema.SchemaEntries.ScaleEntry;
 import dev.starling.data.schema.SchemaEntries.TargetEntry;
-import dev.starling.data.table.Row;
+import dev.starling.data.text.NormalCell;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
@@ -214,7 +214,7 @@ public final class SchemaJson {
     private final Range range;
 
     Entry(JsonNode entry, Set<String> names, Map<String, Range> ranges) {
-      name = Row.normalized(entry.path("name").asText(""));
+      name = NormalCell.of(entry.path("name").asText(""));
       if (!(entry instanceof ObjectNode object) || name.isEmpty()) {
         throw new IllegalArgumentException("each feature and the target need a 'name'");
       }
@@ -294,7 +294,7 @@ public final class SchemaJson {
       ArrayNode normalized = node.putArray(key);
       Set<String> seen = new HashSet<>();
       for (JsonNode each : given) {
-        String text = Row.normalized(each.asText());
+        String text = NormalCell.of(each.asText());
         if (each.isContainerNode() || each.isNull() || !seen.add(text)) {
           throw invalid("'%s' must list different texts, but has %s".formatted(key, each), null);
         }

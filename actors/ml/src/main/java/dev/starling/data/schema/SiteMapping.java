@@ -4,7 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.NearestName;
 import dev.starling.data.ShareableText;
 import dev.starling.data.table.ColumnMapping;
-import dev.starling.data.table.Row;
+import dev.starling.data.text.NormalCell;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,7 +42,7 @@ public record SiteMapping(Map<String, ColumnMapping> columns) {
       if (!sources.add(column.from())) {
         throw invalid(entry.getKey(), "maps '%s' a second time".formatted(column.from()));
       }
-      columns.put(Row.normalized(entry.getKey()), column);
+      columns.put(NormalCell.of(entry.getKey()), column);
     }
     return new SiteMapping(columns);
   }
@@ -74,7 +74,7 @@ public record SiteMapping(Map<String, ColumnMapping> columns) {
     if (value == null || value instanceof Map || value instanceof List) {
       throw invalid(key, "must be a text or a number (put a key with a dot in quotes)");
     }
-    return Row.normalized(value.toString());
+    return NormalCell.of(value.toString());
   }
 
   private static List<String> missing(String key, Object value) {

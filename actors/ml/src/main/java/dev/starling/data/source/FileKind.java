@@ -5,7 +5,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
-import dev.starling.data.table.PartFolder;
+import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;

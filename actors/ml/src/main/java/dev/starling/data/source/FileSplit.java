@@ -8,6 +8,7 @@ import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.Sites;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
 import dev.starling.data.sample.SampleWeights;

@@ -9,7 +9,7 @@ import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
-import dev.starling.data.table.PartFolder;
+import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.text.Compression;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,12 +5,12 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
+import dev.starling.data.libsvm.LibsvmRows;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.sample.PredictionInput;
-import dev.starling.data.table.LibsvmRows;
-import dev.starling.data.table.TableInput;
-import dev.starling.data.table.TableOptions;
 import dev.starling.data.table.TableRows;
+import dev.starling.data.table.format.TableInput;
+import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.StreamStart;
 import dev.starling.data.text.TextFile;
@@ -54,7 +54,7 @@ public final class PredictionInputs {
    * Opens piped input, inferring its format from the start of the stream.
    *
    * @param spec {@code -}, with the same options as {@link #open}
-   * @param in read to its end by {@link PredictionInput#forEach}
+   * @param in read to its end by {@link PredictionInput#forEachBlock}
    */
   public static PredictionInput open(String spec, InputStream in, DataSchema schema) {
     SourceSpec source = SourceSpec.parse(spec);

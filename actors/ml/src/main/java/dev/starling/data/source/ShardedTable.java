@@ -178,9 +178,7 @@ public final class ShardedTable {
   public DataSet readSet(int set, DataSchema schema) {
     DataSetBuilder rows =
         new DataSetBuilder(scan.name(), schema, scan.expectedRows() * RowLottery.shareOf(set));
-    for (int chunk = 0; chunk < scan.chunks(); chunk++) {
-      scan.read(chunk, schema, line -> scan.lottery().setOf(line) == set ? rows : null);
-    }
+    scan.read(schema, line -> scan.lottery().setOf(line) == set ? rows : null);
     return rows.build();
   }
 }

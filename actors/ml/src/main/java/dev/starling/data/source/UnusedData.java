@@ -7,6 +7,7 @@ import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.RowLayout;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.text.TextCell;
 import java.nio.file.Path;
 import java.util.ArrayList;

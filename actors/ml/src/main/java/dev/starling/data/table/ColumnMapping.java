@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import dev.starling.data.table.encoding.Labels;
 import dev.starling.data.text.NumberText;
 import java.util.List;
 import java.util.Locale;

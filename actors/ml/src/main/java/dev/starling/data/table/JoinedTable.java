@@ -5,6 +5,13 @@ import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.table.block.Column;
+import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.format.LeafJson;
+import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.TableInput;
+import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.ByteArrayInputStream;
@@ -88,21 +95,30 @@ public final class JoinedTable {
     format.categorical().forEach(column -> categorical.add(own.get(column)));
     format.indices().forEach(column -> indices.add(own.get(column)));
     NumberText numbers = options.numbers(format);
-    try (Table table = Table.parse(file, format, options, row -> {}, rows -> rows)) {
+    try (Table table =
+        Table.parse(file, format, options, column -> true, block -> {}, rows -> rows)) {
       table.notes().forEach(note -> notes.add(path + ": " + note));
-      table.forEachRow(
-          row -> {
-            if (row.size() <= format.lastColumn() || row.hasCellsFrom(width)) {
-              throw new DataException(
-                  "%s: row %d has %d columns where most have %d"
-                      .formatted(path, row.line(), row.size(), width));
+      table.forEachBlock(
+          block -> {
+            for (ColumnBlock.Irregular row : block.irregular()) {
+              if (row.cells() <= format.lastColumn() || row.cells() > format.columns()) {
+                throw misfit(path, row.line(), row.cells(), width);
+              }
             }
-            List<String> cells = new ArrayList<>();
-            for (int place : places) {
-              String cell = row.cell(place);
-              cells.add(format.decimalComma() ? withDecimalPoint(cell, numbers) : cell);
+            List<Column> all = IntStream.range(0, block.width()).mapToObj(block::column).toList();
+            for (int row = 0; row < block.rows(); row++) {
+              for (Column beyond : all.subList(width, all.size())) {
+                if (beyond.codes()[row] != Column.EMPTY) {
+                  throw misfit(path, block.lines()[row], all.size(), width);
+                }
+              }
+              List<String> cells = new ArrayList<>();
+              for (int place : places) {
+                String cell = all.get(place).textInRow(row);
+                cells.add(format.decimalComma() ? withDecimalPoint(cell, numbers) : cell);
+              }
+              addRow(new Origin(path, block.lines()[row]), cells, site, isTest);
             }
-            addRow(new Origin(path, row.line()), cells, site, isTest);
           });
     }
     flush();
@@ -160,6 +176,11 @@ public final class JoinedTable {
       throw mismatch(firstFile, extra.get(), path);
     }
     return places;
+  }
+
+  private static DataException misfit(Path path, long line, int cells, int width) {
+    return new DataException(
+        "%s: row %d has %d columns where most have %d".formatted(path, line, cells, width));
   }
 
   private static DataException mismatch(Path lacking, String column, Path having) {

@@ -9,7 +9,19 @@ import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.TimeFeatures;
+import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.SampleFile;
+import dev.starling.data.table.block.Column;
+import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.encoding.ColumnEncoder;
+import dev.starling.data.table.format.ColumnNames;
+import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.TableInput;
+import dev.starling.data.table.format.TableLimits;
+import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.ColumnSurvey;
+import dev.starling.data.table.survey.TableSurvey;
+import dev.starling.data.table.survey.TimeSurvey;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
@@ -60,9 +72,12 @@ public final class MappedTable implements AutoCloseable {
     // A sink keeps each number as a double, and then sorts a copy.
     int floatsPerRow = 4 * own.columns();
     table =
-        mapped(Table.parse(file, own, options, row -> {}, rows -> rows * floatsPerRow), mappings);
+        mapped(
+            Table.parse(
+                file, own, options, column -> true, block -> {}, rows -> rows * floatsPerRow),
+            mappings);
     format = table.format();
-    survey = TableSurvey.of(table, ABSENT);
+    survey = table.survey(options, ABSENT);
     TableLimits.requireSamples(file.name(), survey.column(0).rows(), floatsPerRow);
   }
 
@@ -92,13 +107,17 @@ public final class MappedTable implements AutoCloseable {
           names.set(position, name);
           byPosition.put(position, mapping);
         });
-    Row mapped = new Row();
     return own.mapped(
         names,
-        row ->
-            byPosition.isEmpty()
-                ? row
-                : mapped.set(row.line(), mappedCells(row, byPosition)).parseNumbers(numbers));
+        block ->
+            block.withColumns(
+                position -> mapped(block.column(position), byPosition.get(position))));
+  }
+
+  private Column mapped(Column cells, ColumnMapping mapping) {
+    return mapping == null
+        ? cells
+        : cells.mapped(cell -> mapping.apply(cell, numbers, format.decimalComma()), numbers);
   }
 
   private static int positionOf(String name, Table own) {
@@ -115,17 +134,6 @@ public final class MappedTable implements AutoCloseable {
           "the site's mapping names a column that the table lacks");
     }
     return position;
-  }
-
-  private List<String> mappedCells(Row row, Map<Integer, ColumnMapping> byPosition) {
-    List<String> cells = row.cells();
-    byPosition.forEach(
-        (position, mapping) -> {
-          if (position < cells.size()) {
-            cells.set(position, mapping.apply(cells.get(position), numbers, format.decimalComma()));
-          }
-        });
-    return cells;
   }
 
   /** Returns the agreed names of the columns that have one, in the table's order. */
@@ -153,7 +161,7 @@ public final class MappedTable implements AutoCloseable {
       }
       if (categorical.contains(name) || format.categorical().contains(position)) {
         columns.add(categoricalColumn(name));
-      } else if (!TableColumns.isRowIndex(format, position, survey.column(position))) {
+      } else if (!survey.isRowIndex(position)) {
         columns.add(inferFeature(name, position));
       }
     }
@@ -226,7 +234,7 @@ public final class MappedTable implements AutoCloseable {
                       table.name(),
                       name,
                       NearestName.question(name, names()),
-                      ColumnMatch.listed(names()),
+                      ColumnNames.listed(names()),
                       format.namesNear(name))),
           "the table lacks the run's target column; its name must match exactly, or be mapped");
     }
@@ -241,43 +249,50 @@ public final class MappedTable implements AutoCloseable {
    * @throws DataException if a cell does not have its column's type
    */
   public void forEachCell(List<FeatureColumn> columns, List<? extends CellSink> sinks) {
-    forEachCell(columns, sinks, row -> false);
+    forEachCell(columns, sinks, false);
   }
 
   /** Like {@link #forEachCell}, and includes the rows without a target. */
   public void forEachCellOfAllRows(List<FeatureColumn> columns, List<? extends CellSink> sinks) {
-    forEachCell(columns, sinks, row -> true);
+    forEachCell(columns, sinks, true);
   }
 
   private void forEachCell(
-      List<FeatureColumn> columns, List<? extends CellSink> sinks, Predicate<Row> needsNoTarget) {
+      List<FeatureColumn> columns, List<? extends CellSink> sinks, boolean needsNoTarget) {
     targetPosition(columns.get(columns.size() - 1).name());
     List<ColumnEncoder> encoders = encoders(columns);
     ColumnEncoder target = encoders.get(encoders.size() - 1);
-    table.forEachRow(
-        row -> {
-          if (needsNoTarget.test(row) || !isMissing(target, row)) {
-            for (int i = 0; i < encoders.size(); i++) {
-              pass(encoders.get(i), row, sinks.get(i));
-            }
+    table.forEachBlock(
+        all -> {
+          Column targets = all.column(target.column());
+          ColumnBlock block =
+              all.select(row -> needsNoTarget || !isMissing(target, targets, targets.codes()[row]));
+          SampleBlock samples =
+              ColumnEncoder.encode(table.name(), encoders, block, new double[block.rows()]);
+          for (int i = 0; i < encoders.size(); i++) {
+            pass(
+                encoders.get(i),
+                block.column(encoders.get(i).column()),
+                samples.column(i).entries(),
+                sinks.get(i));
           }
         });
   }
 
-  private boolean isMissing(ColumnEncoder encoder, Row row) {
+  private boolean isMissing(ColumnEncoder encoder, Column cells, int entry) {
     boolean isLiteral = format.hasOwnMissingMark() && encoder.categories() != null;
-    return isLiteral ? row.isEmpty(encoder.column()) : encoder.isMissing(row);
+    return isLiteral ? entry == Column.EMPTY : encoder.isMissing(cells, entry);
   }
 
-  private void pass(ColumnEncoder encoder, Row row, CellSink sink) {
-    if (isMissing(encoder, row)) {
-      sink.missing();
-    } else if (encoder.categories() != null) {
-      sink.category(row.cell(encoder.column()));
-    } else if (encoder.time() != null) {
-      sink.number(encoder.epochSeconds(table.name(), row));
-    } else {
-      sink.number(encoder.number(table.name(), row));
+  private void pass(ColumnEncoder encoder, Column cells, double[] values, CellSink sink) {
+    for (char entry : cells.codes()) {
+      if (isMissing(encoder, cells, entry)) {
+        sink.missing();
+      } else if (encoder.categories() != null) {
+        sink.category(cells.text(entry));
+      } else {
+        sink.number(values[entry]);
+      }
     }
   }
 

@@ -1,11 +1,16 @@
 package dev.starling.data.table;
 
-import dev.starling.data.BinaryText;
 import dev.starling.data.DataSchema;
+import dev.starling.data.Parallel;
 import dev.starling.data.Scale;
 import dev.starling.data.preprocessing.Moments;
+import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.RowLottery;
 import dev.starling.data.sample.StratifiedHoldOut;
+import dev.starling.data.table.block.Column;
+import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.encoding.ColumnEncoder;
+import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.text.NumberText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,8 +19,10 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -30,8 +37,11 @@ final class ScanSurvey {
   private final Moments[] moments;
   private final long[] rowsOfSets = new long[RowLottery.SETS];
 
-  /** The line, the number of cells and the cells of each sampled row. */
-  private final ByteArrayOutputStream sample = new ByteArrayOutputStream();
+  /** Blocks of the sampled rows. */
+  private final List<byte[]> sample = new ArrayList<>();
+
+  /** The training rows that have a target. */
+  private long trainingSamples;
 
   ScanSurvey(TableSurvey cells, int columns, RowLottery lottery, IntPredicate isExcluded) {
     this.isExcluded = isExcluded;
@@ -40,33 +50,39 @@ final class ScanSurvey {
     moments = Stream.generate(Moments::new).limit(columns).toArray(Moments[]::new);
   }
 
-  /** Adds a row whose numbers are parsed. */
-  void add(Row row) {
-    cells.add(row);
-    byte set = lottery.setOf(row.line());
-    rowsOfSets[set]++;
-    for (int column = 0; set == StratifiedHoldOut.TRAIN && column < moments.length; column++) {
-      double number = row.number(column);
-      moments[column].add(
-          Double.isNaN(number)
-              ? NumberText.parseBoolean(row.chars(column), row.start(column), row.end(column))
-              : number);
+  /**
+   * @param hasTarget tests the index of a row
+   */
+  void add(ColumnBlock block, IntPredicate hasTarget) {
+    byte[] sets = new byte[block.rows()];
+    boolean[] isTrainingSample = new boolean[sets.length];
+    for (int row = 0; row < sets.length; row++) {
+      sets[row] = lottery.setOf(block.lines()[row]);
+      rowsOfSets[sets[row]]++;
+      isTrainingSample[row] = sets[row] == StratifiedHoldOut.TRAIN && hasTarget.test(row);
+      trainingSamples += isTrainingSample[row] ? 1 : 0;
     }
-    if (lottery.isSampled(row.line())) {
-      addToSample(row);
+    cells.add(block, isTrainingSample);
+    ColumnBlock training = block.select(row -> sets[row] == StratifiedHoldOut.TRAIN);
+    Parallel.forEach(moments.length, i -> moments[i].add(numbers(training.column(i))));
+    ColumnBlock sampled = block.select(row -> lottery.isSampled(block.lines()[row]));
+    if (sampled.rows() > 0) {
+      sample.add(
+          sampled
+              .withColumns(
+                  i -> isExcluded.test(i) ? Column.empty(sampled.rows()) : sampled.column(i))
+              .toBytes());
     }
   }
 
-  private void addToSample(Row row) {
-    try (DataOutputStream out = new DataOutputStream(sample)) {
-      out.writeLong(row.line());
-      out.writeInt(row.size());
-      for (int column = 0; column < row.size(); column++) {
-        BinaryText.write(out, isExcluded.test(column) ? "" : row.cell(column));
-      }
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
-    }
+  private static SampleBlock.Values numbers(Column column) {
+    return new SampleBlock.Values(
+        column.codes(),
+        column.perEntry(
+            entry ->
+                column.isText(entry) && Double.isNaN(column.number(entry))
+                    ? NumberText.parseBoolean(column.text(entry))
+                    : column.number(entry)));
   }
 
   byte[] toBytes() {
@@ -79,7 +95,11 @@ final class ScanSurvey {
       for (long rows : rowsOfSets) {
         out.writeLong(rows);
       }
-      sample.writeTo(out);
+      out.writeLong(trainingSamples);
+      for (byte[] block : sample) {
+        out.writeInt(block.length);
+        out.write(block);
+      }
     } catch (IOException error) {
       throw new UncheckedIOException(error);
     }
@@ -96,27 +116,41 @@ final class ScanSurvey {
       for (int set = 0; set < rowsOfSets.length; set++) {
         rowsOfSets[set] += in.readLong();
       }
-      in.transferTo(sample);
+      trainingSamples += in.readLong();
+      while (in.available() > 0) {
+        sample.add(in.readNBytes(in.readInt()));
+      }
     } catch (IOException error) {
       throw new UncheckedIOException(error);
     }
   }
 
-  /** Passes on the sampled rows in the order of the table; their numbers are not parsed. */
-  void forEachSampled(Consumer<Row> action) {
-    Row row = new Row();
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(sample.toByteArray()))) {
-      while (in.available() > 0) {
-        long line = in.readLong();
-        List<String> texts = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
-          texts.add(BinaryText.read(in));
-        }
-        action.accept(row.set(line, texts));
-      }
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
+  /** Returns the sampled rows in the order of the table. */
+  Stream<ColumnBlock> sampled() {
+    return sample.stream().map(ColumnBlock::fromBytes);
+  }
+
+  /**
+   * Returns for each one-hot feature the training samples in which it is 1, and 0 for other
+   * features.
+   */
+  int[] rowsOfFeatures(List<ColumnEncoder> encoders) {
+    return encoders.stream()
+        .map(this::rowsOfFeatures)
+        .flatMapToLong(Arrays::stream)
+        .mapToInt(rows -> (int) Math.min(Integer.MAX_VALUE, rows))
+        .toArray();
+  }
+
+  private long[] rowsOfFeatures(ColumnEncoder encoder) {
+    long[] rows = new long[encoder.features()];
+    for (int i = 0; encoder.categories() != null && i < encoder.categories().size(); i++) {
+      rows[i] = cells.column(encoder.column()).trainingRows(encoder.categories().category(i));
     }
+    if (encoder.isPooled()) {
+      rows[rows.length - 1] = trainingSamples - Arrays.stream(rows).sum();
+    }
+    return rows;
   }
 
   TableSurvey cells() {
@@ -133,14 +167,13 @@ final class ScanSurvey {
    * column.
    */
   DataSchema standardized(DataSchema schema, List<ColumnEncoder> encoders, int target) {
-    List<Scale> scales = new ArrayList<>(schema.scales());
-    int first = 0;
-    for (ColumnEncoder encoder : encoders) {
-      if (encoder.categories() == null && encoder.time() == null) {
-        scales.set(first, moments[encoder.column()].scale());
+    Map<Integer, Scale> scales = new HashMap<>();
+    for (int index : schema.numericColumns()) {
+      if (encoders.get(index).time() == null) {
+        scales.put(index, moments[encoders.get(index).column()].scale());
       }
-      first += encoder.features();
     }
-    return schema.scaled(scales, schema.target().isNumber() ? moments[target].scale() : Scale.NONE);
+    return schema.rescaled(
+        scales, schema.target().isNumber() ? moments[target].scale() : Scale.NONE);
   }
 }

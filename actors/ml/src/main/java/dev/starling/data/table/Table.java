@@ -2,6 +2,15 @@ package dev.starling.data.table;
 
 import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
+import dev.starling.data.table.block.BlockStore;
+import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.block.Selection;
+import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.TableInput;
+import dev.starling.data.table.format.TableLimits;
+import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.TableSurvey;
+import dev.starling.data.table.survey.TotalRows;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.NumberText;
 import java.io.IOException;
@@ -9,36 +18,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 
 /**
- * A table whose text was parsed once, and whose samples can then be passed over cheaply. If the
- * buffer of rows cannot be written, each pass parses the text again. Used by one thread.
+ * A table that was decoded once, and whose blocks can then be passed over cheaply. If they cannot
+ * be stored, each pass decodes the file again. Used by one thread.
  *
  * @param notes what was inferred about the format, and which rows were dropped
  * @param totals the lines of the rows that are totals of other rows
- * @param mapping translates each row on its way to a pass
+ * @param mapping translates each block on its way to a pass
  */
 record Table(
     TableInput file,
     TableFormat format,
     TableOptions options,
     List<String> notes,
-    RowBuffer buffer,
+    Selection selection,
+    BlockStore store,
     Set<Long> totals,
-    UnaryOperator<Row> mapping)
+    UnaryOperator<ColumnBlock> mapping)
     implements AutoCloseable {
 
-  /** The buffer gets one part in this many of the heap, which leaves the rest to the samples. */
+  /** The store gets one part in this many of the heap, which leaves the rest to the samples. */
   private static final int HEAP_PARTS = 16;
 
-  private static final int CELLS_PER_HEAP_CHECK = 1 << 20;
-
   /**
-   * Parses the text of a table.
+   * Decodes a table.
    *
-   * @param observer receives each row, including those that turn out to be totals
+   * @param observer receives each block, including rows that turn out to be totals
    * @param minValues maps the number of rows so far to a lower bound on their features and targets
    * @throws HeapFullException as soon as that bound exceeds the heap
    */
@@ -46,42 +55,44 @@ record Table(
       TableInput file,
       TableFormat format,
       TableOptions options,
-      Consumer<Row> observer,
+      IntPredicate columns,
+      Consumer<ColumnBlock> observer,
       LongUnaryOperator minValues) {
-    RowBuffer buffer = new RowBuffer(Runtime.getRuntime().maxMemory() / HEAP_PARTS);
-    NumberText numbers = options.numbers(format);
+    BlockStore store = new BlockStore(Runtime.getRuntime().maxMemory() / HEAP_PARTS);
+    Selection selection = file.allRows(columns, options.numbers(format));
     TotalRows totals = new TotalRows(format, options);
-    int rowsPerCheck = 1 + CELLS_PER_HEAP_CHECK / format.columns();
+    long expectedRows = file.expectedRows();
     long[] rows = {0};
     try {
-      file.forEachRow(
+      file.read(
           format,
-          row -> {
-            totals.add(row.parseNumbers(numbers));
-            observer.accept(row);
-            buffer.add(row);
-            if (++rows[0] % rowsPerCheck == 0) {
-              LoadProgress.report(rows[0], file.expectedRows());
-              long values = minValues.applyAsLong(rows[0]);
-              TableLimits.requireFirstRows(file.name(), file.expectedRows(), rows[0], values);
-              if (!TableLimits.isLikelyToFit(file.expectedRows(), rows[0], values)) {
-                buffer.close(); // The file will probably be refused, so spare the disk.
-              }
+          selection,
+          ColumnBlock::toBytes,
+          (block, bytes) -> {
+            totals.add(block);
+            observer.accept(block);
+            store.add(bytes);
+            rows[0] += block.rows();
+            LoadProgress.report(rows[0], expectedRows);
+            long values = minValues.applyAsLong(rows[0]);
+            TableLimits.requireFirstRows(file.name(), expectedRows, rows[0], values);
+            if (!TableLimits.isLikelyToFit(expectedRows, rows[0], values)) {
+              store.close(); // The file will probably be refused, so spare the disk.
             }
-          },
-          totals::addRepeatedHeader);
+          });
     } catch (RuntimeException refused) {
-      buffer.close();
+      store.close();
       throw refused;
     }
     List<String> notes = new ArrayList<>(format.warnings());
-    Set<Long> lines = totals.lines(notes);
-    return new Table(file, format, options, notes, buffer, lines, row -> row);
+    return new Table(
+        file, format, options, notes, selection, store, totals.lines(notes), block -> block);
   }
 
   /** Returns a view with other column names and translated rows. */
-  Table mapped(List<String> names, UnaryOperator<Row> translation) {
-    return new Table(file, format.withNames(names), options, notes, buffer, totals, translation);
+  Table mapped(List<String> names, UnaryOperator<ColumnBlock> translation) {
+    return new Table(
+        file, format.withNames(names), options, notes, selection, store, totals, translation);
   }
 
   String name() {
@@ -92,28 +103,35 @@ record Table(
     return options.numbers(format);
   }
 
-  /** Passes every row that may be a sample to {@code action}, with its numbers parsed. */
-  void forEachRow(Consumer<Row> action) {
-    Consumer<Row> unlessTotal =
-        row -> {
-          if (totals.isEmpty() || !totals.contains(row.line())) {
-            action.accept(mapping.apply(row));
-          }
-        };
-    if (!buffer.isOpen()) {
-      NumberText numbers = numbers();
-      file.forEachRow(format, row -> unlessTotal.accept(row.parseNumbers(numbers)), header -> {});
-      return;
-    }
+  /** Passes on the rows that may be samples. */
+  void forEachBlock(Consumer<ColumnBlock> action) {
+    Consumer<ColumnBlock> withoutTotals =
+        block ->
+            action.accept(
+                mapping.apply(
+                    totals.isEmpty()
+                        ? block
+                        : block.select(row -> !totals.contains(block.lines()[row]))));
     try {
-      buffer.forEach(unlessTotal);
+      if (store.isOpen()) {
+        store.forEach(withoutTotals);
+      } else {
+        file.read(format, selection, withoutTotals);
+      }
     } catch (IOException error) {
       throw DataFile.unreadable(name(), error);
     }
   }
 
+  /** Surveys the rows that may be samples; see {@link TableSurvey#requireWholeRows}. */
+  TableSurvey survey(TableOptions wanted, int target) {
+    TableSurvey survey = new TableSurvey(name(), format, wanted, target);
+    forEachBlock(survey::add);
+    return survey.requireWholeRows();
+  }
+
   @Override
   public void close() {
-    buffer.close();
+    store.close();
   }
 }

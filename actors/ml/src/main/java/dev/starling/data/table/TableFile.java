@@ -6,12 +6,27 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
+import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.sample.SampleFile;
-import dev.starling.data.text.NumberText;
+import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.encoding.ColumnEncoder;
+import dev.starling.data.table.encoding.ColumnMatch;
+import dev.starling.data.table.encoding.LabelGuess;
+import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.encoding.TableColumns;
+import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.TableInput;
+import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.ColumnSurvey;
+import dev.starling.data.table.survey.TableSurvey;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Opens a table, either inferring its format and column types or reading it with a model's existing
@@ -89,7 +104,8 @@ public final class TableFile implements AutoCloseable {
                 table.numbers(),
                 !format.hasOwnMissingMark())
             .of(survey.column(target).texts());
-    List<ColumnEncoder> encoders = TableColumns.features(table, survey, options, target, notes);
+    List<ColumnEncoder> encoders =
+        TableColumns.features(file.name(), format, survey, options, target, notes);
     DataSchema schema =
         TableSamples.unscaled(encoders, Target.ofClasses(format.nameOf(target), labels.classes()));
     return new TableSamples(table, encoders, target, labels, schema);
@@ -99,6 +115,7 @@ public final class TableFile implements AutoCloseable {
   private TableSurvey survey(TableFormat format, SourceSpec spec, int target) {
     if (table == null) {
       TableOptions options = TableOptions.of(spec);
+      List<Integer> without = format.columnsOf(options.without(), file.name());
       boolean stratifiesClasses =
           options.reading().has(Change.STRATIFIED_SPLIT)
               && spec.option("holdout-by").isEmpty()
@@ -109,13 +126,14 @@ public final class TableFile implements AutoCloseable {
               file,
               format,
               options,
+              usedColumns(format, spec, target, column -> !without.contains(column)),
               survey::add,
               rows -> survey.minValues(rows, stratifiesClasses));
       if (table.totals().isEmpty()) {
         return survey.requireWholeRows();
       }
     }
-    return TableSurvey.of(table, target);
+    return table.survey(TableOptions.of(spec), target);
   }
 
   private void requireColumns(TableFormat format) {
@@ -145,8 +163,10 @@ public final class TableFile implements AutoCloseable {
         encoders.stream().filter(encoder -> missingValues(survey, encoder) > 0).toList();
     if (!withMissingValues.isEmpty() && options.missing() == TableOptions.Missing.FILL) {
       notes.add(
-          ("missing values are imputed (median for numeric columns, a separate category for "
-                      + "categorical ones): %s")
+          (options.embeds()
+                      ? "missing values get an embedding of their own: %s"
+                      : "missing values are imputed (median for numeric columns, a separate category for "
+                          + "categorical ones): %s")
                   .formatted(
                       TableColumns.counted(
                           table.format(),
@@ -186,23 +206,41 @@ public final class TableFile implements AutoCloseable {
     }
     if (table == null) {
       long[] samples = {0};
-      boolean drops = options.missing() == TableOptions.Missing.DROP;
+      List<ColumnEncoder> needed =
+          options.missing() == TableOptions.Missing.DROP ? match.encoders() : List.of();
+      Set<Integer> features =
+          match.encoders().stream().map(ColumnEncoder::column).collect(Collectors.toSet());
       table =
           Table.parse(
               file,
               format,
               options,
-              row -> {
-                boolean isDropped =
-                    NumberText.isMissingNumber(
-                            row.chars(target), row.start(target), row.end(target))
-                        || (drops
-                            && match.encoders().stream().anyMatch(each -> each.isMissing(row)));
-                samples[0] += isDropped ? 0 : 1;
-              },
+              usedColumns(format, spec, target, features::contains),
+              block -> samples[0] += completeRows(block, target, needed),
               rows -> samples[0] * (schema.columns().size() + 1));
     }
     return TableSamples.like(table, match.encoders(), target, schema);
+  }
+
+  private static long completeRows(ColumnBlock block, int target, List<ColumnEncoder> needed) {
+    ColumnEncoder ofTarget = ColumnEncoder.ofNumbers(target, "", null, null);
+    List<ColumnEncoder> all = Stream.concat(Stream.of(ofTarget), needed.stream()).toList();
+    return Stream.of(ColumnEncoder.firstMissing(all, block)).filter(Objects::isNull).count();
+  }
+
+  /** Selects the features, the target, and the columns by which rows are split or weighted. */
+  private static IntPredicate usedColumns(
+      TableFormat format, SourceSpec spec, int target, IntPredicate isFeature) {
+    List<String> named =
+        List.of(
+            spec.option("by"),
+            spec.option("sample-weights"),
+            HoldOutColumn.parse(spec.option("holdout-by")).name());
+    return column ->
+        column == target
+            || isFeature.test(column)
+            || named.contains(format.nameOf(column))
+            || named.contains(Integer.toString(column + 1));
   }
 
   @Override

@@ -2,22 +2,38 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.LoadProgress;
 import dev.starling.data.ShareableText;
-import dev.starling.data.preprocessing.RowScaler;
+import dev.starling.data.parquet.ParquetType;
+import dev.starling.data.preprocessing.CompactRows;
+import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.PredictionInput;
+import dev.starling.data.table.block.Column;
+import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.encoding.ColumnEncoder;
+import dev.starling.data.table.encoding.ColumnMatch;
+import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.encoding.UnknownCategories;
+import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.TableInput;
+import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.text.NumberText;
-import java.util.ArrayList;
+import java.util.AbstractList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Inference input from a table. */
 public final class TableRows implements PredictionInput {
   private final TableInput file;
   private final TableFormat format;
-  private final RowEncoder encoder;
+  private final List<ColumnEncoder> encoders;
+  private final List<UnknownCategories> unknown;
 
   private final NumberText numbers;
-  private final RowScaler scaler;
+  private final CompactRows rows;
 
   /** Minimum number of cells per row. */
   private final int needed;
@@ -25,10 +41,10 @@ public final class TableRows implements PredictionInput {
   public TableRows(TableInput file, TableOptions options, DataSchema schema) {
     this.file = file;
     format = file.format(options, schema);
-    List<ColumnEncoder> encoders = ColumnMatch.of(file.name(), format, options, schema).encoders();
-    encoder = new RowEncoder(file.name(), encoders);
+    encoders = ColumnMatch.of(file.name(), format, options, schema).encoders();
+    unknown = encoders.stream().map(UnknownCategories::new).toList();
     numbers = new NumberText(format.decimalComma());
-    scaler = new RowScaler(file.name(), schema);
+    rows = new CompactRows(schema);
 
     needed = 1 + encoders.stream().mapToInt(ColumnEncoder::column).max().orElse(0);
   }
@@ -45,50 +61,88 @@ public final class TableRows implements PredictionInput {
 
   @Override
   public List<String> warnings() {
-    return encoder.warnings().stream().map(file::withOwnRows).toList();
+    return unknown.stream()
+        .flatMap(column -> column.warning().stream())
+        .map(file::withOwnRows)
+        .toList();
   }
 
   @Override
-  public void forEach(Sink sink) {
+  public Optional<ParquetType> declaredType(int column) {
+    return file.declaredType(column);
+  }
+
+  @Override
+  public void forEachBlock(Consumer<Block> sink) {
+    long expectedRows = file.expectedRows();
+    long[] done = {0};
     try {
-      file.forEachRow(
+      file.read(
           format,
-          row -> {
-            requireColumns(row);
-            sink.accept(cells(row), scaler.scaled(encoder.encode(row), row.line()));
-          },
-          header -> {});
+          file.allRows(column -> true, numbers),
+          this::encode,
+          (block, encoded) -> {
+            unknown.forEach(column -> column.add(block));
+            encoded.ifPresent(sink);
+            done[0] += block.rows();
+            LoadProgress.report(done[0], expectedRows);
+          });
     } catch (DataException error) {
       throw file.withOwnRows(error);
     }
   }
 
-  private void requireColumns(Row row) {
-    if (row.hasCellsFrom(format.columns()) || row.size() < needed) {
+  private Optional<Block> encode(ColumnBlock block) {
+    block.irregular().forEach(this::requireColumns);
+    if (block.rows() == 0) {
+      return Optional.empty();
+    }
+    SampleBlock samples =
+        ColumnEncoder.encode(file.name(), encoders, block, new double[block.rows()]);
+    return Optional.of(
+        new Block(
+            rows.unlabelled(file.name(), samples, block.lines()),
+            IntStream.range(0, block.width()).mapToObj(block::column).map(this::cells).toList()));
+  }
+
+  private void requireColumns(ColumnBlock.Irregular row) {
+    if (row.cells() > format.columns() || row.cells() < needed) {
       throw ShareableText.attach(
           new DataException(
               "%s: row %d has %d columns where others have %d; is a quote or a separator missing there?"
-                  .formatted(file.name(), row.line(), row.size(), format.columns())),
+                  .formatted(file.name(), row.line(), row.cells(), format.columns())),
           "row %d has %d columns, and other rows have %d; check its quotes and separators",
           row.line(),
-          row.size(),
+          row.cells(),
           format.columns());
     }
   }
 
-  private List<Cell> cells(Row row) {
-    List<Cell> cells = new ArrayList<>(format.columns());
-    for (int column = 0; column < format.columns(); column++) {
-      cells.add(cell(row, column));
-    }
-    return cells;
+  private Cells cells(Column column) {
+    int[] codes = new int[column.codes().length];
+    Arrays.setAll(codes, row -> column.codes()[row]);
+    return new Cells(
+        new AbstractList<>() {
+          @Override
+          public Cell get(int entry) {
+            return cell(column, entry);
+          }
+
+          @Override
+          public int size() {
+            return column.entries();
+          }
+        },
+        codes);
   }
 
-  private Cell cell(Row row, int column) {
-    double number = numbers.of(row.chars(column), row.start(column), row.end(column));
-    String text = row.cell(column);
+  private Cell cell(Column column, int entry) {
+    double number = column.number(entry);
+    String text = column.text(entry);
     boolean isNumber = !Double.isNaN(number);
-    return new Cell(isNumber && !isPlain(text) ? Labels.nameOf(number) : text, isNumber);
+    return new Cell(
+        isNumber && column.isText(entry) && !isPlain(text) ? Labels.nameOf(number) : text,
+        isNumber);
   }
 
   /**

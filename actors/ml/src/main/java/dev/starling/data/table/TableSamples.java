@@ -2,24 +2,36 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.RowLayout;
+import dev.starling.data.Parallel;
 import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
+import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleWeights;
+import dev.starling.data.table.block.Column;
+import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.encoding.ColumnEncoder;
+import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.encoding.TableColumns;
+import dev.starling.data.table.encoding.TrainingCategories;
+import dev.starling.data.table.encoding.UnknownCategories;
+import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.TableLimits;
+import dev.starling.data.table.format.TableOptions;
+import java.nio.DoubleBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.function.ObjDoubleConsumer;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * The samples of a delimited table. Rows without a target are skipped, and optionally rows with any
- * missing value.
+ * The samples of a table. Rows without a target are skipped, and optionally rows with any missing
+ * value.
  */
 final class TableSamples implements SampleFile {
   private final Table table;
@@ -29,7 +41,12 @@ final class TableSamples implements SampleFile {
   private final int targetColumn;
   private final Labels labels;
   private final DataSchema schema;
-  private int size;
+
+  /** The rows of the table that are not samples. */
+  private final BitSet dropped = new BitSet();
+
+  private int rows;
+  private final int size;
 
   TableSamples(
       Table table,
@@ -44,7 +61,8 @@ final class TableSamples implements SampleFile {
     this.targetColumn = targetColumn;
     this.labels = labels;
     this.schema = schema;
-    forEachSample((row, target) -> size = Math.incrementExact(size));
+    table.forEachBlock(this::findSamples);
+    size = rows - dropped.cardinality();
     TableLimits.requireSamples(name(), size, schema);
   }
 
@@ -86,22 +104,17 @@ final class TableSamples implements SampleFile {
   }
 
   @Override
-  public RowLayout layout(DataSchema fitted) {
-    return RowLayout.compact(fitted);
-  }
-
-  @Override
-  public void forEach(Sink sink) {
-    RowEncoder encoder = new RowEncoder(name(), encoders);
-    forEachSample((row, target) -> sink.accept(encoder.encode(row), target));
+  public void forEachBlock(IntPredicate isWanted, Consumer<SampleBlock> sink) {
+    forEachOfSamples(
+        isWanted,
+        block -> sink.accept(ColumnEncoder.encode(name(), encoders, block, targetsOf(block))));
   }
 
   @Override
   public double[] targets() {
-    double[] targets = new double[size];
-    int[] next = {0};
-    forEachSample((row, target) -> targets[next[0]++] = target);
-    return targets;
+    DoubleBuffer targets = DoubleBuffer.allocate(size);
+    forEachOfSamples(any -> true, block -> targets.put(targetsOf(block)));
+    return targets.array();
   }
 
   @Override
@@ -124,8 +137,14 @@ final class TableSamples implements SampleFile {
     }
     List<String> cells = new ArrayList<>(size);
     Map<String, String> distinct = new HashMap<>();
-    forEachSample(
-        (row, target) -> cells.add(distinct.computeIfAbsent(row.cell(index), cell -> cell)));
+    forEachOfSamples(
+        any -> true,
+        block -> {
+          Column texts = block.column(index);
+          for (char entry : texts.codes()) {
+            cells.add(distinct.computeIfAbsent(texts.text(entry), cell -> cell));
+          }
+        });
     return cells;
   }
 
@@ -138,18 +157,14 @@ final class TableSamples implements SampleFile {
     if (counts.isEmpty()) {
       return this;
     }
-    int[] sample = {0};
-    forEachSample(
-        (row, target) -> {
-          if (isTraining.test(sample[0]++)) {
-            counts.values().forEach(count -> count.add(row));
-          }
-        });
+    List<TrainingCategories> columns = List.copyOf(counts.values());
+    forEachOfSamples(
+        isTraining, block -> Parallel.forEach(columns.size(), i -> columns.get(i).add(block)));
     List<ColumnEncoder> fitted =
         encoders.stream()
             .map(all -> all.categories() == null ? all : counts.get(all.column()).encoder(options))
             .toList();
-    TableColumns.recountCategories(format, fitted, notes);
+    TableColumns.recountCategories(format, options, fitted, notes);
     DataSchema own = unscaled(fitted, schema.target());
     int fewer = schema.features() - own.features();
     if (fewer > 0) {
@@ -161,9 +176,9 @@ final class TableSamples implements SampleFile {
 
   @Override
   public List<String> unknownCategories() {
-    RowEncoder encoder = new RowEncoder(name(), encoders);
-    forEachSample((row, target) -> encoder.encode(row));
-    return encoder.warnings();
+    List<UnknownCategories> unknown = encoders.stream().map(UnknownCategories::new).toList();
+    forEachOfSamples(any -> true, block -> unknown.forEach(column -> column.add(block)));
+    return unknown.stream().flatMap(column -> column.warning().stream()).toList();
   }
 
   @Override
@@ -184,44 +199,55 @@ final class TableSamples implements SampleFile {
     }
 
     DoubleStream.Builder weights = DoubleStream.builder();
-    forEachSample(
-        (row, target) ->
+    forEachOfSamples(
+        any -> true,
+        block -> {
+          Column cells = block.column(column);
+          for (int row = 0; row < block.rows(); row++) {
             weights.add(
-                SampleWeights.checked(row.number(column), row.cell(column), name(), row.line())));
+                SampleWeights.checked(
+                    cells.number(cells.codes()[row]),
+                    cells.textInRow(row),
+                    name(),
+                    block.lines()[row]));
+          }
+        });
     return weights.build().toArray();
   }
 
-  /** Passes each row that is a sample, with its target, to {@code action}. */
-  private void forEachSample(ObjDoubleConsumer<Row> action) {
-    table.forEachRow(
-        row -> {
-          double target = target(row);
-          if (!Double.isNaN(target)
-              && (options.missing() == TableOptions.Missing.FILL || !hasMissingValue(row))) {
-            action.accept(row, target);
-          }
-        });
+  /** Passes on the rows that are samples, and whose index among the samples is wanted. */
+  private void forEachOfSamples(IntPredicate isWanted, Consumer<ColumnBlock> action) {
+    int[] row = {0};
+    int[] sample = {0};
+    table.forEachBlock(
+        block ->
+            action.accept(
+                block.select(any -> !dropped.get(row[0]++) && isWanted.test(sample[0]++))));
   }
 
-  private double target(Row row) {
-    return labels.classes().isEmpty() && !Double.isNaN(row.number(targetColumn))
-        ? row.number(targetColumn)
-        : labels.of(
-            row.chars(targetColumn), row.start(targetColumn), row.end(targetColumn), row.line());
+  private double[] targetsOf(ColumnBlock block) {
+    return labels.of(block.column(targetColumn), block.lines(), false);
   }
 
-  private boolean hasMissingValue(Row row) {
-    Optional<ColumnEncoder> firstMissing =
-        encoders.stream().filter(encoder -> encoder.isMissing(row)).findFirst();
-    if (firstMissing.isPresent() && options.missing() == TableOptions.Missing.REFUSE) {
-      throw ShareableText.attach(
-          new DataException(
-              ("%s: row %d, %s has a missing value (use --missing fill to impute it, or "
-                      + "--missing drop to skip the row)")
-                  .formatted(name(), row.line(), firstMissing.get().name())),
-          "row %d has a missing value; use --missing fill or drop",
-          row.line());
+  private void findSamples(ColumnBlock block) {
+    double[] targets = targetsOf(block);
+    ColumnEncoder[] missing =
+        ColumnEncoder.firstMissing(
+            options.missing() == TableOptions.Missing.FILL ? List.of() : encoders, block);
+    for (int row = 0; row < targets.length; row++) {
+      boolean hasTarget = !Double.isNaN(targets[row]);
+      if (hasTarget && missing[row] != null && options.missing() == TableOptions.Missing.REFUSE) {
+        throw ShareableText.attach(
+            new DataException(
+                "%s: row %d, %s has a missing value (use --missing fill to impute it, or --missing drop to skip the row)"
+                    .formatted(name(), block.lines()[row], missing[row].name())),
+            "row %d has a missing value; use --missing fill or drop",
+            block.lines()[row]);
+      }
+      if (!hasTarget || missing[row] != null) {
+        dropped.set(rows);
+      }
+      rows = Math.incrementExact(rows);
     }
-    return firstMissing.isPresent();
   }
 }

@@ -1,25 +1,43 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
 import dev.starling.data.LoadProgress;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.preprocessing.RobustScaling;
 import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.sample.DataSetBuilder;
 import dev.starling.data.sample.RowLottery;
-import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
 import dev.starling.data.sample.SplitWarnings;
 import dev.starling.data.sample.StratifiedHoldOut;
+import dev.starling.data.table.block.BlockStore;
+import dev.starling.data.table.block.Column;
+import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.block.Selection;
+import dev.starling.data.table.encoding.ColumnEncoder;
+import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.encoding.TableColumns;
+import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.TableInput;
+import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.ColumnSurvey;
+import dev.starling.data.table.survey.TableSurvey;
+import dev.starling.data.table.survey.TotalRows;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
@@ -37,13 +55,13 @@ public final class TableScan {
   private static final int MIN_SAMPLE_ROWS = 500;
   private static final int MAX_SAMPLE_ROWS = 10_000;
   private static final int SAMPLE_CELLS = 400_000;
-  private static final int ROWS_PER_REPORT = 4096;
 
   private final TableInput input;
   private final SourceSpec spec;
   private final TableOptions options;
   private final TableFormat format;
   private final int target;
+  private final IntPredicate isUsed;
   private final long expectedRows;
   private final RowLottery lottery;
 
@@ -53,8 +71,11 @@ public final class TableScan {
    * @param sample a bounded sample of each set, with the schema of the whole table
    * @param rowsOfSets the samples in each set; estimated if some rows have no target
    * @param rowsOfClasses the samples of each class in all sets
+   * @param rowsOfFeatures the training samples in which each one-hot feature is 1
    */
-  public record Summary(DataSplit sample, List<Long> rowsOfSets, List<Long> rowsOfClasses) {}
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  public record Summary(
+      DataSplit sample, List<Long> rowsOfSets, List<Long> rowsOfClasses, int[] rowsOfFeatures) {}
 
   /** The table has rows of totals, which only a reading of the whole table can drop. */
   public static final class TotalsException extends DataException {
@@ -71,16 +92,30 @@ public final class TableScan {
     options = TableOptions.of(spec);
     format = input.format(options, null);
     target = TableColumns.target(format, options, input.name());
+    input.numberSlicesApart();
+    Set<Integer> without = Set.copyOf(format.columnsOf(options.without(), input.name()));
+    isUsed = column -> column == target || !without.contains(column);
     expectedRows = input.expectedRows() > input.slices() ? input.expectedRows() : countRows();
     double sampleRows =
         Math.max(
             MIN_SAMPLE_ROWS, Math.min(MAX_SAMPLE_ROWS, (double) SAMPLE_CELLS / format.columns()));
-    lottery = new RowLottery(seed, sampleRows / expectedRows);
+    double share = sampleRows / expectedRows;
+    lottery =
+        new RowLottery(
+            seed,
+            share,
+            options.reading().has(Change.LARGER_VALIDATION_SAMPLE) ? 2 * share : share);
   }
 
   private long countRows() {
     long[] rows = {0};
-    input.forEachRow(format, row -> LoadProgress.report(rows[0]++, 0), header -> {});
+    input.read(
+        format,
+        input.allRows(column -> false, options.numbers(format)),
+        block -> {
+          rows[0] += block.rows();
+          LoadProgress.report(0, 0);
+        });
     return rows[0];
   }
 
@@ -107,24 +142,24 @@ public final class TableScan {
   }
 
   private ScanSurvey newSurvey() {
-    Set<Integer> without = Set.copyOf(format.columnsOf(options.without(), name()));
     return new ScanSurvey(
         new TableSurvey(name(), format, options, target),
         format.columns(),
         lottery,
-        column -> column != target && without.contains(column));
+        isUsed.negate());
   }
 
   /** Reads one chunk, and returns its statistics and sampled rows. */
   public byte[] survey(int chunk) {
     ScanSurvey survey = newSurvey();
     TotalRows totals = new TotalRows(format, options);
-    forEachRow(
+    readChunk(
         chunk,
         line -> true,
-        row -> {
-          totals.add(row);
-          survey.add(row);
+        this::hasTarget,
+        (block, hasTarget) -> {
+          totals.add(block);
+          survey.add(block, hasTarget);
         });
     Set<Long> lines = totals.lines(new ArrayList<>());
     if (!lines.isEmpty()) {
@@ -133,6 +168,17 @@ public final class TableScan {
               .formatted(name(), Collections.min(lines)));
     }
     return survey.toBytes();
+  }
+
+  private IntPredicate hasTarget(ColumnBlock block) {
+    Column cells = block.column(target);
+    return row -> {
+      int entry = cells.codes()[row];
+      return entry != Column.EMPTY
+          && (format.hasOwnMissingMark()
+              || !cells.isText(entry)
+              || !NumberText.isMissing(cells.text(entry)));
+    };
   }
 
   /**
@@ -148,16 +194,15 @@ public final class TableScan {
             format,
             options,
             format.warnings(),
-            new RowBuffer(Long.MAX_VALUE),
+            null,
+            new BlockStore(Long.MAX_VALUE),
             Set.of(),
-            row -> row)) {
-      NumberText numbers = training.numbers();
-      all.forEachSampled(
-          row -> {
-            if (lottery.setOf(row.line()) == StratifiedHoldOut.TRAIN) {
-              training.buffer().add(row.parseNumbers(numbers));
-            }
-          });
+            block -> block)) {
+      all.sampled()
+          .map(
+              block ->
+                  block.select(row -> lottery.setOf(block.lines()[row]) == StratifiedHoldOut.TRAIN))
+          .forEach(block -> training.store().add(block.toBytes()));
       return summarise(all, training);
     } catch (DataException error) {
       throw input.withOwnRows(error);
@@ -182,87 +227,104 @@ public final class TableScan {
         training, all.cells(), samples.encoders(), targets.rows() - kept, notes);
     notes.addAll(RobustScaling.notes(schema));
     notes.replaceAll(input::withOwnRows);
-    NumberText numbers = training.numbers();
     DataSplit sample =
         sampleOf(
-            schema, action -> all.forEachSampled(row -> action.accept(row.parseNumbers(numbers))));
+            schema, sinks -> all.sampled().map(encoding(schema, sinks)).forEach(Runnable::run));
     notes.addAll(SplitWarnings.ofColumns(sample));
     return new Summary(
         new DataSplit(sample.train(), sample.validation(), sample.test(), schema, notes),
         IntStream.range(0, RowLottery.SETS)
             .mapToObj(set -> Math.round((double) all.rows(set) * kept / targets.rows()))
             .toList(),
-        Arrays.stream(ofClasses).boxed().toList());
+        Arrays.stream(ofClasses).boxed().toList(),
+        all.rowsOfFeatures(samples.encoders()));
   }
 
   /** Reads the same sample as {@link #infer} returns, from the files. */
   public DataSplit readSample(DataSchema schema) {
     return sampleOf(
-        schema,
-        action ->
-            IntStream.range(0, chunks())
-                .forEach(chunk -> forEachRow(chunk, lottery::isSampled, action)));
+        schema, sinks -> read(schema, line -> lottery.isSampled(line) ? sinks.apply(line) : null));
   }
 
-  private DataSplit sampleOf(DataSchema schema, Consumer<Consumer<Row>> rows) {
+  private DataSplit sampleOf(DataSchema schema, Consumer<LongFunction<CompactRows.Sink>> rows) {
     List<DataSetBuilder> sets =
         Stream.of(" train", " validation", " test")
             .map(set -> new DataSetBuilder(name() + set, schema, 0))
             .toList();
-    rows.accept(encoding(schema, line -> sets.get(lottery.setOf(line))));
+    rows.accept(line -> sets.get(lottery.setOf(line)));
     return new DataSplit(sets.get(0).build(), sets.get(1).build(), sets.get(2).build(), schema);
   }
 
   /**
    * Passes the samples of one chunk to their sinks.
    *
-   * @param sinks maps a row's line to its sink, or to null if the row is to be skipped
+   * @param sinks maps a row's line to its sink, or to null if the row is to be skipped. Any thread
+   *     may ask, but only the calling thread uses a sink.
    */
-  public void read(int chunk, DataSchema schema, LongFunction<SampleFile.Sink> sinks) {
-    forEachRow(chunk, line -> sinks.apply(line) != null, encoding(schema, sinks));
+  public void read(int chunk, DataSchema schema, LongFunction<CompactRows.Sink> sinks) {
+    readChunk(
+        chunk,
+        line -> sinks.apply(line) != null,
+        encoding(schema, sinks),
+        (block, delivery) -> delivery.run());
   }
 
-  private Consumer<Row> encoding(DataSchema schema, LongFunction<SampleFile.Sink> sinks) {
+  /** Passes the samples of all chunks to their sinks. */
+  public void read(DataSchema schema, LongFunction<CompactRows.Sink> sinks) {
+    IntStream.range(0, chunks()).forEach(chunk -> read(chunk, schema, sinks));
+  }
+
+  /** Returns a function that encodes a block, and whose result delivers the rows. */
+  private Function<ColumnBlock, Runnable> encoding(
+      DataSchema schema, LongFunction<CompactRows.Sink> sinks) {
     List<String> names = IntStream.range(0, format.columns()).mapToObj(format::nameOf).toList();
     NumberText numbers = options.numbers(format);
-    RowEncoder encoder =
-        new RowEncoder(
-            name(),
-            schema.columns().stream()
-                .map(
-                    column ->
-                        ColumnEncoder.of(
-                            names.indexOf(column.name()), column, numbers, options.reading()))
-                .toList());
+    List<ColumnEncoder> encoders =
+        schema.columns().stream()
+            .map(
+                column ->
+                    ColumnEncoder.of(
+                        names.indexOf(column.name()), column, numbers, options.reading()))
+            .toList();
     Labels labels = Labels.known(name(), format.describe(target), schema.target(), numbers);
-    return row -> {
-      char[] text = row.chars(target);
-      // Among numeric classes, a marker such as "-" is a missing target.
-      boolean isMarker =
-          NumberText.isMissingNumber(text, row.start(target), row.end(target))
-              && !labels.classes().contains(row.cell(target));
-      double value =
-          isMarker ? Double.NaN : labels.of(text, row.start(target), row.end(target), row.line());
-      if (!Double.isNaN(value)) {
-        sinks.apply(row.line()).accept(encoder.encode(row), value);
-      }
+    CompactRows rows = new CompactRows(schema);
+    return all -> {
+      double[] ofAll = labels.of(all.column(target), all.lines(), true);
+      ColumnBlock block = all.select(row -> !Double.isNaN(ofAll[row]));
+      double[] targets = Arrays.stream(ofAll).filter(value -> !Double.isNaN(value)).toArray();
+      float[] stored = rows.store(ColumnEncoder.encode(name(), encoders, block, targets));
+      return () -> {
+        for (int row = 0; row < targets.length; row++) {
+          sinks
+              .apply(block.lines()[row])
+              .accept(stored, row * rows.layout().values(), targets[row]);
+        }
+      };
     };
   }
 
-  private void forEachRow(int chunk, LongPredicate wanted, Consumer<Row> action) {
-    NumberText numbers = options.numbers(format);
-    long[] rows = {expectedRows * chunk / chunks()};
+  private <T> void readChunk(
+      int chunk,
+      LongPredicate wanted,
+      Function<ColumnBlock, T> work,
+      BiConsumer<ColumnBlock, T> sink) {
+    LongAdder rows = new LongAdder();
     LongPredicate counted =
         line -> {
-          if (++rows[0] % ROWS_PER_REPORT == 0) {
-            LoadProgress.report(rows[0], expectedRows);
-          }
+          rows.increment();
           return wanted.test(line);
         };
+    Selection selection =
+        new Selection(
+            firstSlice(chunk), firstSlice(chunk + 1), counted, isUsed, options.numbers(format));
     try {
-      for (int slice = firstSlice(chunk); slice < firstSlice(chunk + 1); slice++) {
-        input.forEachRow(format, slice, counted, row -> action.accept(row.parseNumbers(numbers)));
-      }
+      input.read(
+          format,
+          selection,
+          work,
+          sink.andThen(
+              (block, result) ->
+                  LoadProgress.report(expectedRows * chunk / chunks() + rows.sum(), expectedRows)));
     } catch (DataException error) {
       throw input.withOwnRows(error);
     }

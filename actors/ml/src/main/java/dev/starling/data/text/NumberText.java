@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * Parses numbers in common notations: {@code -1.5e3} and {@code 1,234.5}, and with a decimal comma
- * {@code 1,5} and {@code 1.234,5}. Used by one thread.
+ * {@code 1,5} and {@code 1.234,5}. Immutable.
  */
 public final class NumberText {
   /** Missing-value markers in any column. */
@@ -39,7 +39,6 @@ public final class NumberText {
 
   private final boolean decimalComma;
   private final boolean hasAnyMinus;
-  private char[] scratch = new char[32];
 
   /**
    * @param decimalComma whether {@code 1,5} is one and a half
@@ -68,8 +67,8 @@ public final class NumberText {
   }
 
   /** Returns whether the text is a word such as "unknown", which among numbers means missing. */
-  public static boolean isWordForMissing(char[] text, int from, int to) {
-    return from < to && isAmong(WORDS_FOR_MISSING, text, from, to);
+  public static boolean isWordForMissing(String text) {
+    return isAmong(WORDS_FOR_MISSING, text);
   }
 
   private static Pattern grouped(String group, String decimal) {
@@ -78,36 +77,21 @@ public final class NumberText {
   }
 
   /** Returns whether the already trimmed text is empty or a missing-value marker. */
-  public static boolean isMissing(char[] text, int from, int to) {
-    return from == to || isAmong(MISSING_MARKERS, text, from, to);
-  }
-
   public static boolean isMissing(String text) {
-    return isMissing(text.toCharArray(), 0, text.length());
+    return text.isEmpty() || isAmong(MISSING_MARKERS, text);
   }
 
   /** Returns whether the text is a missing value in a numeric column. */
-  public static boolean isMissingNumber(char[] text, int from, int to) {
-    return isMissing(text, from, to) || isAmong(NUMERIC_MISSING_MARKERS, text, from, to);
-  }
-
   public static boolean isMissingNumber(String text) {
-    return isMissingNumber(text.toCharArray(), 0, text.length());
+    return isMissing(text) || isAmong(NUMERIC_MISSING_MARKERS, text);
   }
 
-  private static boolean isAmong(Set<String> words, char[] text, int from, int to) {
-    return to - from <= MAX_MARKER_LENGTH
-        && !isDigit(text[from])
-        && words.contains(new String(text, from, to - from).toLowerCase(Locale.ROOT));
+  private static boolean isAmong(Set<String> words, String text) {
+    return text.length() <= MAX_MARKER_LENGTH && words.contains(text.toLowerCase(Locale.ROOT));
   }
 
   /** Returns 1 for "true" and 0 for "false", ignoring case; otherwise NaN. */
-  public static double parseBoolean(char[] text, int from, int to) {
-    int length = to - from;
-    if (length != 4 && length != 5) {
-      return Double.NaN;
-    }
-    String word = new String(text, from, length);
+  public static double parseBoolean(String word) {
     return word.equalsIgnoreCase("true") ? 1 : word.equalsIgnoreCase("false") ? 0 : Double.NaN;
   }
 
@@ -186,7 +170,7 @@ public final class NumberText {
 
   /** Parses a number that may have a decimal comma or thousands separators. */
   private double grouped(char[] text, int from, int to) {
-    scratch = to - from > scratch.length ? new char[2 * (to - from)] : scratch;
+    char[] scratch = new char[to - from];
     boolean isGrouped =
         (decimalComma ? GROUPED_BY_POINT : GROUPED_BY_COMMA)
             .matcher(new String(text, from, to - from))

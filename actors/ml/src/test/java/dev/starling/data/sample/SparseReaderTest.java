@@ -11,8 +11,9 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.Scale;
+import dev.starling.data.libsvm.LibsvmRows;
 import dev.starling.data.source.DataSources;
-import dev.starling.data.table.LibsvmRows;
+import dev.starling.data.source.ReadSamples;
 import dev.starling.data.text.TextFile;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
@@ -80,7 +81,7 @@ class SparseReaderTest {
     DataSet evaluated = DataSources.like(wider, schema);
     List<float[]> predicted = new ArrayList<>();
     new LibsvmRows(TextFile.of(Path.of(wider)), schema)
-        .forEach((cells, features) -> predicted.add(features.clone()));
+        .forEachBlock(ReadSamples.byRow((cells, features) -> predicted.add(features.clone())));
 
     assertThat(evaluated.isSparse()).isEqualTo(!options.contains("standard"));
     assertThat(predicted).hasSize(ROWS);

@@ -79,9 +79,9 @@ class MisreadsTest {
     List<Float> hot = new ArrayList<>();
 
     PredictionInputs.open(file.toString(), schema)
-        .forEach((cells, features) -> hot.add(features[0] + features[1]));
+        .forEachBlock(ReadSamples.byRow((cells, features) -> hot.add(features[0] + features[1])));
     PredictionInputs.open("-", new ByteArrayInputStream(bytes), schema)
-        .forEach((cells, features) -> hot.add(features[0] + features[1]));
+        .forEachBlock(ReadSamples.byRow((cells, features) -> hot.add(features[0] + features[1])));
 
     assertThat(schema.columns().get(0).categories().contains("Łódź")).isEqualTo(reading == 3);
     assertThat(hot).hasSize(80).containsOnly(1f);

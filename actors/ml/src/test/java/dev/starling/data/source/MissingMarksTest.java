@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
-import dev.starling.data.table.SampleEncoder;
+import dev.starling.data.table.encoding.SampleEncoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ class MissingMarksTest {
     assertThat(schema.target().classes()).containsExactly("1", "2");
     List<Float> missing = new ArrayList<>();
     PredictionInputs.open(file.toString(), schema)
-        .forEach((cells, features) -> missing.add(features[2]));
+        .forEachBlock(ReadSamples.byRow((cells, features) -> missing.add(features[2])));
     assertThat(missing).startsWith(1f, 0f, 1f, 0f);
   }
 

@@ -9,6 +9,8 @@ import dev.starling.data.parquet.ParquetFiles;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteTables;
+import dev.starling.data.table.block.Selection;
+import dev.starling.data.text.NumberText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +39,7 @@ class ParquetTablesTest {
 
   static List<String> features(PredictionInput input) {
     List<String> rows = new ArrayList<>();
-    input.forEach((cells, features) -> rows.add(Arrays.toString(features)));
+    input.forEachBlock(ReadSamples.byRow((cells, features) -> rows.add(Arrays.toString(features))));
     return rows;
   }
 
@@ -74,14 +77,14 @@ class ParquetTablesTest {
         ParquetFiles.write(
             folder.resolve("a"), "optional " + field + ";", "{}", List.of(stored, ""));
     List<String> read = new ArrayList<>();
-    ParquetFile.of(file).forEachRow(0, 1, (row, cells) -> read.addAll(cells));
+    forEachRow(file, 0, read::addAll);
     assertThat(read).containsExactly(cell, "");
   }
 
   @Test
   void shouldReadOneRowGroupAlone() throws IOException {
     List<String> read = new ArrayList<>();
-    ParquetFile.of(write("a")).forEachRow(1, 2, (row, cells) -> read.add(String.join(",", cells)));
+    forEachRow(write("a"), 1, cells -> read.add(String.join(",", cells)));
     assertThat(read).isEqualTo(ROWS.subList(16, 32));
   }
 
@@ -121,5 +124,19 @@ class ParquetTablesTest {
       assertThatThrownBy(() -> DataSources.open(file.toString(), 1))
           .hasMessage(file + " is a damaged or truncated Parquet file; copy or write it again");
     }
+  }
+
+  private static void forEachRow(Path file, int group, Consumer<List<String>> action) {
+    ParquetFile.of(file)
+        .read(
+            new Selection(group, group + 1, line -> true, column -> true, new NumberText(false)),
+            block ->
+                IntStream.range(0, block.rows())
+                    .forEach(
+                        row ->
+                            action.accept(
+                                IntStream.range(0, block.width())
+                                    .mapToObj(i -> block.column(i).textInRow(row))
+                                    .toList())));
   }
 }

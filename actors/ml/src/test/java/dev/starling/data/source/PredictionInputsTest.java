@@ -59,7 +59,7 @@ class PredictionInputsTest {
                     .getBytes(StandardCharsets.UTF_8)),
             PLANTS);
     assertThat(input.warnings()).isEmpty();
-    input.forEach((cells, features) -> {});
+    input.forEachBlock(ReadSamples.byRow((cells, features) -> {}));
     assertThat(input.warnings())
         .containsExactly(
             "column 'colour': 3 rows contain 'Red', 'blue', not seen in training and "
@@ -97,7 +97,9 @@ class PredictionInputsTest {
     for (byte[] bytes : List.of(text, zipped.toByteArray())) {
       int[] count = {0};
       PredictionInputs.open("-", new ByteArrayInputStream(bytes), PLANTS)
-          .forEach((cells, features) -> count[0] += cells.get(2).text().equals("größer") ? 1 : 0);
+          .forEachBlock(
+              ReadSamples.byRow(
+                  (cells, features) -> count[0] += cells.get(2).text().equals("größer") ? 1 : 0));
       assertThat(count[0]).isEqualTo(100_000);
     }
   }
@@ -108,7 +110,7 @@ class PredictionInputsTest {
     byte[] text = ("\uFEFFheight,colour,note\r\n" + rows).getBytes(StandardCharsets.UTF_16LE);
     int[] count = {0};
     PredictionInputs.open("-", new ByteArrayInputStream(text), PLANTS)
-        .forEach((cells, features) -> count[0]++);
+        .forEachBlock(ReadSamples.byRow((cells, features) -> count[0]++));
     assertThat(count[0]).isEqualTo(20_000);
   }
 
@@ -176,15 +178,16 @@ class PredictionInputsTest {
         PredictionInputs.open(
             spec, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), schema);
     Told told = new Told(input.columns(), new ArrayList<>(), new ArrayList<>());
-    input.forEach(
-        (cells, features) -> {
-          told.cells().add(cells.stream().map(PredictionInput.Cell::text).toList());
-          List<Float> row = new ArrayList<>();
-          for (float feature : features) {
-            row.add(feature);
-          }
-          told.features().add(row);
-        });
+    input.forEachBlock(
+        ReadSamples.byRow(
+            (cells, features) -> {
+              told.cells().add(cells.stream().map(PredictionInput.Cell::text).toList());
+              List<Float> row = new ArrayList<>();
+              for (float feature : features) {
+                row.add(feature);
+              }
+              told.features().add(row);
+            }));
     return told;
   }
 }

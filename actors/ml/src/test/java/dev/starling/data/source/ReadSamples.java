@@ -5,16 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.libsvm.LibsvmSamples;
+import dev.starling.data.preprocessing.CompactRows;
+import dev.starling.data.preprocessing.SampleBlock;
+import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.sample.SampleFile;
-import dev.starling.data.table.LibsvmSamples;
 import dev.starling.data.table.TableFile;
-import dev.starling.data.table.TableInput;
+import dev.starling.data.table.format.TableInput;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Every sample of a text, as a test reads it: unscaled, in its order. */
 public record ReadSamples(
@@ -45,10 +52,21 @@ public record ReadSamples(
   static ReadSamples of(SampleFile file, List<String> notes) {
     List<double[]> features = new ArrayList<>();
     List<Double> targets = new ArrayList<>();
-    file.forEach(
-        (values, target) -> {
-          features.add(values.clone());
-          targets.add(target);
+    file.forEachBlock(
+        any -> true,
+        block -> {
+          double[][] rows = new double[block.rows()][file.schema().features()];
+          for (int index = 0, at = 0; index < file.schema().columns().size(); index++) {
+            FeatureColumn column = file.schema().columns().get(index);
+            SampleBlock.Values values = block.column(index);
+            for (int feature = 0; feature < column.features(); feature++, at++) {
+              for (int row = 0; row < rows.length; row++) {
+                rows[row][at] = CompactRows.unscaled(column, values.get(row), feature);
+              }
+            }
+          }
+          features.addAll(List.of(rows));
+          Arrays.stream(block.targets()).forEach(targets::add);
         });
     assertThat(file.size()).isEqualTo(targets.size());
     return new ReadSamples(file.schema(), features, targets, notes);
@@ -68,5 +86,19 @@ public record ReadSamples(
     return targets.stream()
         .map(target -> classes().isEmpty() ? (Object) target : classes().get(target.intValue()))
         .toList();
+  }
+
+  /** Passes on the cells and the expanded features of each row of a block. */
+  public static Consumer<PredictionInput.Block> byRow(
+      BiConsumer<List<PredictionInput.Cell>, float[]> sink) {
+    return block ->
+        IntStream.range(0, block.rows().size())
+            .forEach(
+                row ->
+                    sink.accept(
+                        block.columns().stream()
+                            .map(cells -> cells.values().get(cells.codes()[row]))
+                            .toList(),
+                        block.rows().subset(new int[] {row}).featureArray()));
   }
 }

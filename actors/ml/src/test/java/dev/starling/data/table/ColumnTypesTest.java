@@ -8,6 +8,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DateOrder;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.source.ReadSamples;
+import dev.starling.data.table.encoding.SampleEncoder;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;

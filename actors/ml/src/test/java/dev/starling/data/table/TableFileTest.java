@@ -312,4 +312,16 @@ class TableFileTest {
   private static ReadSamples read(String text, String options) {
     return ReadSamples.ofTable(text, options);
   }
+
+  @Test
+  void shouldKeepRareCategoriesForAModelThatEmbedsThem() {
+    StringBuilder text = new StringBuilder("shop,y\nrare,1\n");
+    for (int i = 0; i < 3600; i++) {
+      text.append("s%d,%d%n".formatted(i % 1200, i % 2));
+    }
+
+    assertThat(read(text.toString(), "").schema().columns().get(0).categories()).hasSize(1000);
+    assertThat(read(text.toString(), "?embed=yes").notes())
+        .contains("categorical columns are embedded; categories: 1,201 in column 'shop'");
+  }
 }

@@ -7,13 +7,18 @@ import dev.starling.data.HeapFullException;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
+import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.TableFormatGuess;
+import dev.starling.data.table.format.TableInput;
+import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +59,7 @@ class TableTest {
     Table table = parse(file, 0);
     List<String> buffered = rows(table);
 
-    table.buffer().close();
+    table.store().close();
 
     assertThat(rows(table)).hasSize(40).isEqualTo(buffered);
   }
@@ -82,31 +87,25 @@ class TableTest {
 
     assertThatThrownBy(() -> parse(TextFile.of("f", () -> endless, "UTF-8"), valuesPerRow))
         .isInstanceOf(HeapFullException.class)
-        .hasMessageStartingWith("f, judging by its first 524,289 rows, takes");
+        .hasMessageMatching("f, judging by its first 2..,... rows, takes.*");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "'', 9, 30",
-    "?without=a, 6, 30",
-    "?missing=drop&without=empty, 6, 20",
+    "'', 9, 18",
+    "?without=a, 6, 18",
+    "?missing=drop&without=empty, 6, 12",
     // The empty column may fill later, and all of these rows are then dropped.
     "?missing=drop, 0, 0"
   })
   void shouldNotCountWhatIsDroppedTowardsTheHeap(String options, long values, long stratified) {
-    TableFormat format =
-        TableFormat.declared(
-            Separator.COMMA,
-            List.of("id", "empty", "a", "b", "y"),
-            Collections.emptySet(),
-            false,
-            List.of());
+    byte[] text =
+        "id,empty,a,b,y\n1,,5,6,7\n2,,5,NA,7\n3,,5,6,\n4,,5,6,8\n".getBytes(StandardCharsets.UTF_8);
+    TableInput input = TableInput.of(TextFile.of("f", () -> new ByteArrayInputStream(text), ""));
     TableOptions parsed = TableOptions.of(SourceSpec.parse("csv:f" + options));
+    TableFormat format = input.format(parsed, null);
     TableSurvey survey = new TableSurvey("f", format, parsed, 4);
-    for (String row : List.of("1,,5,6,7", "2,,5,NA,7", "3,,5,6,", "4,,5,6,8")) {
-      survey.add(
-          new Row().set(1, List.of(row.split(",", -1))).parseNumbers(parsed.numbers(format)));
-    }
+    input.read(format, input.allRows(column -> true, parsed.numbers(format)), survey::add);
 
     assertThat(survey.minValues(4, false)).isEqualTo(values);
     assertThat(survey.minValues(4, true)).isEqualTo(stratified);
@@ -118,13 +117,24 @@ class TableTest {
         TableInput.of(text),
         TableFormatGuess.of(text, options),
         options,
-        row -> {},
+        column -> true,
+        block -> {},
         rows -> rows * valuesPerRow);
   }
 
   private static List<String> rows(Table table) {
     List<String> rows = new ArrayList<>();
-    table.forEachRow(row -> rows.add(row.line() + " " + row.cells() + row.number(0)));
+    table.forEachBlock(
+        block ->
+            IntStream.range(0, block.rows())
+                .forEach(
+                    row ->
+                        rows.add(
+                            block.lines()[row]
+                                + " "
+                                + IntStream.range(0, block.width())
+                                    .mapToObj(i -> block.column(i).textInRow(row))
+                                    .toList())));
     return rows;
   }
 }

@@ -95,15 +95,12 @@ public final class LearnerRows {
           new DataSetBuilder(
               "the share of learner " + learner + " in " + scan.name(), schema, meanRows);
     }
-    for (int chunk = 0; chunk < scan.chunks(); chunk++) {
-      scan.read(
-          chunk,
-          schema,
-          line -> {
-            int learner = scan.lottery().learnerOf(line, learners);
-            return learner < 0 ? null : rows[learner];
-          });
-    }
+    scan.read(
+        schema,
+        line -> {
+          int learner = scan.lottery().learnerOf(line, learners);
+          return learner < 0 ? null : rows[learner];
+        });
     return rows;
   }
 }

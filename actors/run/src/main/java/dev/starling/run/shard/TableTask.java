@@ -22,8 +22,8 @@ public record TableTask(
     List<ColumnEmbedding> embeddings,
     float[] theta) {
   static TableTask survey(String source, long seed, String digest) {
-    return new TableTask(
-        source, seed, new TablePlan(digest, "", List.of(), List.of()), "", List.of(), new float[0]);
+
+    return new TableTask(source, seed, TablePlan.ofDigest(digest), "", List.of(), new float[0]);
   }
 
   /**

@@ -2,8 +2,8 @@ package dev.starling.run.shard;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.sample.DataSetBuilder;
-import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.table.TableScan;
 import dev.starling.model.Batch;
@@ -123,7 +123,7 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
   }
 
   /** Scores streamed rows one batch at a time. */
-  private static final class Scorer implements SampleFile.Sink {
+  private static final class Scorer implements CompactRows.Sink {
     private final Model model;
     private final ParameterVector theta;
     private final Batch batch;
@@ -143,11 +143,11 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
     }
 
     @Override
-    public void accept(double[] features, double target) {
+    public void accept(float[] rows, int offset, double target) {
       if (pending.size() == BATCH_ROWS) {
         scorePending();
       }
-      pending.accept(features, target);
+      pending.accept(rows, offset, target);
     }
 
     private void scorePending() {

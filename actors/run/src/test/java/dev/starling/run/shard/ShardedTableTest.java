@@ -185,7 +185,7 @@ class ShardedTableTest {
 
   @Test
   void shouldStateTheHeapBeforeLoadingAShareThatCannotFit() {
-    TablePlan huge = new TablePlan("", plan().schemaJson(), List.of(1L << 40, 1L, 1L), List.of());
+    TablePlan huge = new TablePlan("", plan().deflated(), List.of(1L << 40, 1L, 1L), List.of());
 
     assertThatThrownBy(new LearnerRows(table().scan(), huge, 3).load(0, new LoadProgress())::join)
         .hasMessageContainingAll("1 of the 3 learners", "add nodes", "-Xmx");
@@ -223,5 +223,16 @@ class ShardedTableTest {
 
     assertThat(ShardedTable.open(one.toString(), SEED, null).digest())
         .isNotEqualTo(ShardedTable.open(other.toString(), SEED, null).digest());
+  }
+
+  @Test
+  void shouldCountTheTrainingRowsOfEachCategory() throws IOException {
+    Files.writeString(part(5), Files.readString(part(5)) + "6000,1,s1,1972-01-01,\n".repeat(9));
+    source += "&without=id,x,day&categorical=shop&max-categories=2";
+    DataSet train = table().readSet(StratifiedHoldOut.TRAIN, plan().schema());
+    int[] expected = new int[train.features()];
+    IntStream.range(0, train.size()).forEach(row -> expected[(int) train.storedRows()[row]]++);
+
+    assertThat(plan().rowsOfFeatures()).hasSize(4).doesNotContain(0).isEqualTo(expected);
   }
 }

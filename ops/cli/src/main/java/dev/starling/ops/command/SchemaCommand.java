@@ -11,7 +11,7 @@ import dev.starling.data.schema.SiteData;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteStatistics;
 import dev.starling.data.schema.SiteTables;
-import dev.starling.data.table.PartFolder;
+import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.text.TextCell;
 import dev.starling.keys.Keys;
 import dev.starling.ops.launch.VersionLines;

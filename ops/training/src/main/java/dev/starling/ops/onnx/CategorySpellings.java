@@ -1,7 +1,7 @@
 package dev.starling.ops.onnx;
 
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.table.Row;
+import dev.starling.data.text.NormalCell;
 import dev.starling.data.text.NumberText;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class CategorySpellings {
       String category = categories.get(index);
       addPadded(indices, category, index);
       String decomposed = Normalizer.normalize(category, Normalizer.Form.NFD);
-      if (Row.normalized(decomposed).equals(category)) {
+      if (NormalCell.of(decomposed).equals(category)) {
         addPadded(indices, decomposed, index);
       }
     }

@@ -12,7 +12,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.PredictionInputs;
-import dev.starling.data.table.SampleEncoder;
+import dev.starling.data.table.encoding.SampleEncoder;
 import dev.starling.ops.predict.Predictor;
 import dev.starling.random.RandomStream;
 import dev.starling.saved.ModelDescription;
@@ -85,7 +85,12 @@ class PreprocessingPropertyTest {
     DataSet asInTraining = DataSources.like(others, fitted);
     List<float[]> asInPredict = new ArrayList<>();
     PredictionInputs.open(others, model.data())
-        .forEach((cells, features) -> asInPredict.add(features.clone()));
+        .forEachBlock(
+            block -> {
+              for (int row = 0; row < block.rows().size(); row++) {
+                asInPredict.add(block.rows().subset(new int[] {row}).featureArray());
+              }
+            });
     float[] theta = new float[model.parameters()];
     for (int i = 0; i < theta.length; i++) {
       theta[i] = (float) (0.3 * random.nextGaussian());

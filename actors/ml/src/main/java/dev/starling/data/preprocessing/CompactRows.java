@@ -1,0 +1,107 @@
+package dev.starling.data.preprocessing;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.RowLayout;
+import dev.starling.data.Scale;
+import java.util.BitSet;
+
+/** Scales blocks of samples, and stores them row by row in a {@link RowLayout}. Immutable. */
+public final class CompactRows {
+  private final DataSchema schema;
+  private final RowLayout layout;
+
+  /** Receives rows one at a time. */
+  public interface Sink {
+    /**
+     * @param stored has the row from {@code offset} on, with NaN for a missing value
+     * @param target not scaled
+     */
+    void accept(float[] stored, int offset, double target);
+  }
+
+  public CompactRows(DataSchema schema) {
+    this.schema = schema;
+    layout = RowLayout.compact(schema);
+  }
+
+  public RowLayout layout() {
+    return layout;
+  }
+
+  /** Returns the scaled rows, in which a missing value stays NaN. */
+  public float[] store(SampleBlock block) {
+    float[] stored = new float[Math.multiplyExact(block.rows(), layout.values())];
+    int value = 0;
+    for (int index = 0; index < schema.columns().size(); index++) {
+      FeatureColumn column = schema.columns().get(index);
+      SampleBlock.Values values = block.column(index);
+      int count = layout.isOneHot(value) ? 1 : column.features();
+      for (int feature = 0; feature < count; feature++, value++) {
+        scatter(encode(column, values.entries(), feature, value), values.codes(), stored, value);
+      }
+    }
+    return stored;
+  }
+
+  private float[] encode(FeatureColumn column, double[] entries, int feature, int value) {
+    float[] encoded = new float[entries.length];
+    Scale scale = column.scales().get(feature);
+    for (int i = 0; i < entries.length; i++) {
+      if (layout.isOneHot(value)) {
+        encoded[i] = entries[i] < 0 ? -1 : layout.firstFeature(value) + (int) entries[i];
+      } else {
+        double unscaled = unscaled(column, entries[i], feature);
+        encoded[i] = Double.isNaN(unscaled) ? Float.NaN : scale.apply(unscaled);
+      }
+    }
+    return encoded;
+  }
+
+  /** Returns one of a column's features for an entry of its {@link SampleBlock.Values}. */
+  public static double unscaled(FeatureColumn column, double entry, int feature) {
+    if (column.isCategorical()) {
+      return entry == feature ? 1 : 0;
+    }
+    return column.isTime() ? column.time().feature(entry, feature) : entry;
+  }
+
+  private void scatter(float[] entries, char[] codes, float[] stored, int value) {
+    int width = layout.values();
+    for (int row = 0; row < codes.length; row++) {
+      stored[row * width + value] = entries[codes[row]];
+    }
+  }
+
+  /** Returns imputed rows for inference, of which there must be one at least. */
+  public DataSet unlabelled(String file, SampleBlock block, long[] lines) {
+    float[] stored = store(block);
+    BitSet missing = MedianImputer.impute(stored, schema, layout);
+    for (int i = 0; i < stored.length; i++) {
+      if (!Float.isFinite(stored[i])) {
+        int row = i / layout.values();
+        int column = columnOf(layout.firstFeature(i % layout.values()));
+        throw outOfRange(
+            file, lines[row], schema.columns().get(column), block.column(column).get(row));
+      }
+    }
+    return new DataSet(file, layout, 0, stored, new float[block.rows()]).withMissing(missing);
+  }
+
+  private int columnOf(int feature) {
+    int column = -1;
+    for (int end = 0; end <= feature; ) {
+      end += schema.columns().get(++column).features();
+    }
+    return column;
+  }
+
+  public static DataException outOfRange(
+      String file, long line, FeatureColumn column, double value) {
+    return new DataException(
+        "%s: row %d, %s has the value %s, which exceeds the float32 range after scaling"
+            .formatted(file, line, column.name(), value));
+  }
+}

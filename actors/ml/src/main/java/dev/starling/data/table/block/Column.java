@@ -1,0 +1,167 @@
+package dev.starling.data.table.block;
+
+import dev.starling.data.DateOrder;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.text.NumberText;
+import dev.starling.data.text.TimeText;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.UnaryOperator;
+
+/**
+ * The cells of one column in one block, dictionary-encoded: each row has the code of an entry.
+ * Parsing, look-ups and scaling are thus done once per distinct value. An entry is a value of the
+ * column's {@link ValueType}, or else a text. Immutable.
+ */
+public final class Column {
+  /** The entry of empty cells, and the only one that may be unused. */
+  public static final int EMPTY = 0;
+
+  private final ValueType type;
+  private final char[] codes;
+
+  /** For a text, the bits of the number that it spells, or of NaN. */
+  private final long[] values;
+
+  /** Null for each typed value. */
+  private final String[] texts;
+
+  Column(ValueType type, char[] codes, long[] values, String[] texts) {
+    this.type = type;
+    this.codes = codes;
+    this.values = values;
+    this.texts = texts;
+  }
+
+  /** Returns a column that has the same cell in each row. */
+  public static Column repeating(String cell, int rows, NumberText numbers) {
+    return empty(rows).mapped(any -> cell, numbers);
+  }
+
+  public static Column empty(int rows) {
+    return new Column(
+        ValueType.DECIMAL,
+        new char[rows],
+        new long[] {Double.doubleToRawLongBits(Double.NaN)},
+        new String[] {""});
+  }
+
+  /** Returns the entry of each row. The array must not be modified. */
+  public char[] codes() {
+    return codes;
+  }
+
+  public int entries() {
+    return values.length;
+  }
+
+  public boolean isText(int entry) {
+    return texts[entry] != null;
+  }
+
+  /** Returns a finite number, or NaN. */
+  public double number(int entry) {
+    return isText(entry) ? Double.longBitsToDouble(values[entry]) : type.number(values[entry]);
+  }
+
+  public String text(int entry) {
+    return isText(entry) ? texts[entry] : type.text(values[entry]);
+  }
+
+  public String textInRow(int row) {
+    return text(codes[row]);
+  }
+
+  /** Returns NaN unless the entry is a time. */
+  public double epochSeconds(int entry, DateOrder order, ReadingVersion reading) {
+    if (isText(entry)) {
+      return TimeText.epochSeconds(texts[entry], order, reading);
+    }
+    return type.isTime() ? type.epochSeconds(values[entry]) : Double.NaN;
+  }
+
+  /** Returns the result of {@code function} for each entry. */
+  public double[] perEntry(IntToDoubleFunction function) {
+    double[] results = new double[entries()];
+    Arrays.setAll(results, function);
+    return results;
+  }
+
+  /** Returns a column with translated cells. */
+  public Column mapped(UnaryOperator<String> translation, NumberText numbers) {
+    ColumnBuilder mapped = new ColumnBuilder(ValueType.DECIMAL, numbers);
+    int[] entries = new int[entries()];
+    Arrays.fill(entries, -1);
+    for (char code : codes) {
+      if (entries[code] < 0) {
+        entries[code] = mapped.entryOf(translation.apply(text(code)));
+      }
+      mapped.add(entries[code]);
+    }
+    return mapped.build();
+  }
+
+  Column select(int[] rows) {
+    char[] renumbered = new char[entries()];
+    char[] chosen = new char[rows.length];
+    char used = 1;
+    for (int i = 0; i < rows.length; i++) {
+      char code = codes[rows[i]];
+      if (renumbered[code] == EMPTY && code != EMPTY) {
+        renumbered[code] = used++;
+      }
+      chosen[i] = renumbered[code];
+    }
+    Column selected = new Column(type, chosen, new long[used], new String[used]);
+    // Unused entries land on EMPTY, which is copied last.
+    for (int entry = entries() - 1; entry >= 0; entry--) {
+      selected.values[renumbered[entry]] = values[entry];
+      selected.texts[renumbered[entry]] = texts[entry];
+    }
+    return selected;
+  }
+
+  /** Returns an upper bound on what {@link #write} writes. */
+  int maxBytes() {
+    int bytes = 5 + Character.BYTES * codes.length + Long.BYTES * values.length;
+    for (String text : texts) {
+      bytes += text == null ? 0 : 6 + 3 * text.length();
+    }
+    return bytes;
+  }
+
+  /**
+   * Writes the type, the number of entries, the codes, the values, and each text after its entry,
+   * down to {@link #EMPTY}.
+   */
+  void write(ByteBuffer out) {
+    out.put((byte) type.ordinal()).putChar((char) entries()).asCharBuffer().put(codes);
+    out.position(out.position() + Character.BYTES * codes.length).asLongBuffer().put(values);
+    out.position(out.position() + Long.BYTES * values.length);
+    for (int entry = entries() - 1; entry > EMPTY; entry--) {
+      if (isText(entry)) {
+        byte[] text = texts[entry].getBytes(StandardCharsets.UTF_8);
+        out.putChar((char) entry).putInt(text.length).put(text);
+      }
+    }
+    out.putChar((char) EMPTY);
+  }
+
+  static Column read(ByteBuffer in, int rows) {
+    ValueType type = ValueType.values()[in.get()];
+    int entries = in.getChar();
+    Column column = new Column(type, new char[rows], new long[entries], new String[entries]);
+    in.asCharBuffer().get(column.codes);
+    in.position(in.position() + Character.BYTES * rows).asLongBuffer().get(column.values);
+    in.position(in.position() + Long.BYTES * entries);
+    column.texts[EMPTY] = "";
+    for (int entry = in.getChar(); entry != EMPTY; entry = in.getChar()) {
+      int bytes = in.getInt();
+      column.texts[entry] = new String(in.array(), in.position(), bytes, StandardCharsets.UTF_8);
+      in.position(in.position() + bytes);
+    }
+    return column;
+  }
+}

@@ -1,0 +1,129 @@
+package dev.starling.data.table.block;
+
+import dev.starling.data.Parallel;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.IntBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * Some rows of a table, in their order. Immutable.
+ *
+ * @param lines the one-based line at which each row starts
+ * @param columns may decode a column at each call, so that a pass pays only for the columns that it
+ *     uses, on the thread that uses them
+ * @param irregular the rows of a text that lack cells, or have values beyond the last column
+ * @param repeatedHeaders the lines that were left out because they repeat the header
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record ColumnBlock(
+    long[] lines,
+    int width,
+    IntFunction<Column> columns,
+    List<Irregular> irregular,
+    List<Long> repeatedHeaders) {
+  /**
+   * A cell takes up to 100 bytes while it is decoded, so the blocks under way stay within a tenth
+   * of the heap.
+   */
+  public static final int MAX_CELLS =
+      (int) Math.min(1 << 19, Runtime.getRuntime().maxMemory() / 1024 / (Parallel.THREADS + 2));
+
+  /** Codes have 16 bits. */
+  private static final int MAX_ROWS = 1 << 15;
+
+  /** A row with another number of cells than the table has columns. */
+  public record Irregular(long line, int cells, boolean endsQuoted) {}
+
+  public static ColumnBlock of(long[] lines, int width, IntFunction<Column> columns) {
+    return new ColumnBlock(lines, width, columns, List.of(), List.of());
+  }
+
+  public static int maxRows(int width) {
+    return Math.max(1, Math.min(MAX_ROWS, MAX_CELLS / width));
+  }
+
+  /** Returns how many blocks may be decoded in advance; none if a few rows fill a block. */
+  public static int maxAhead(int width) {
+    return maxRows(width) < 8 ? 0 : Parallel.THREADS + 1;
+  }
+
+  public int rows() {
+    return lines.length;
+  }
+
+  /** Returns a column, which is empty for a position that the table does not have. */
+  public Column column(int position) {
+    return position < 0 || position >= width ? Column.empty(rows()) : columns.apply(position);
+  }
+
+  public ColumnBlock withColumns(IntFunction<Column> others) {
+    return new ColumnBlock(lines, width, others, irregular, repeatedHeaders);
+  }
+
+  /** Returns the rows whose index is wanted. Each index is tested once, in ascending order. */
+  public ColumnBlock select(IntPredicate isWanted) {
+    int[] indices = new int[rows()];
+    int count = 0;
+    for (int row = 0; row < indices.length; row++) {
+      indices[count] = row;
+      count += isWanted.test(row) ? 1 : 0;
+    }
+    if (count == rows()) {
+      return this;
+    }
+    int[] rows = Arrays.copyOf(indices, count);
+    long[] chosen = new long[count];
+    Arrays.setAll(chosen, i -> lines[rows[i]]);
+    return new ColumnBlock(
+        chosen,
+        width,
+        position -> column(position).select(rows),
+        irregular.stream().filter(row -> Arrays.binarySearch(chosen, row.line()) >= 0).toList(),
+        repeatedHeaders);
+  }
+
+  /**
+   * Returns the block, without its repeated headers, for a {@link BlockStore} or another machine.
+   */
+  public byte[] toBytes() {
+    List<Column> all = IntStream.range(0, width).mapToObj(columns).toList();
+    int fixedBytes = Integer.BYTES * (3 + width) + Long.BYTES * (rows() + 2 * irregular.size());
+    ByteBuffer out = wrap(new byte[fixedBytes + all.stream().mapToInt(Column::maxBytes).sum()]);
+    out.putInt(rows()).putInt(width).putInt(irregular.size());
+    Arrays.stream(lines).forEach(out::putLong);
+    irregular.forEach(
+        row -> out.putLong(row.line()).putInt(row.cells()).putInt(row.endsQuoted() ? 1 : 0));
+    IntBuffer starts = out.asIntBuffer();
+    out.position(fixedBytes);
+    for (Column column : all) {
+      starts.put(out.position());
+      column.write(out);
+    }
+    return Arrays.copyOf(out.array(), out.position());
+  }
+
+  public static ColumnBlock fromBytes(byte[] bytes) {
+    ByteBuffer in = wrap(bytes);
+    long[] lines = new long[in.getInt()];
+    int width = in.getInt();
+    Irregular[] irregular = new Irregular[in.getInt()];
+    Arrays.setAll(lines, row -> in.getLong());
+    Arrays.setAll(irregular, row -> new Irregular(in.getLong(), in.getInt(), in.getInt() == 1));
+    IntBuffer starts = in.asIntBuffer();
+    return new ColumnBlock(
+        lines,
+        width,
+        position -> Column.read(wrap(bytes).position(starts.get(position)), lines.length),
+        List.of(irregular),
+        List.of());
+  }
+
+  private static ByteBuffer wrap(byte[] bytes) {
+    return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+  }
+}

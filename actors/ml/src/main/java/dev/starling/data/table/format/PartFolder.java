@@ -1,0 +1,264 @@
+package dev.starling.data.table.format;
+
+import dev.starling.data.DataException;
+import dev.starling.data.ShareableText;
+import dev.starling.data.parquet.ParquetFile;
+import dev.starling.data.text.Compression;
+import dev.starling.data.text.DataFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The part files of one table, as Spark, Hive and pandas lay them out. Listing reads no content.
+ *
+ * @param parts in the same order on every machine
+ * @param skipped subfolders that are not named key=value
+ */
+public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
+  public static final Comparator<Part> BY_SIZE =
+      Comparator.comparingLong(part -> part.path().toFile().length());
+
+  /** The names that Spark and MapReduce give their parts. */
+  private static final Pattern PART = Pattern.compile("part-([mr]-)?\\d{5,}([-._].*)?");
+
+  private static final Pattern OTHER_PART =
+      Pattern.compile("(?i)\\d{6}_\\d+(_copy_\\d+)?|part[-._]?\\d+|.*\\.(libsvm|svm|part)");
+  private static final Pattern NO_DATA =
+      Pattern.compile(
+          "(?i)\\..*|_[^=]*|(readme|licen[cs]e)(\\.(txt|rst|html|pdf))?|[^=]*\\.(md|crc)|.*_\\$folder\\$");
+  private static final Pattern HELD_OUT =
+      Pattern.compile("(?i)(.*[-._])?(test|valid|validation)([-._].*)?");
+  private static final String NULL = "__HIVE_DEFAULT_PARTITION__";
+
+  /**
+   * One file of the table.
+   *
+   * @param partition the columns that its key=value folders give, from the outermost; "" for null
+   */
+  public record Part(Path path, Map<String, String> partition) {}
+
+  /** Lists a folder; anything else has no parts. */
+  public static PartFolder of(Path path) {
+    List<Part> parts = new ArrayList<>();
+    List<Path> skipped = new ArrayList<>();
+    if (Files.isDirectory(path)) {
+      collect(path, Map.of(), parts, skipped);
+    }
+    return new PartFolder(path, List.copyOf(parts), List.copyOf(skipped));
+  }
+
+  private static void collect(
+      Path folder, Map<String, String> partition, List<Part> parts, List<Path> skipped) {
+    for (Path entry : entries(folder)) {
+      String[] keyAndValue = nameOf(entry).split("=", 2);
+      if (!Files.isDirectory(entry)) {
+        parts.add(new Part(entry, partition));
+      } else if (keyAndValue.length == 2 && !partition.containsKey(unescaped(keyAndValue[0]))) {
+        Map<String, String> inner = new LinkedHashMap<>(partition);
+        inner.put(
+            unescaped(keyAndValue[0]),
+            keyAndValue[1].equals(NULL) ? "" : unescaped(keyAndValue[1]));
+        collect(entry, inner, parts, skipped);
+      } else {
+        skipped.add(entry);
+      }
+    }
+  }
+
+  private static List<Path> entries(Path folder) {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries
+          .filter(entry -> !NO_DATA.matcher(nameOf(entry)).matches())
+          .sorted(Comparator.comparing(PartFolder::nameOf))
+          .toList();
+    } catch (IOException error) {
+      throw DataFile.unreadable(folder.toString(), error);
+    }
+  }
+
+  private static String nameOf(Path file) {
+    return file.getFileName().toString();
+  }
+
+  private static String unescaped(String text) {
+    return URLDecoder.decode(
+        text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
+  }
+
+  /** Returns whether there are parts, with {@code _SUCCESS} or a name such as part-00000. */
+  public boolean isMarked() {
+    return parts.stream()
+        .anyMatch(
+            part ->
+                PART.matcher(nameOf(part.path())).matches()
+                    || Files.exists(path.resolve("_SUCCESS")));
+  }
+
+  /** Returns whether the folder is marked, or all its files look like parts. */
+  public boolean isTable() {
+    return isMarked()
+        || (!parts.isEmpty()
+            && parts.stream()
+                .allMatch(
+                    part ->
+                        !part.partition().isEmpty()
+                            || ParquetFile.hasExtension(part.path())
+                            || OTHER_PART
+                                .matcher(Compression.withoutExtension(nameOf(part.path())))
+                                .matches()));
+  }
+
+  /**
+   * Returns the parts that are not empty. Spark writes an empty text for a task without rows.
+   *
+   * @param notes receives notes on what is left out
+   * @throws DataException if the files are not one complete table
+   */
+  public List<Part> checkedParts(List<String> notes) {
+    requirePlainFolder();
+    List<Part> filled = new ArrayList<>();
+    List<String> empty = new ArrayList<>();
+    for (Part part : parts) {
+      if (isEmpty(part)) {
+        empty.add(path.relativize(part.path()).toString());
+      } else {
+        filled.add(part);
+      }
+    }
+    if (filled.isEmpty()) {
+      throw refused("has no part file with rows; at least one is needed");
+    }
+    requireAlike();
+    requireLineEnds(filled, notes);
+    if (!empty.isEmpty()) {
+      notes.add("empty part files: " + ColumnNames.listed(empty));
+    }
+    if (!skipped.isEmpty()) {
+      notes.add(
+          "subfolders that are not named key=value are not read: "
+              + ColumnNames.listed(
+                  skipped.stream().map(folder -> path.relativize(folder).toString()).toList()));
+    }
+    return filled;
+  }
+
+  private void requirePlainFolder() {
+    if (Files.exists(path.resolve("_delta_log")) || Files.exists(path.resolve(".hoodie"))) {
+      throw refused(
+          "is a Delta Lake or Hudi table, whose files may hold deleted rows; export it as plain Parquet");
+    }
+    if (Files.exists(path.resolve("_temporary")) && !Files.exists(path.resolve("_SUCCESS"))) {
+      throw refused(
+          "has _temporary but no _SUCCESS, so parts may be missing; let the job that writes it finish");
+    }
+    List<String> names = parts.stream().map(part -> nameOf(part.path())).toList();
+    if (!names.stream().allMatch(HELD_OUT.asMatchPredicate())
+        && names.stream().anyMatch(HELD_OUT.asMatchPredicate())) {
+      throw refused(
+          "has both training and held-out files; name them apart, with --data and --test");
+    }
+  }
+
+  private static boolean isEmpty(Part part) {
+    try (InputStream in = DataFile.open(part.path())) {
+      return in.read() < 0;
+    } catch (IOException error) {
+      throw DataFile.unreadable(part.path().toString(), error);
+    }
+  }
+
+  private void requireAlike() {
+    boolean isParquet = parts.stream().anyMatch(part -> ParquetFile.isParquet(part.path()));
+    Set<String> keys =
+        parts.stream()
+            .flatMap(part -> part.partition().keySet().stream())
+            .collect(Collectors.toSet());
+    for (Part part : parts) {
+      if (isParquet && !ParquetFile.isParquet(part.path())) {
+        throw refused(
+            part,
+            "is damaged, or is not Parquet as other parts are; write it again or move it away");
+      }
+      if (!part.partition().keySet().equals(keys)) {
+        throw refused(
+            part, "lacks a key=value folder that other parts have; all parts need the same keys");
+      }
+    }
+  }
+
+  /** A text that was cut within its last cell has no other sign of damage. */
+  private void requireLineEnds(List<Part> filled, List<String> notes) {
+    List<Part> plain =
+        filled.stream()
+            .filter(
+                part ->
+                    Compression.withoutExtension(nameOf(part.path())).equals(nameOf(part.path())))
+            .toList();
+    List<Part> open = plain.stream().filter(part -> !endsLine(part.path())).toList();
+    if (!open.isEmpty() && open.size() < plain.size()) {
+      throw refused(
+          open.get(0),
+          "seems truncated: unlike other parts it ends within a line; copy it again, or end it with a line break");
+    }
+    if (!open.isEmpty() && !ParquetFile.isParquet(open.get(0).path())) {
+      notes.add(
+          "warning: %s ends within a line, and may be truncated"
+              .formatted(path.relativize(open.get(0).path())));
+    }
+  }
+
+  private static boolean endsLine(Path file) {
+    if (ParquetFile.isParquet(file)) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      in.skipNBytes(Files.size(file) - 1);
+      return in.read() == '\n';
+    } catch (IOException error) {
+      throw DataFile.unreadable(file.toString(), error);
+    }
+  }
+
+  private DataException refused(String reason) {
+    return ShareableText.attach(new DataException(path + " " + reason), "the folder " + reason);
+  }
+
+  /** Returns the error for a part; {@code reason} must be a constant. */
+  DataException refused(Part part, String reason) {
+    return numbered(
+        part,
+        ShareableText.attach(new DataException(part.path() + " " + reason), "the file " + reason));
+  }
+
+  /** Runs a step that reads {@code part}, and adds the part's number to a shareable error. */
+  <T> T reading(Part part, Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (DataException error) {
+      throw numbered(part, error);
+    }
+  }
+
+  /** A part's path may hold values of a column, so other machines learn only its number. */
+  DataException numbered(Part part, DataException error) {
+    return ShareableText.attachInput(
+        error,
+        "part %d of %d, in the order of their names"
+            .formatted(parts.indexOf(part) + 1, parts.size()),
+        "the file is invalid; the log of the node has the reason");
+  }
+}

@@ -1,0 +1,289 @@
+package dev.starling.data.table.format;
+
+import dev.starling.change.Change;
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.text.NumberText;
+import dev.starling.data.text.TextFile;
+import java.io.IOException;
+import java.io.Reader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Infers a table's format from the start of the file and the user's options. */
+public final class TableFormatGuess {
+  /** Number of characters inspected, unless they hold too few lines. */
+  private static final int HEAD_CHARS = 1 << 18;
+
+  /** Number of lines inspected at least, unless they exceed {@link #LONG_HEAD_CHARS}. */
+  private static final int HEAD_LINES = 8;
+
+  private static final int LONG_HEAD_CHARS = 1 << 21;
+
+  private static final Pattern COMMA_DECIMALS = Pattern.compile("[+-]?\\d*,\\d+");
+  private static final Pattern COMMA_THOUSANDS = Pattern.compile("[+-]?[1-9]\\d{0,2}(,\\d{3})+");
+  private static final Pattern POINT_DECIMALS = Pattern.compile("[+-]?\\d*\\.\\d+([eE].*)?");
+  private static final Pattern POINT_THOUSANDS = Pattern.compile("[+-]?[1-9]\\d{0,2}(\\.\\d{3})+");
+
+  /** Numbers with both separators, such as 1.234,5, whose order settles the notation. */
+  private static final Pattern GROUPED_COMMA_DECIMALS =
+      Pattern.compile(POINT_THOUSANDS.pattern() + ",\\d+");
+
+  private static final Pattern GROUPED_POINT_DECIMALS =
+      Pattern.compile(COMMA_THOUSANDS.pattern() + "\\.\\d+");
+
+  private final TextFile file;
+  private final TableOptions options;
+  private final List<String> known;
+  private final boolean isTraining;
+  private final ReadingVersion reading;
+  private final List<String> warnings = new ArrayList<>();
+
+  private TableFormatGuess(
+      TextFile file, TableOptions options, List<String> known, boolean isTraining) {
+    this.isTraining = isTraining;
+    reading = options.reading();
+    this.file = file;
+    this.options = options;
+    this.known = known;
+    file.warning().ifPresent(warnings::add);
+  }
+
+  /**
+   * @throws DataException if the file is empty or not a table
+   */
+  public static TableFormat of(TextFile file, TableOptions options) {
+    return of(file, options, List.of(), true);
+  }
+
+  /** Like {@link #of}, but uses the column names of {@code schema} to recognize the header. */
+  public static TableFormat of(TextFile file, TableOptions options, DataSchema schema) {
+    return of(
+        file,
+        options,
+        schema.isNamed() ? schema.columns().stream().map(FeatureColumn::name).toList() : List.of(),
+        false);
+  }
+
+  private static TableFormat of(
+      TextFile file, TableOptions options, List<String> known, boolean isTraining) {
+    try {
+      return new TableFormatGuess(file, options, known, isTraining).read();
+    } catch (IOException error) {
+      throw file.unreadable(error);
+    }
+  }
+
+  private TableFormat read() throws IOException {
+    String head = head();
+    if (head.isBlank()) {
+      throw new DataException(file.name() + " is empty; at least one row of numbers is needed");
+    }
+    // With a schema, the categories of the model decide whether NA is one.
+    boolean hasOwnMissingMark = isTraining && reading.has(Change.OWN_MISSING_MARKS);
+    if (JsonLines.isLikely(head)) {
+      return JsonLines.format(file, isTraining, hasOwnMissingMark, warnings);
+    }
+    if (reading.has(Change.ARFF) && Arff.isLikely(head)) {
+      return Arff.format(file, hasOwnMissingMark, warnings);
+    }
+    int lineEnd = head.indexOf('\n');
+    Separator declared = SeparatorGuess.declared(lineEnd < 0 ? head : head.substring(0, lineEnd));
+    SeparatorGuess guess =
+        declared == null
+            ? SeparatorGuess.of(file.name(), head)
+            : SeparatorGuess.by(declared, file.name(), head.substring(lineEnd + 1));
+    if (guess.rows().isEmpty()) {
+      throw new DataException(file.name() + " is empty; at least one row of numbers is needed");
+    }
+    int titles = titles(guess);
+    boolean decimalComma = decimalComma(guess);
+    NumberText numbers = options.numbers(decimalComma);
+    List<String> names = names(guess, titles, numbers);
+    NonSamples nonSamples =
+        reading.has(Change.NON_SAMPLE_ROWS) && !names.isEmpty()
+            ? NonSamples.below(guess.rows().subList(titles, guess.rows().size()), numbers, warnings)
+            : NonSamples.NONE;
+    int separatorLines = declared == null ? 0 : 1;
+    return new TableFormat(
+        reading.has(Change.CHECKED_QUOTES)
+            ? new CheckedQuotes(guess.separator())
+            : guess.separator(),
+        decimalComma,
+        titles + separatorLines,
+        guess.columns(),
+        lastColumn(guess),
+        reading.has(Change.UNIQUE_COLUMN_NAMES) || !isTraining
+            ? ColumnNames.unique(names, warnings)
+            : names,
+        guess.rows().get(titles).line() + separatorLines,
+        warnings,
+        nonSamples,
+        Set.of(),
+        Set.of(),
+        false);
+  }
+
+  /** Returns the head of the file as complete lines: two at least, however long they are. */
+  private String head() throws IOException {
+    StringBuilder head = new StringBuilder();
+    char[] chunk = new char[HEAD_CHARS];
+    int lines = 0;
+    int end = 0;
+    try (Reader reader = file.open()) {
+      do {
+        int length = fill(chunk, reader);
+        for (int i = 0; i < length; i++) {
+          if (chunk[i] == '\n' || (chunk[i] == '\r' && i + 1 < length && chunk[i + 1] != '\n')) {
+            lines++;
+            end = head.length() + i + 1;
+          }
+        }
+        head.append(chunk, 0, length);
+        if (length < HEAD_CHARS) {
+          return head.toString();
+        }
+      } while (reading.has(Change.LONG_HEAD)
+          && lines < (head.length() < LONG_HEAD_CHARS ? HEAD_LINES : 2));
+    }
+    return end == 0 ? head.toString() : head.substring(0, end);
+  }
+
+  /** Reads until {@code chunk} is full or the text ends, and returns the number of characters. */
+  private static int fill(char[] chunk, Reader reader) throws IOException {
+    int length = 0;
+    int count = reader.read(chunk);
+    while (count > 0) {
+      length += count;
+      count = reader.read(chunk, length, chunk.length - length);
+    }
+    return length;
+  }
+
+  private static int lastColumn(SeparatorGuess guess) {
+    return guess.rows().stream()
+        .filter(row -> row.size() == guess.columns())
+        .mapToInt(row -> row.lastFilled())
+        .max()
+        .orElse(0);
+  }
+
+  /** Counts the title rows above the table: leading rows with a single value or too few cells. */
+  private static int titles(SeparatorGuess guess) {
+    int titles = 0;
+    for (SampleRow row : guess.rows()) {
+      boolean isNarrow = row.size() < guess.columns() - 1 || row.size() == 1;
+      boolean isPadded = guess.columns() > 2 && row.filled() == 1;
+      if (guess.columns() == 1 || !(isNarrow || isPadded)) {
+        return titles;
+      }
+      titles++;
+    }
+    return 0;
+  }
+
+  private boolean decimalComma(SeparatorGuess guess) {
+    if (options.decimal() != TableOptions.Decimal.AUTO) {
+      return options.decimal() == TableOptions.Decimal.COMMA;
+    }
+    int commas = 0;
+    int points = 0;
+    String unclear = null;
+    boolean countsGrouped = reading.has(Change.GROUPED_DECIMALS);
+    for (SampleRow row : guess.rows()) {
+      for (String cell : row.cells()) {
+        if (COMMA_THOUSANDS.matcher(cell).matches() || POINT_THOUSANDS.matcher(cell).matches()) {
+          unclear = unclear == null ? cell : unclear;
+        } else if (countsGrouped && GROUPED_COMMA_DECIMALS.matcher(cell).matches()) {
+          commas++;
+        } else if (countsGrouped && GROUPED_POINT_DECIMALS.matcher(cell).matches()) {
+          points++;
+        } else {
+          commas += COMMA_DECIMALS.matcher(cell).matches() ? 1 : 0;
+          points += POINT_DECIMALS.matcher(cell).matches() ? 1 : 0;
+        }
+      }
+    }
+    if (unclear != null && commas == 0 && points == 0) {
+      return unclear(guess, unclear);
+    }
+    return commas > points;
+  }
+
+  /**
+   * Resolves an ambiguous comma or point before three digits, which may be a thousands or a decimal
+   * separator.
+   */
+  private boolean unclear(SeparatorGuess guess, String cell) {
+    boolean isComma = cell.indexOf(',') >= 0;
+    boolean decimalComma = isComma && guess.separator() != Separator.COMMA;
+    boolean isDecimal = isComma == decimalComma;
+    warnings.add(
+        "'%s' is read as %s (override with decimal=%s in the data source, as in '%s?decimal=%s')"
+            .formatted(
+                cell,
+                isDecimal ? "a decimal number" : "thousands",
+                decimalComma ? "point" : "comma",
+                file.name(),
+                decimalComma ? "point" : "comma"));
+    return decimalComma;
+  }
+
+  /**
+   * Returns the first row, with an empty cell appended if all other rows end in a trailing
+   * delimiter.
+   */
+  private static SampleRow padded(List<SampleRow> rows, int columns) {
+    SampleRow first = rows.get(0);
+    boolean endsEmpty =
+        rows.stream()
+            .filter(row -> row.size() == columns)
+            .allMatch(row -> row.cells().get(columns - 1).isEmpty());
+    if (first.size() != columns - 1 || !endsEmpty) {
+      return first;
+    }
+    List<String> cells = new ArrayList<>(first.cells());
+    cells.add("");
+    List<Boolean> quoted = new ArrayList<>(first.quoted());
+    quoted.add(false);
+    return new SampleRow(first.line(), cells, quoted);
+  }
+
+  private List<String> names(SeparatorGuess guess, int titles, NumberText numbers) {
+    List<SampleRow> rows = guess.rows().subList(titles, guess.rows().size());
+    SampleRow first = padded(rows, guess.columns());
+    if (first.size() == guess.columns() - 1 && guess.columns() > 2) {
+      // R writes no header cell for its column of row names.
+      List<String> names = new ArrayList<>(List.of(""));
+      names.addAll(first.cells());
+      return names;
+    }
+    if (options.header() != TableOptions.Header.AUTO) {
+      return options.header() == TableOptions.Header.YES ? first.cells() : List.of();
+    }
+    if (first.cells().stream().anyMatch(Set.copyOf(known)::contains)) {
+      return first.cells();
+    }
+    List<SampleRow> alike = new ArrayList<>(List.of(first));
+    // Repetitions of a header would make its names look like values of their columns.
+    boolean mayRepeat =
+        reading.has(Change.NON_SAMPLE_ROWS) && Set.copyOf(first.cells()).size() == first.size();
+    rows.stream()
+        .skip(1)
+        .filter(row -> row.size() == first.size())
+        .filter(row -> !mayRepeat || !row.cells().equals(first.cells()))
+        .forEach(alike::add);
+    HeaderGuess guessed = new HeaderGuess(alike, first.size(), numbers, reading);
+    if (guessed.isDoubtful()) {
+      warnings.add(
+          guessed.isHeader()
+              ? "the first row is read as a header (override with --header no)"
+              : "the first row is read as a sample (override with --header yes)");
+    }
+    return guessed.isHeader() ? first.cells() : List.of();
+  }
+}

@@ -1,0 +1,94 @@
+package dev.starling.data.table.format;
+
+import dev.starling.data.DataSchema;
+import dev.starling.data.HeapFullException;
+import dev.starling.data.RowLayout;
+
+/** Refuses a table that cannot fit the Java heap, before the memory is allocated. Stateless. */
+public final class TableLimits {
+  /** Heap for one column's statistics, name and encoder, without its distinct values. */
+  private static final long BYTES_PER_COLUMN = 1_400;
+
+  /** Heap for one distinct value that a column's statistics keep. */
+  private static final long BYTES_PER_VALUE = 90;
+
+  /** Heap for one numbered feature: its scale, and its share of the saved and exported model. */
+  private static final long BYTES_PER_FEATURE = 120;
+
+  private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+  private TableLimits() {}
+
+  static void requireColumns(String file, long line, int columns) {
+    requireColumns(file, line, columns, BYTES_PER_COLUMN);
+  }
+
+  /** Checks the columns found so far in a JSON object, whose nested keys may be long. */
+  static void requireKeys(String file, long line, int keys, int keyChars) {
+    requireColumns(file, line, keys, BYTES_PER_COLUMN + keyChars);
+  }
+
+  private static void requireColumns(String file, long line, int columns, long bytesEach) {
+    HeapFullException.require(
+        columns * bytesEach,
+        () ->
+            "%s: row %d has %,d columns or more, and inferring their types"
+                .formatted(file, line, columns));
+  }
+
+  /**
+   * Checks the distinct values that type inference has kept so far.
+   *
+   * @param values their number over all columns
+   * @param valuesAtEnd their number if they go on to grow as they did
+   */
+  public static void requireDistinctValues(
+      String file, int columns, long values, long valuesAtEnd) {
+    if (!HeapFullException.fits(columns * BYTES_PER_COLUMN + values * BYTES_PER_VALUE)) {
+      throw HeapFullException.of(
+          "%s has %,d columns, and inferring their types".formatted(file, columns),
+          columns * BYTES_PER_COLUMN + valuesAtEnd * BYTES_PER_VALUE,
+          null);
+    }
+  }
+
+  /** Checks the schema of a file with numbered features. */
+  public static void requireFeatures(String file, long features) {
+    HeapFullException.require(
+        features * BYTES_PER_FEATURE,
+        () ->
+            "%s has %,d features by its highest index, and a model of them"
+                .formatted(file, features));
+  }
+
+  /** Checks the float32 values of a file's first rows, and reports the likely need of all rows. */
+  public static void requireFirstRows(String file, long expectedRows, long rows, long values) {
+    if (values * Float.BYTES > MAX_HEAP_BYTES) {
+      throw HeapFullException.of(
+          "%s, judging by its first %,d rows,".formatted(file, rows),
+          bytesAtEnd(expectedRows, rows, values),
+          null);
+    }
+  }
+
+  /** Returns whether a file would fit if it went on like its first rows. */
+  public static boolean isLikelyToFit(long expectedRows, long rows, long values) {
+    return bytesAtEnd(expectedRows, rows, values) <= MAX_HEAP_BYTES;
+  }
+
+  private static long bytesAtEnd(long expectedRows, long rows, long values) {
+    return (long) (Math.max(1, (double) expectedRows / rows) * values * Float.BYTES);
+  }
+
+  /** Checks the samples of a table, whose categories are compact. */
+  public static void requireSamples(String file, long samples, DataSchema schema) {
+    requireSamples(file, samples, RowLayout.compact(schema).values());
+  }
+
+  /** Checks dense float32 samples. */
+  public static void requireSamples(String file, long samples, int features) {
+    HeapFullException.requireArrays(
+        samples * (features + 1L) * Float.BYTES,
+        () -> "%s, with %,d samples of %,d features,".formatted(file, samples, features));
+  }
+}

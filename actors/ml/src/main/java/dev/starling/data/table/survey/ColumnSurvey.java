@@ -1,0 +1,305 @@
+package dev.starling.data.table.survey;
+
+import dev.starling.change.Change;
+import dev.starling.data.BinaryText;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.preprocessing.CategoryIndex;
+import dev.starling.data.table.block.Column;
+import dev.starling.data.text.NumberText;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
+
+/** Statistics of one column for type inference, collected in the first pass over a table. */
+public final class ColumnSurvey {
+  /** More distinct numbers than this are measurements rather than categories. */
+  private static final int FEW_NUMBERS = 12;
+
+  /** Bounds the memory for a column of free text. */
+  private static final int MAX_COUNTED_CHARS = 1 << 23;
+
+  private enum Kind {
+    MISSING,
+    MISSING_NUMBER,
+    WORD_FOR_MISSING,
+    NUMBER,
+    BOOLEAN,
+    TEXT
+  }
+
+  private final ReadingVersion reading;
+  private final boolean hasMarkers;
+  private final TimeColumnGuess times;
+  private final CategoryIndex texts;
+  private final int maxFew;
+  private long rows;
+  private long missingValues;
+  private long missingInTraining;
+  private long missingNumbers;
+  private long wordsForMissing;
+  private long numeric;
+  private long distinctNumbers;
+  private boolean hasLeadingZeros;
+  private long booleans;
+  private long firstTextLine;
+  private String firstText = "";
+  private boolean whole = true;
+  private boolean counting = true;
+  private double previous;
+
+  /**
+   * @param maxFew the number of distinct values up to which every column is counted
+   * @param maxCounted the same for a column of text
+   * @param hasMarkers whether texts such as NA stand for missing values
+   */
+  public ColumnSurvey(int maxFew, int maxCounted, boolean hasMarkers, ReadingVersion reading) {
+    this.reading = reading;
+    this.hasMarkers = hasMarkers;
+    times = new TimeColumnGuess(reading);
+    texts = new CategoryIndex(maxCounted);
+    this.maxFew = maxFew;
+  }
+
+  /** Adds the cells of a block. The result does not depend on where the blocks end. */
+  public void add(Column column, long[] lines, boolean[] isTraining) {
+    Kind[] kinds = new Kind[column.entries()];
+    int[] indices = new int[kinds.length];
+    double[] numbers = column.perEntry(column::number);
+    double[][] seconds = new double[times.isGivenUp() ? 0 : kinds.length][];
+    for (int row = 0; row < lines.length; row++) {
+      int entry = column.codes()[row];
+      if (kinds[entry] == null) {
+        kinds[entry] = inspect(column, entry, lines[row]);
+        indices[entry] = -1;
+      }
+      Kind kind = kinds[entry];
+      count(kind, numbers[entry]);
+      if (kind == Kind.MISSING) {
+        missingInTraining += isTraining[row] ? 1 : 0;
+        continue;
+      }
+      if (!times.isGivenUp() && kind != Kind.MISSING_NUMBER && kind != Kind.WORD_FOR_MISSING) {
+        times.add(column, entry, seconds, lines[row]);
+      }
+      boolean isCounted = isCounted();
+      if (isCounted && indices[entry] < 0) {
+        indices[entry] = indexOf(column.text(entry), kind, lines[row]);
+      }
+      texts.increase(isCounted ? indices[entry] : -1, 1, isTraining[row] ? 1 : 0);
+    }
+  }
+
+  /** Classifies an entry at its first row, and records what its repetitions cannot add to. */
+  private Kind inspect(Column column, int entry, long line) {
+    double value = column.number(entry);
+    if (!Double.isNaN(value)) {
+      whole &= value == Math.rint(value);
+      hasLeadingZeros |=
+          column.isText(entry)
+              && value >= 1
+              && column.text(entry).startsWith("0")
+              && column.text(entry).length() > 2;
+      return Kind.NUMBER;
+    }
+    Kind kind = column.isText(entry) ? kindOf(column.text(entry)) : Kind.TEXT;
+    if (kind == Kind.TEXT && firstText.isEmpty()) {
+      firstText = column.text(entry);
+      firstTextLine = line;
+    }
+    return kind;
+  }
+
+  private Kind kindOf(String text) {
+    if (text.isEmpty() || (hasMarkers && NumberText.isMissingNumber(text))) {
+      return NumberText.isMissing(text) ? Kind.MISSING : Kind.MISSING_NUMBER;
+    }
+    if (hasMarkers && reading.has(Change.WORDS_FOR_MISSING) && NumberText.isWordForMissing(text)) {
+      return Kind.WORD_FOR_MISSING;
+    }
+    return Double.isNaN(NumberText.parseBoolean(text)) ? Kind.TEXT : Kind.BOOLEAN;
+  }
+
+  private void count(Kind kind, double value) {
+    rows++;
+    counting = counting && kind == Kind.NUMBER && (rows == 1 || value == previous + 1);
+    previous = value;
+    switch (kind) {
+      case MISSING -> missingValues++;
+      case MISSING_NUMBER -> missingNumbers++;
+      case WORD_FOR_MISSING -> wordsForMissing++;
+      case NUMBER -> numeric++;
+      case BOOLEAN -> booleans++;
+      case TEXT -> {}
+    }
+  }
+
+  private int indexOf(String text, Kind kind, long line) {
+    int known = texts.size();
+    int index =
+        known > maxFew && texts.chars() > MAX_COUNTED_CHARS
+            ? texts.find(text)
+            : texts.intern(text, line);
+    distinctNumbers += kind == Kind.NUMBER && index == known && known < maxFew ? 1 : 0;
+    return index;
+  }
+
+  /**
+   * Returns the counted training rows that have a category, which may be that of missing values.
+   */
+  public long trainingRows(String category) {
+    int index = texts.find(category);
+    return category.isEmpty() ? missingInTraining : index < 0 ? 0 : texts.trainingCount(index);
+  }
+
+  /** Returns false once the column has many values, unless they may become categories. */
+  private boolean isCounted() {
+    return !hasManyValues()
+        || maxFew == TableSurvey.MAX_COUNTED
+        || (texts.maxSize() > maxFew && !firstText.isEmpty() && times.isGivenUp());
+  }
+
+  public boolean hasManyValues() {
+    return texts.hasOverflowed() || texts.size() > maxFew;
+  }
+
+  public long rows() {
+    return rows;
+  }
+
+  public boolean isEmpty() {
+    return missingValues == rows;
+  }
+
+  /** Returns the number of cells that are missing whatever the column's type. */
+  public long emptyCells() {
+    return missingValues;
+  }
+
+  /** Returns the number of missing values, if the column is read as numbers or as times. */
+  public long missingUnlessCategorical() {
+    return missingValues + missingNumbers + wordsForMissing;
+  }
+
+  /** Returns whether all non-missing cells are numbers or booleans. */
+  public boolean holdsNumbers() {
+    // Among a few repeating values, a frequent "unknown" is a category like the others.
+    return firstText.isEmpty()
+        && numeric + booleans > 0
+        && (distinctNumbers > FEW_NUMBERS || 10 * wordsForMissing <= numeric + booleans);
+  }
+
+  /**
+   * Returns whether the column is mostly numeric, so that its few text cells are probably typos.
+   */
+  public boolean hasStrayText() {
+    long textCells = textCells();
+    boolean areRare =
+        (textCells <= 2 && 50 * textCells <= numeric)
+            || (distinctNumbers > FEW_NUMBERS && 10 * textCells <= numeric);
+    if (reading.has(Change.TYPOS_AMONG_FEW_NUMBERS) && textCells > 0 && areRare) {
+      return true;
+    }
+    // A few repeating numbers may be categories, such as 0, 1, 2 and 3+.
+    boolean differ = hasManyValues() || 2L * texts.size() > rows - missingValues;
+    return textCells > 0 && differ && (hasManyValues() ? 10 : 5) * textCells <= numeric;
+  }
+
+  private long textCells() {
+    return rows - missingUnlessCategorical() - booleans - numeric;
+  }
+
+  /** Returns whether the column has text, but more numbers. */
+  public boolean isMostlyNumeric() {
+    return textCells() > 0 && numeric > textCells();
+  }
+
+  /** Returns whether the column holds integers of which some, like 01234, start with a zero. */
+  public boolean looksLikeCodes() {
+    return whole && hasLeadingZeros;
+  }
+
+  public boolean hasBooleans() {
+    return booleans > 0;
+  }
+
+  public TimeColumnGuess times() {
+    return times;
+  }
+
+  /** Returns whether the column is a row index: 0, 1, 2 … or 1, 2, 3 … */
+  public boolean isRowIndex() {
+    double first = previous - (rows - 1);
+    return counting && rows > 2 && (first == 0 || first == 1);
+  }
+
+  boolean holdsWholeNumbers() {
+    return whole && numeric == rows;
+  }
+
+  /**
+   * Returns whether the column looks like a text identifier, with more distinct values than half
+   * its rows.
+   */
+  public boolean isIdentifier() {
+    return !holdsNumbers() && 2L * Math.min(maxFew, texts.size()) > rows;
+  }
+
+  /** Returns the distinct non-missing values and their counts. */
+  public CategoryIndex texts() {
+    return texts;
+  }
+
+  public String firstText() {
+    return firstText;
+  }
+
+  public long firstTextLine() {
+    return firstTextLine;
+  }
+
+  public void write(DataOutput out) throws IOException {
+    out.writeLong(rows);
+    out.writeDouble(previous);
+    out.writeBoolean(counting);
+    out.writeBoolean(whole);
+    out.writeLong(missingValues);
+    out.writeLong(missingInTraining);
+    out.writeLong(missingNumbers);
+    out.writeLong(wordsForMissing);
+    out.writeLong(numeric);
+    out.writeBoolean(hasLeadingZeros);
+    out.writeLong(booleans);
+    out.writeLong(distinctNumbers);
+    BinaryText.write(out, firstText);
+    out.writeLong(firstTextLine);
+    texts.write(out);
+    times.write(out);
+  }
+
+  /** Adds the statistics of later rows, as {@link #write} has written them. */
+  public void merge(DataInputStream in) throws IOException {
+    long added = in.readLong();
+    double last = in.readDouble();
+    counting &= in.readBoolean() && (rows == 0 || added == 0 || last == previous + added);
+    previous = added == 0 ? previous : last;
+    rows += added;
+    whole &= in.readBoolean();
+    missingValues += in.readLong();
+    missingInTraining += in.readLong();
+    missingNumbers += in.readLong();
+    wordsForMissing += in.readLong();
+    numeric += in.readLong();
+    hasLeadingZeros |= in.readBoolean();
+    booleans += in.readLong();
+    // A lower bound, because the other rows may have the same numbers.
+    distinctNumbers = Math.max(distinctNumbers, in.readLong());
+    String text = BinaryText.read(in);
+    long line = in.readLong();
+    if (firstText.isEmpty()) {
+      firstText = text;
+      firstTextLine = line;
+    }
+    texts.merge(in);
+    times.merge(in);
+  }
+}

@@ -1,0 +1,199 @@
+package dev.starling.data.table.survey;
+
+import dev.starling.data.DataException;
+import dev.starling.data.Parallel;
+import dev.starling.data.ShareableText;
+import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.TableLimits;
+import dev.starling.data.table.format.TableOptions;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Per-column statistics from a first pass over a table. */
+public final class TableSurvey {
+  /** A stratified split needs 24 bytes per sample, before the features are allocated. */
+  private static final int STRATIFYING_VALUES = 6;
+
+  /**
+   * A column with more distinct values is categorical only if they repeat, and its rare ones are
+   * pooled.
+   */
+  public static final int FEW_CATEGORIES = 100;
+
+  /** Maximum number of distinct values that are counted; values first seen later are pooled. */
+  public static final int MAX_COUNTED = 200_000;
+
+  /** Maximum number of distinct labels in a file. */
+  public static final int CLASSES_MAX = 10_000;
+
+  /** An integer target with more distinct values means regression. */
+  public static final int GUESSED_CLASSES_MAX = 100;
+
+  /** Common names of a row index column. */
+  private static final Pattern ROW_INDEX_NAMES =
+      Pattern.compile(
+          "|unnamed: \\d+|index|id|row|rows|row.?names?|row.?id|no\\.?|nr\\.?|#|\\.\\.\\.1");
+
+  private static final Pattern NAMELESS = Pattern.compile("|unnamed: \\d+|\\.\\.\\.1");
+
+  /** Without a header, fewer consecutively numbered rows may be a coincidence. */
+  private static final int LEAST_COUNTED_ROWS = 10;
+
+  private final String file;
+  private final TableFormat format;
+  private final TableOptions options;
+  private final int target;
+  private final List<ColumnSurvey> columns = new ArrayList<>();
+  private int shortestRow = Integer.MAX_VALUE;
+  private long shortestLine;
+
+  /** Reported only at the end, because the row may turn out to be a total. */
+  private DataException firstLongRow;
+
+  /**
+   * @param target the target column, whose distinct values are kept up to the maximum number of
+   *     classes
+   */
+  public TableSurvey(String file, TableFormat format, TableOptions options, int target) {
+    this.file = file;
+    this.format = format;
+    this.options = options;
+    this.target = target;
+    List<Integer> without = format.columnsOf(options.without(), file);
+    List<Integer> categorical = format.columnsOf(options.categorical(), file);
+    for (int column = 0; column < format.columns(); column++) {
+      int maxDistinct =
+          column == target
+              ? CLASSES_MAX
+              : categorical.contains(column) || format.categorical().contains(column)
+                  ? MAX_COUNTED
+                  : FEW_CATEGORIES;
+      int maxCounted =
+          column == target || without.contains(column) || format.indices().contains(column)
+              ? maxDistinct
+              : MAX_COUNTED;
+      columns.add(
+          new ColumnSurvey(
+              maxDistinct, maxCounted, !format.hasOwnMissingMark(), options.reading()));
+    }
+  }
+
+  public void add(ColumnBlock block) {
+    add(block, new boolean[block.rows()]);
+  }
+
+  /** Adds the next block. Threads divide the columns, so each column sees its rows in order. */
+  public void add(ColumnBlock block, boolean[] isTraining) {
+    requireHeap();
+    Parallel.forEach(
+        columns.size(), i -> column(i).add(block.column(i), block.lines(), isTraining));
+    for (ColumnBlock.Irregular row : block.irregular()) {
+      if (row.cells() < shortestRow) {
+        shortestRow = row.cells();
+        shortestLine = row.line();
+      }
+      if (firstLongRow == null && row.cells() > columns.size()) {
+        firstLongRow = misfit(row.line(), row.cells(), row.endsQuoted());
+      }
+    }
+  }
+
+  /** Checks the memory for distinct values, of which the first rows add most. */
+  private void requireHeap() {
+    long rows = columns.get(0).rows();
+    if (rows > 0) {
+      long values = columns.stream().mapToLong(column -> column.texts().size()).sum();
+      TableLimits.requireDistinctValues(
+          file, columns.size(), values, Math.max(values, values * FEW_CATEGORIES / rows));
+    }
+  }
+
+  /**
+   * Returns a lower bound on the memory for the rows so far, in float32 values.
+   *
+   * @param stratifiesClasses whether a target with few values means a stratified split
+   */
+  public long minValues(long rows, boolean stratifiesClasses) {
+    List<Integer> without = format.columnsOf(options.without(), file);
+    long samples = rows - column(target).missingUnlessCategorical();
+    int features = 0;
+    for (int column = 0; column < columns.size(); column++) {
+      ColumnSurvey cells = column(column);
+      if (column != target && !without.contains(column)) {
+        features += cells.isEmpty() || isRowIndex(column) ? 0 : 1;
+        samples -=
+            options.missing() == TableOptions.Missing.DROP ? cells.missingUnlessCategorical() : 0;
+      }
+    }
+    boolean isStratified =
+        stratifiesClasses && column(target).texts().size() <= GUESSED_CLASSES_MAX;
+    return Math.max(0, samples) * Math.max(features + 1, isStratified ? STRATIFYING_VALUES : 0);
+  }
+
+  /**
+   * Ends the survey, and returns it.
+   *
+   * @throws DataException if a row is too long, or omits a column that has values in other rows
+   */
+  public TableSurvey requireWholeRows() {
+    if (firstLongRow != null) {
+      throw firstLongRow;
+    }
+    for (int column = shortestRow; column < columns.size(); column++) {
+      if (!columns.get(column).isEmpty()) {
+        throw misfit(shortestLine, shortestRow, true);
+      }
+    }
+    return this;
+  }
+
+  private DataException misfit(long line, int cells, boolean mayLackQuote) {
+    return ShareableText.attach(
+        new DataException(
+            "%s: row %d has %d columns where most have %d%s"
+                .formatted(
+                    file,
+                    line,
+                    cells,
+                    format.columns(),
+                    mayLackQuote ? "; is a quote or a separator missing there?" : "")),
+        "row %d has %d columns, and most rows have %d; check its quotes and separators",
+        line,
+        cells,
+        format.columns());
+  }
+
+  /** Returns whether the column is a row index. */
+  public boolean isRowIndex(int column) {
+    ColumnSurvey cells = column(column);
+    String name = format.hasHeader() ? format.names().get(column).toLowerCase(Locale.ROOT) : "";
+    boolean isNameless = format.hasHeader() && NAMELESS.matcher(name).matches();
+    boolean isLong = format.hasHeader() || cells.rows() >= LEAST_COUNTED_ROWS;
+    return format.indices().contains(column)
+        || (isLong && cells.isRowIndex() && ROW_INDEX_NAMES.matcher(name).matches())
+        || (column == 0 && isNameless && (cells.holdsWholeNumbers() || cells.isIdentifier()));
+  }
+
+  public ColumnSurvey column(int column) {
+    return columns.get(column);
+  }
+
+  public void write(DataOutput out) throws IOException {
+    for (ColumnSurvey column : columns) {
+      column.write(out);
+    }
+  }
+
+  /** Adds the statistics of later rows, as {@link #write} has written them. */
+  public void merge(DataInputStream in) throws IOException {
+    for (ColumnSurvey column : columns) {
+      column.merge(in);
+    }
+  }
+}
