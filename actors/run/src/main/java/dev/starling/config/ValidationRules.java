@@ -17,6 +17,7 @@ import dev.starling.change.Change;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
+import dev.starling.model.ModelTraits;
 import java.util.function.Function;
 
 /** The rules by which a run on a table leaves its length and its model to the validation loss. */
@@ -47,7 +48,7 @@ final class ValidationRules {
   }
 
   private static Choice<String> schedule(Inputs in) {
-    return in.get(MODEL).startsWith("tabular") && mayDecide(in)
+    return ModelTraits.of(in.get(MODEL)).embedsColumns() && mayDecide(in)
         ? Choice.of(
             PLATEAU, "no length is stated, so tabular trains while the validation loss falls")
         : Choice.of("cosine", "the default for a run of known length");

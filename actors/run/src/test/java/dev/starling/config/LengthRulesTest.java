@@ -81,6 +81,24 @@ class LengthRulesTest {
     assertThat(load(large, key).describe().limits().keepsBest()).isEqualTo(keepsBest);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "run.seed=1, plateau",
+    "run.seconds=60, plateau",
+    "run.epochs=2, cosine",
+    "run.updates=50, cosine",
+    "run.model=mlp:64, cosine"
+  })
+  void shouldGiveTabularThePlateauScheduleAlsoWhenItIsStored(String key, String schedule)
+      throws IOException {
+    RunConfig first = load(large, "run.model=tabular", key);
+    Path stored = Files.writeString(folder.resolve("tabular.conf"), first.render());
+
+    assertThat(first.text("steps.schedule")).isEqualTo(schedule);
+    assertThat(RunConfig.load(Optional.of(stored), List.of()).describe())
+        .isEqualTo(first.describe());
+  }
+
   @Test
   void shouldKeepTheLastModelInAnExperiment() {
     assertThat(
