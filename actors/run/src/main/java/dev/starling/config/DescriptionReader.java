@@ -152,7 +152,7 @@ final class DescriptionReader {
             isLocal ? DataPlacement.LOCAL : DataPlacement.SHARED,
             settings.get(Keys.CLASS_WEIGHTS).equals("balanced"),
             "")
-        .withSeed(settings.unlessAuto(Keys.DATA_SEED).orElse(null));
+        .withSeed(settings.unlessAuto(Keys.DATA_SEED).stream().toList());
   }
 
   private RunDescription.Limits limits() {

@@ -168,7 +168,7 @@ public record RunDescription(
 
   /** Returns the seed of the hold-out, of the partitions and of synthetic data. */
   public long dataSeed() {
-    return data.seed() == null ? seed : data.seed();
+    return data.seed().isEmpty() ? seed : data.seed().get(0);
   }
 
   /** Returns the version that {@code run.behaviour} selects. */
@@ -232,7 +232,7 @@ public record RunDescription(
    * @param fingerprint of the data that all nodes read ({@link dev.starling.data.DataFingerprint});
    *     "" until they have been read
    * @param plan {@link TablePlan#NONE} unless the data are a sharded table that has been surveyed
-   * @param seed null to follow the run's seed; see {@link RunDescription#dataSeed}
+   * @param seed one value, or none to follow the run's seed; see {@link RunDescription#dataSeed}
    */
   @RecordBuilder
   public record Data(
@@ -242,7 +242,7 @@ public record RunDescription(
       boolean areClassesBalanced,
       String fingerprint,
       TablePlan plan,
-      Long seed)
+      List<Long> seed)
       implements RunDescriptionDataBuilder.With {
     /** The source of a run among sites, each of which trains on its own table. */
     public static final String SITES = "csv:sites:";
@@ -259,7 +259,7 @@ public record RunDescription(
         DataPlacement placement,
         boolean areClassesBalanced,
         String fingerprint) {
-      this(source, split, placement, areClassesBalanced, fingerprint, TablePlan.NONE, null);
+      this(source, split, placement, areClassesBalanced, fingerprint, TablePlan.NONE, List.of());
     }
 
     /** Returns whether each node holds only the rows of its learners. */
