@@ -212,8 +212,8 @@ public final class Keys {
   public static final Key<String> CATEGORICAL =
       text("data.categorical", "")
           .help(
-              "Columns of a table that are categorical although they hold numbers or more than"
-                  + " 100 different values, by name or number, separated by commas.",
+              "Columns of a table that are categorical although they hold numbers or values"
+                  + " that hardly repeat, by name or number, separated by commas.",
               "In a column with more than 100 values, those with fewer than three rows are pooled in one"
                   + " feature, as are those beyond the 1,000 most frequent (max-categories=N after the file name).");
 

@@ -1,2 +1,5 @@
-/** Reads Parquet files as rows of cells. No other package uses parquet-java. */
+/**
+ * Reads Parquet files as blocks of columns, and writes predictions. No other package uses
+ * parquet-java.
+ */
 package dev.starling.data.parquet;

@@ -11,7 +11,6 @@ import java.util.function.IntPredicate;
  * @param columns computes the values of a column of the schema; throws a {@link DataException} for
  *     the block's first invalid cell
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record SampleBlock(double[] targets, IntFunction<Values> columns) {
   /**
    * A dictionary-encoded column.

@@ -73,7 +73,6 @@ public final class TableScan {
    * @param rowsOfClasses the samples of each class in all sets
    * @param rowsOfFeatures the training samples in which each one-hot feature is 1
    */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Summary(
       DataSplit sample, List<Long> rowsOfSets, List<Long> rowsOfClasses, int[] rowsOfFeatures) {}
 

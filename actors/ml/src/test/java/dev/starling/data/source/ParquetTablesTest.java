@@ -13,6 +13,7 @@ import dev.starling.data.table.block.Selection;
 import dev.starling.data.text.NumberText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -138,5 +139,26 @@ class ParquetTablesTest {
                                 IntStream.range(0, block.width())
                                     .mapToObj(i -> block.column(i).textInRow(row))
                                     .toList())));
+  }
+
+  @Test
+  void shouldNotReadAnExcludedColumn() throws IOException {
+    List<String> rows =
+        IntStream.range(0, 40)
+            .mapToObj(row -> "%d,note %d,%d".formatted(row % 7, row, row % 2))
+            .toList();
+    Path file =
+        ParquetFiles.write(
+            folder.resolve("notes.parquet"),
+            "required int32 x; required binary remark; required int32 y;",
+            "{}",
+            rows);
+    Files.writeString(
+        file,
+        Files.readString(file, StandardCharsets.ISO_8859_1).replace("note 3", "nope 3"),
+        StandardCharsets.ISO_8859_1);
+
+    assertThatThrownBy(() -> DataSources.open(file.toString(), 1)).hasMessageContaining("damaged");
+    assertThat(DataSources.open(file + "?without=remark", 1).train().size()).isEqualTo(28);
   }
 }

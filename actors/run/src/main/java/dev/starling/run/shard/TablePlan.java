@@ -30,7 +30,6 @@ import java.util.zip.InflaterInputStream;
  * @param rowsOfSets the samples of the training, validation and test set
  * @param rowsOfClasses the samples of each class; empty for regression
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by content.
 public record TablePlan(
     String digest, byte[] deflated, List<Long> rowsOfSets, List<Long> rowsOfClasses) {
   /** The plan of data that are not sharded, or not surveyed yet. */

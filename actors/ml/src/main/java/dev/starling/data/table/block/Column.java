@@ -159,7 +159,8 @@ public final class Column {
     column.texts[EMPTY] = "";
     for (int entry = in.getChar(); entry != EMPTY; entry = in.getChar()) {
       int bytes = in.getInt();
-      column.texts[entry] = new String(in.array(), in.position(), bytes, StandardCharsets.UTF_8);
+      column.texts[entry] =
+          new String(in.array(), in.arrayOffset() + in.position(), bytes, StandardCharsets.UTF_8);
       in.position(in.position() + bytes);
     }
     return column;

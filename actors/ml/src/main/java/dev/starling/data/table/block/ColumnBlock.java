@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
  * @param irregular the rows of a text that lack cells, or have values beyond the last column
  * @param repeatedHeaders the lines that were left out because they repeat the header
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record ColumnBlock(
     long[] lines,
     int width,
@@ -93,7 +92,8 @@ public record ColumnBlock(
   public byte[] toBytes() {
     List<Column> all = IntStream.range(0, width).mapToObj(columns).toList();
     int fixedBytes = Integer.BYTES * (3 + width) + Long.BYTES * (rows() + 2 * irregular.size());
-    ByteBuffer out = wrap(new byte[fixedBytes + all.stream().mapToInt(Column::maxBytes).sum()]);
+    byte[] bytes = new byte[fixedBytes + all.stream().mapToInt(Column::maxBytes).sum()];
+    ByteBuffer out = wrap(bytes);
     out.putInt(rows()).putInt(width).putInt(irregular.size());
     Arrays.stream(lines).forEach(out::putLong);
     irregular.forEach(
@@ -104,7 +104,7 @@ public record ColumnBlock(
       starts.put(out.position());
       column.write(out);
     }
-    return Arrays.copyOf(out.array(), out.position());
+    return Arrays.copyOf(bytes, out.position());
   }
 
   public static ColumnBlock fromBytes(byte[] bytes) {

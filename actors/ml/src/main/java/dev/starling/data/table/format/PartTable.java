@@ -110,19 +110,13 @@ public final class PartTable extends TableInput {
     }
     keys = largest.partition().keySet().stream().filter(key -> !columns.contains(key)).toList();
     List<String> names = Stream.concat(columns.stream(), keys.stream()).toList();
-    return new TableFormat(
-        null,
-        model.decimalComma(),
-        0,
-        names.size(),
-        model.lastColumn(),
-        model.hasHeader() || !keys.isEmpty() ? names : List.of(),
-        0,
-        warnings,
-        NonSamples.NONE,
-        model.categorical(),
-        model.indices(),
-        model.hasOwnMissingMark());
+    return TableFormatBuilder.builder(model)
+        .syntax(null)
+        .columns(names.size())
+        .names(model.hasHeader() || !keys.isEmpty() ? names : List.of())
+        .headerLine(0)
+        .warnings(warnings)
+        .build();
   }
 
   private TableFormat formatOf(

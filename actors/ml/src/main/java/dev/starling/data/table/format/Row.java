@@ -10,7 +10,7 @@ import java.util.List;
  * The whitespace-trimmed cells of one row. A column that the row lacks is empty. The buffers are
  * reused, so the content is valid only until the next row is read. Used by one thread.
  */
-public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
+final class Row extends AbstractBaseCsvCallbackHandler<Row> {
 
   private char[] text = new char[1 << 10];
   private int[] ends = new int[1 << 5];

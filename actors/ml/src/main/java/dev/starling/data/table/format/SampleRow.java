@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param quoted whether each cell was quoted
  */
-public record SampleRow(long line, List<String> cells, List<Boolean> quoted) {
+record SampleRow(long line, List<String> cells, List<Boolean> quoted) {
 
   static SampleRow of(Row row) {
     List<Boolean> quoted = new ArrayList<>(Collections.nCopies(row.size(), false));

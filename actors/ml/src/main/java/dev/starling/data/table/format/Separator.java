@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 
 /** Field delimiters, in order of preference when several fit equally well. */
-public enum Separator implements RowSyntax.Delimited {
+enum Separator implements RowSyntax.Delimited {
   TAB('\t'),
   SEMICOLON(';'),
   BAR('|'),

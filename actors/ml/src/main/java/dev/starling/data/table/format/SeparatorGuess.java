@@ -17,7 +17,7 @@ import java.util.Map;
  * @param rows the first rows, split by that delimiter
  * @param columns the most common number of cells per row
  */
-public record SeparatorGuess(Separator separator, List<SampleRow> rows, int columns, double score) {
+record SeparatorGuess(Separator separator, List<SampleRow> rows, int columns, double score) {
   private static final int SCORED_ROWS = 1_000;
 
   /** Prefix of the first line with which files for spreadsheets declare their delimiter. */

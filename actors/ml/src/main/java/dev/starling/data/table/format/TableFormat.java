@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.NearestName;
 import dev.starling.data.text.TextCell;
 import dev.starling.data.text.TextFile;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.stream.IntStream;
  * @param hasOwnMissingMark whether the syntax yields every missing value as an empty cell, so that
  *     texts such as NA are values
  */
+@RecordBuilder
 public record TableFormat(
     RowSyntax syntax,
     boolean decimalComma,
@@ -73,19 +75,7 @@ public record TableFormat(
   }
 
   public TableFormat withNames(List<String> newNames) {
-    return new TableFormat(
-        syntax,
-        decimalComma,
-        skippedRows,
-        columns,
-        lastColumn,
-        newNames,
-        headerLine,
-        warnings,
-        nonSamples,
-        categorical,
-        indices,
-        hasOwnMissingMark);
+    return TableFormatBuilder.builder(this).names(newNames).build();
   }
 
   /** Returns the format of several sites' joined tables, with what the joined files declare. */
@@ -93,36 +83,20 @@ public record TableFormat(
       Set<String> categoricalNames, Set<String> indexNames, boolean haveOwnMissingMarks) {
     Set<Integer> declared =
         categoricalNames.stream().map(names::indexOf).collect(Collectors.toSet());
-    return new TableFormat(
-        syntax,
-        decimalComma,
-        skippedRows,
-        columns,
-        lastColumn,
-        names,
-        0,
-        warnings,
-        nonSamples,
-        declared,
-        indexNames.stream().map(names::indexOf).collect(Collectors.toSet()),
-        haveOwnMissingMarks);
+    return TableFormatBuilder.builder(this)
+        .headerLine(0)
+        .categorical(declared)
+        .indices(indexNames.stream().map(names::indexOf).collect(Collectors.toSet()))
+        .hasOwnMissingMark(haveOwnMissingMarks)
+        .build();
   }
 
   /** Returns the format of a delimited part file, in which the header is not repeated. */
   TableFormat ofPart() {
-    return new TableFormat(
-        syntax,
-        decimalComma,
-        hasHeader() ? skippedRows : 0,
-        columns,
-        lastColumn,
-        names,
-        0,
-        warnings,
-        new NonSamples(List.of(), nonSamples.units()),
-        categorical,
-        indices,
-        hasOwnMissingMark);
+    return TableFormatBuilder.builder(this)
+        .skippedRows(hasHeader() ? skippedRows : 0)
+        .nonSamples(new NonSamples(List.of(), nonSamples.units()))
+        .build();
   }
 
   /**

@@ -11,7 +11,6 @@ final class TextCutter {
   private static final int READ_CHARS = 1 << 16;
 
   /** Whole rows, and the number of lines before them. */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Piece(char[] text, long linesBefore, boolean hasQuotes) {}
 
   private final Reader in;
