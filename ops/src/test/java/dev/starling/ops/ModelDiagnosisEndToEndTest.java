@@ -94,6 +94,17 @@ class ModelDiagnosisEndToEndTest {
   }
 
   @Test
+  void shouldNoteUnitsThatAHighLearningRateHasKilled() throws IOException {
+    Path data = table("x,y", 500, x -> x + "," + (x + random.nextGaussian() > 0));
+    train(
+        "a",
+        data,
+        "--updates 200 --model mlp:16,16 --optimizer adam --lr 0.5 --set steps.weight-decay=0");
+
+    assertThat(text).containsPattern("note +dead ReLU units.* of 16 in hidden layer 2");
+  }
+
+  @Test
   void shouldNoteWhatAContinuedModelCannotUse() throws IOException {
     Path old = table("x,c,y", 200, x -> x + (x > 1 ? ",red," : ",blue,") + (x > 0));
     train("a", old, "--updates 50");

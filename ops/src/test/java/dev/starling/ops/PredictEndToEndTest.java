@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ai.onnxruntime.OrtException;
 import com.example.TellPlants;
+import dev.starling.api.TrainedModel;
 import dev.starling.ops.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +59,35 @@ class PredictEndToEndTest {
     String[][] colours = {{"blue"}, {"red"}};
     assertThat(TellPlants.tell(run.resolve("model.onnx").toString(), heights, colours))
         .containsExactly("elm", "oak");
+  }
+
+  @Test
+  void shouldShowMissingValuesToTheModelInABatchThatSpansParts() throws IOException {
+    // The imputed median is 2, so only the mark tells a missing height from that value.
+    String rows = "height,kind\n" + "1,oak\n2,oak\n3,oak\n,elm\n".repeat(25);
+    Path parts = Files.createDirectory(folder.resolve("parts"));
+    for (int part = 0; part < 4; part++) {
+      Files.writeString(parts.resolve("part-0000" + part + ".csv"), rows);
+    }
+    String run = folder.resolve("run").toString();
+    Capture trained =
+        Capture.of(
+            "simulate",
+            "--data=" + parts,
+            "--learners=1",
+            "--model=tabular:16",
+            "--updates=300",
+            "--no-baselines",
+            "--set=output.report=false",
+            "--out=" + run);
+    assertThat(trained.exit()).as(trained.err()).isEqualTo(ExitCode.OK);
+
+    assertThat(Capture.of("predict", run, parts.toString()).out().lines().skip(1))
+        .hasSize(400)
+        .allMatch(line -> line.matches("(\\d,oak,oak|,elm,elm),.*"));
+    TrainedModel model = TrainedModel.open(Path.of(run));
+    assertThat(model.predict(Float.NaN).label()).isEqualTo("elm");
+    assertThat(model.predict(2).label()).isEqualTo("oak");
   }
 
   @Test

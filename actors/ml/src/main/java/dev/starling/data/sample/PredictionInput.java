@@ -34,7 +34,7 @@ public interface PredictionInput {
   /**
    * Consecutive rows. A block stays valid, and several threads may read it at once.
    *
-   * @param rows the features; the targets are meaningless
+   * @param rows the features, which are not sparse; the targets are meaningless
    */
   record Block(DataSet rows, List<Cells> columns) {}
 
@@ -54,6 +54,11 @@ public interface PredictionInput {
    *
    * @param text the original text, except that a number with a decimal comma or thousands
    *     separators is normalized
+   * @param original the text before that normalization
    */
-  record Cell(String text, boolean isNumber) {}
+  record Cell(String text, boolean isNumber, String original) {
+    public Cell(String text, boolean isNumber) {
+      this(text, isNumber, text);
+    }
+  }
 }

@@ -142,7 +142,8 @@ public final class TableRows implements PredictionInput {
     boolean isNumber = !Double.isNaN(number);
     return new Cell(
         isNumber && column.isText(entry) && !isPlain(text) ? Labels.nameOf(number) : text,
-        isNumber);
+        isNumber,
+        text);
   }
 
   /**

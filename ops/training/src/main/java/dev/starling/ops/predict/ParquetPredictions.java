@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -21,6 +22,10 @@ import java.util.stream.IntStream;
 final class ParquetPredictions implements PredictionWriter {
   private final int inputColumns;
   private final List<OutputColumn> columns = new ArrayList<>();
+
+  /** The columns that the input declares as strings, in which 5% must not become 5. */
+  private final BitSet declaredText = new BitSet();
+
   private final ParquetOutput table;
   private final OutputStream out;
 
@@ -31,6 +36,7 @@ final class ParquetPredictions implements PredictionWriter {
     List<String> names = PredictionWriter.names(input.columns(), classes);
     for (int column = 0; column < inputColumns; column++) {
       columns.add(new OutputColumn(names.get(column), input.declaredType(column)));
+      declaredText.set(column, input.declaredType(column).equals(Optional.of(ParquetType.TEXT)));
     }
     ParquetType predicted = classes.isEmpty() ? ParquetType.DOUBLE : ParquetType.holding(classes);
     columns.add(new OutputColumn(names.get(inputColumns), Optional.of(predicted)));
@@ -53,7 +59,11 @@ final class ParquetPredictions implements PredictionWriter {
       Cells cells = column < inputColumns ? rows.column(column) : answers.predictions();
       return columns
           .get(column)
-          .pack(cells.values().stream().map(Cell::text).toList(), cells.codes());
+          .pack(
+              cells.values().stream()
+                  .map(declaredText.get(column) ? Cell::original : Cell::text)
+                  .toList(),
+              cells.codes());
     }
     double[] numbers = new double[rows.rows()];
     Arrays.setAll(

@@ -88,7 +88,7 @@ public final class Predictions {
   private PredictionWriter.Encoded encode(RowChunk chunk, PredictionWriter writer) {
     Predictor predictor = Objects.requireNonNullElseGet(idle.poll(), this::newPredictor);
     try {
-      predictor.take(chunk);
+      predictor.take(chunk.samples());
       return writer.encode(chunk, predictor);
     } finally {
       idle.add(predictor);

@@ -2,12 +2,12 @@ package dev.starling.ops.predict;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
-import dev.starling.data.sample.PredictionInput.Block;
 import dev.starling.data.sample.PredictionInput.Cell;
 import dev.starling.data.sample.PredictionInput.Cells;
 import dev.starling.model.Batch;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
+import dev.starling.model.ModelTraits;
 import dev.starling.params.ParameterVector;
 import dev.starling.saved.ModelDescription;
 import java.util.ArrayList;
@@ -44,7 +44,8 @@ public final class Predictor implements AutoCloseable {
   public Predictor(ModelDescription description, float[] theta) {
     this.description = description;
     int width = description.data().features();
-    int rows = Math.max(1, Math.min(MAX_ROWS, MAX_VALUES / width));
+    boolean isExpanded = !ModelTraits.of(description.model()).embedsColumns();
+    int rows = isExpanded ? Math.max(1, Math.min(MAX_ROWS, MAX_VALUES / width)) : MAX_ROWS;
     model = description.create(rows);
     classes = model.classifies() ? description.classes() : List.of();
     requireAllClasses();
@@ -89,35 +90,15 @@ public final class Predictor implements AutoCloseable {
    * Runs inference on samples that are encoded by the model's schema, replacing earlier results.
    */
   public void take(DataSet samples) {
-    take(
-        new RowChunk(
-            List.of(new RowChunk.Slice(new Block(samples, List.of()), 0, samples.size()))));
-  }
-
-  void take(RowChunk chunk) {
-    outputs = new float[Math.multiplyExact(chunk.rows(), model.outputs())];
-    predictedRows = 0;
-    batch.clear();
-    for (RowChunk.Slice slice : chunk.slices()) {
-      int added = 0;
-      while (added < slice.count()) {
-        if (batch.rows() == batch.capacity()) {
-          predictBatch();
-        }
-        int count = Math.min(slice.count() - added, batch.capacity() - batch.rows());
-        batch.addRange(slice.block().rows(), slice.first() + added, count);
-        added += count;
-      }
+    int width = model.outputs();
+    predictedRows = samples.size();
+    outputs = new float[Math.multiplyExact(predictedRows, width)];
+    for (int first = 0; first < predictedRows; first += batch.rows()) {
+      batch.clear();
+      batch.addRange(samples, first, Math.min(batch.capacity(), predictedRows - first));
+      model.predict(theta, batch, batchOutputs);
+      System.arraycopy(batchOutputs, 0, outputs, first * width, batch.rows() * width);
     }
-    predictBatch();
-  }
-
-  private void predictBatch() {
-    model.predict(theta, batch, batchOutputs);
-    System.arraycopy(
-        batchOutputs, 0, outputs, predictedRows * model.outputs(), batch.rows() * model.outputs());
-    predictedRows += batch.rows();
-    batch.clear();
   }
 
   /** Returns the predicted class of sample {@code row}; "" if the model has diverged. */

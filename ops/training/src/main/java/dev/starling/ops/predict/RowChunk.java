@@ -1,10 +1,12 @@
 package dev.starling.ops.predict;
 
+import dev.starling.data.DataSet;
 import dev.starling.data.sample.PredictionInput.Block;
 import dev.starling.data.sample.PredictionInput.Cell;
 import dev.starling.data.sample.PredictionInput.Cells;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /** Consecutive input rows, from one or more blocks, that one thread predicts and encodes. */
@@ -14,6 +16,36 @@ record RowChunk(List<Slice> slices) {
 
   int rows() {
     return slices.stream().mapToInt(Slice::count).sum();
+  }
+
+  /**
+   * Returns the features as one data set. A batch from several data sets would be expanded to
+   * one-hot rows, and would lose the marks of missing values.
+   */
+  DataSet samples() {
+    DataSet first = slices.get(0).block().rows();
+    if (slices.size() == 1 && first.size() == rows()) {
+      return first;
+    }
+    int width = first.layout().values();
+    float[] stored = new float[rows() * width];
+    BitSet missing = new BitSet(stored.length);
+    int at = 0;
+    for (Slice slice : slices) {
+      DataSet source = slice.block().rows();
+      System.arraycopy(
+          source.storedRows(), slice.first() * width, stored, at, slice.count() * width);
+      for (int row = slice.first(); row < slice.first() + slice.count(); row++) {
+        for (int value = 0; value < width; value++) {
+          if (source.isMissing(row, value)) {
+            missing.set(at + value);
+          }
+        }
+        at += width;
+      }
+    }
+    return new DataSet(first.name(), first.layout(), 0, stored, new float[rows()])
+        .withMissing(missing);
   }
 
   /** Returns a column with only the values that these rows use, so that each is formatted once. */

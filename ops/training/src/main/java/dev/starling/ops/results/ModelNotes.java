@@ -8,6 +8,7 @@ import dev.starling.data.source.UnusedData;
 import dev.starling.keys.Keys;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
+import dev.starling.model.ModelTraits;
 import dev.starling.model.Models;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -63,7 +64,7 @@ final class ModelNotes {
 
   /** Looks for dead units in the saved model. */
   void inspect(ModelSpec kind, float[] theta, DataSet samples) {
-    if (run.model().startsWith("mlp")) {
+    if (ModelTraits.of(run.model()) == ModelTraits.MLP) {
       try (Model model = kind.create(samples.features(), samples.classes(), 1)) {
         ofUnits = DeadUnits.note(Models.layers(model), theta, samples);
       }
