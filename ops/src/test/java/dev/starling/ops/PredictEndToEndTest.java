@@ -5,12 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ai.onnxruntime.OrtException;
 import com.example.TellPlants;
 import dev.starling.api.TrainedModel;
+import dev.starling.data.DataSchema;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.Scale;
+import dev.starling.data.Target;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelJson;
+import dev.starling.saved.NpyFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A model is trained on a table and told of rows, by the command line and by another program. */
@@ -88,6 +97,35 @@ class PredictEndToEndTest {
     TrainedModel model = TrainedModel.open(Path.of(run));
     assertThat(model.predict(Float.NaN).label()).isEqualTo("elm");
     assertThat(model.predict(2).label()).isEqualTo("oak");
+  }
+
+  @Test
+  @Timeout(120)
+  void shouldLeaveNoFileAfterSigterm() throws IOException, InterruptedException {
+    DataSchema schema =
+        new DataSchema(
+            List.of(FeatureColumn.ofNumbers("x", 0, Scale.NONE)), Target.ofNumber("y", Scale.NONE));
+    Files.writeString(
+        folder.resolve("model.json"), ModelJson.write(ModelDescription.of("1", "linear", schema)));
+    NpyFile.write(folder.resolve("model.npy"), new float[2]);
+    Path out = Files.createDirectory(folder.resolve("out"));
+    List<String> command = StarlingJvm.command("-Xmx256m");
+    command.addAll(List.of("predict", folder.toString(), "-", "--out=" + out.resolve("a.csv")));
+    Process predict = new ProcessBuilder(command).start();
+    try {
+      // The write returns once the command has read far beyond the start of its input.
+      String rows = "x,id\n" + ("1," + "a".repeat(100) + "\n").repeat(100_000);
+      predict.getOutputStream().write(rows.getBytes(StandardCharsets.UTF_8));
+      assertThat(out).isNotEmptyDirectory();
+
+      // Process.destroy would also end the input.
+      predict.toHandle().destroy();
+
+      assertThat(predict.waitFor()).isEqualTo(ExitCode.INTERRUPTED.number());
+      assertThat(out).isEmptyDirectory();
+    } finally {
+      predict.destroyForcibly();
+    }
   }
 
   @Test

@@ -71,7 +71,7 @@ final class Subcommands {
             of(CompareCommand.class, () -> new CompareCommand(console)),
             of(SchemaCommand.class, () -> new SchemaCommand(console)),
             of(EvaluateCommand.class, () -> new EvaluateCommand(console)),
-            of(PredictCommand.class, () -> new PredictCommand(console)),
+            of(PredictCommand.class, () -> new PredictCommand(console, interruption)),
             of(ExperimentCommand.class, () -> new ExperimentCommand(console)),
             of(AlgorithmsCommand.class, () -> new AlgorithmsCommand(console)),
             of(TopologyCommand.class, () -> new TopologyCommand(console)),

@@ -13,6 +13,7 @@ import dev.starling.ops.predict.Predictions;
 import dev.starling.ops.predict.ResultStream;
 import dev.starling.ops.predict.Threshold;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.StandardOutput;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
@@ -63,6 +64,7 @@ public final class PredictCommand implements Callable<Integer> {
   private static final String STANDARD_INPUT = "-";
 
   private final Console console;
+  private final Interruption interruption;
 
   @Parameters(
       index = "0",
@@ -123,7 +125,8 @@ public final class PredictCommand implements Callable<Integer> {
       description = "Character encoding of the file, if the detected one is wrong.")
   private String encoding = "";
 
-  public PredictCommand(Console console) {
+  public PredictCommand(Console console, Interruption interruption) {
+    this.interruption = interruption;
     this.console = console;
   }
 
@@ -142,7 +145,7 @@ public final class PredictCommand implements Callable<Integer> {
     Predictions predictions =
         new Predictions(saved, decision, Runtime.getRuntime().availableProcessors());
     if (out != null) {
-      OutputFile.write(out, rows -> write(predictions, input, format, rows));
+      OutputFile.write(out, interruption, rows -> write(predictions, input, format, rows));
     } else {
       try {
         write(

@@ -15,6 +15,7 @@ import dev.starling.data.source.PredictionInputs;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.OutputCodec;
 import dev.starling.ops.predict.PredictionFormat.Kind;
+import dev.starling.ops.process.Interruption;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.SavedModel;
 import io.airlift.compress.zstd.ZstdInputStream;
@@ -207,7 +208,10 @@ class PredictionsTest {
     Path file = folder.resolve("told.csv");
     Files.writeString(file, "old");
     PredictionInput wrong = input(WEIGHT, "height\n1\n2\ntall\n");
-    assertThatThrownBy(() -> OutputFile.write(file, out -> on(2, WEIGHT).write(wrong, CSV, out)))
+    assertThatThrownBy(
+            () ->
+                OutputFile.write(
+                    file, Interruption.none(), out -> on(2, WEIGHT).write(wrong, CSV, out)))
         .isInstanceOf(DataException.class)
         .hasMessageContaining("row 4, height contains 'tall'");
     assertThat(file).hasContent("old");
@@ -217,7 +221,7 @@ class PredictionsTest {
   @Test
   void shouldNameAFileThatCannotBeWritten() {
     Path file = folder.resolve("nowhere/told.csv");
-    assertThatThrownBy(() -> OutputFile.write(file, out -> out.write('x')))
+    assertThatThrownBy(() -> OutputFile.write(file, Interruption.none(), out -> out.write('x')))
         .isInstanceOf(IOException.class)
         .hasMessage("cannot write " + file + ": no such file or directory");
   }
@@ -246,7 +250,8 @@ class PredictionsTest {
     Path file = folder.resolve(name);
     PredictionFormat format =
         PredictionFormat.of(Optional.empty(), Optional.of(file), DecimalMark.POINT);
-    OutputFile.write(file, out -> on(3, model).write(input(model, text), format, out));
+    OutputFile.write(
+        file, Interruption.none(), out -> on(3, model).write(input(model, text), format, out));
     return file;
   }
 
