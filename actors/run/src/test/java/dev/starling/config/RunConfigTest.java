@@ -243,7 +243,8 @@ class RunConfigTest {
               holdout-by = ""
               class-weights = "none"
               sample-weights = ""
-              reading = 5
+              reading = 6
+              seed = auto
               split = "dirichlet:0.1"
               placement = "shared"
               sharded = "auto"
