@@ -58,6 +58,8 @@ public final class SiteConfig {
           Keys.DATA_SEED.name(),
           "does not apply among sites, which keep their own rows; remove it");
     }
+    refuseValue(Keys.KEEP_BEST, "on");
+    refuseValue(Keys.SCHEDULE, ValidationRules.PLATEAU);
     Config ownKeys = ConfigFactory.empty();
     for (Map.Entry<String, ConfigValue> entry : merged.entrySet()) {
       String key = entry.getKey();
@@ -68,6 +70,13 @@ public final class SiteConfig {
       }
     }
     own = RunConfig.of(List.of(ownKeys), Optional.empty());
+  }
+
+  /** Refuses a value here, because the protocol of sites does not know it. */
+  private void refuseValue(Key<String> key, String value) {
+    if (settings.text(key.name()).equals(value)) {
+      throw settings.refused(key.name(), "does not apply among sites; remove it");
+    }
   }
 
   /**
@@ -81,6 +90,10 @@ public final class SiteConfig {
             .isPresent();
     if (isDefault && Key.AUTO.equals(value.unwrapped())) {
       // The same as unset, and an older site may not know auto for this key.
+      return false;
+    }
+    if (String.valueOf(value.unwrapped()).equals(VersionKeys.amongSites().get(key))) {
+      // Sites have this value anyway, and an older site may not know the key.
       return false;
     }
     // The template of an earlier release states its own defaults.

@@ -1,6 +1,7 @@
 package dev.starling.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.change.Behaviour;
 import dev.starling.change.Change;
@@ -48,6 +49,15 @@ class VersionKeysTest {
                   assertThat(RunConfig.load(Optional.empty(), List.of(key + "=" + value)).text(key))
                       .as(change.description())
                       .isEqualTo(value));
+    }
+  }
+
+  @Test
+  void shouldSendSitesNothingAboutTheBestModelOrThePlateau() {
+    assertThat(new SiteConfig(Optional.empty(), List.of("run.keep-best=off")).forSites()).isEmpty();
+    for (String setting : List.of("run.keep-best = on", "steps.schedule = plateau")) {
+      assertThatThrownBy(() -> new SiteConfig(Optional.empty(), List.of(setting.replace(" ", ""))))
+          .hasMessageContaining(setting + ": does not apply among sites");
     }
   }
 
