@@ -95,7 +95,7 @@ public final class EmbeddingFit {
   private static void requireColumns(DataSchema schema, DataSet data) {
     if (data.isSparse()) {
       throw new IllegalArgumentException(
-          "the model tabular needs dense columns, but the data are sparse; use logistic, softmax, linear or mlp");
+          "the model tabular needs dense columns, but the data are sparse; add ?scale=standard to the file name, or use logistic, softmax, linear or mlp");
     }
     for (FeatureColumn column : schema.columns()) {
       if (column.isCategorical() && !column.scales().stream().allMatch(Scale.NONE::equals)) {

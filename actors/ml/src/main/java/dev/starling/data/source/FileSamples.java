@@ -215,6 +215,8 @@ final class FileSamples {
     Set<String> known = new TreeSet<>(isTable(source) ? TableFile.OPTIONS : LibsvmSamples.OPTIONS);
     known.add(Scaling.OPTION);
     known.add(ReadingVersion.OPTION);
+    // The model adds this option to any file, though only a table has categories.
+    known.add("embed");
     source.requireOptionsAmong(known);
   }
 
