@@ -51,10 +51,10 @@ class ModelJsonTest {
 
   @Test
   void shouldNameAFormatThatItDoesNotKnow() {
-    String later = ModelJson.write(MODEL).replace("\"format\" : 1", "\"format\" : 3");
+    String later = ModelJson.write(MODEL).replace("\"format\" : 1", "\"format\" : 4");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ModelJson.read(later))
-        .withMessage("format 3, written by Starling 1.2; this version reads formats 1 to 2");
+        .withMessage("format 4, written by Starling 1.2; this version reads formats 1 to 3");
   }
 
   @Test

@@ -352,7 +352,8 @@ public final class Keys {
           .help(
               "Batch size: samples per mini-batch.",
               "Small batches give noisy gradients; large ones give fewer steps in the same"
-                  + " time. If this key and steps.size are unset, adam on a table takes 64, 128 or 256 from 128,000, 256,000 or 512,000 training rows on.");
+                  + " time. If this key and steps.size are unset, adam on a table takes 64, 128 or 256 from 128,000, 256,000 or 512,000 training rows on."
+                  + " The model tabular takes 256 unless this key is set, as it is in a file from 'starling config'.");
 
   public static final Key<String> OPTIMIZER =
       choice("steps.optimizer", "auto", "sgd", "momentum", "adam")
@@ -363,7 +364,7 @@ public final class Keys {
                   + " parameter; momentum is the heavy ball, and keeps one.")
           .auto(
               "sgd",
-              "adam for a table that is partitioned iid or by quantity, momentum for dmsgd or a linear model on sparse data, else sgd; setting steps.size or steps.momentum selects sgd or momentum",
+              "adam for a table that is partitioned iid or by quantity, momentum for dmsgd or a linear model on sparse data, else sgd; setting steps.size or steps.momentum selects sgd or momentum; the model tabular keeps adam",
               "With data.placement = local, the partitions of a table do not count as IID");
 
   public static final Key<Double> STEP_SIZE =
@@ -374,7 +375,7 @@ public final class Keys {
                   + " learners with non-IID data apart, or diverges.")
           .auto(
               "0.3",
-              "0.01 for adam; 0.3 for sgd, a tenth of that for a table, and a tenth again for"
+              "0.01 for adam, or the model tabular's own rate; 0.3 for sgd, a tenth of that for a table, and a tenth again for"
                   + " momentum; anchored-gossip doubles 0.3 for softmax and mlp on images; for a linear model on sparse data, it follows the norm of the rows",
               "In full: 0.03 for sgd and 0.003 for momentum on a table; on other data 0.3 and 0.03, but 0.3"
                   + " for the momentum of dmsgd. anchored-gossip without momentum doubles the rate for a new"
@@ -407,7 +408,7 @@ public final class Keys {
               "Too large a value underfits.")
           .auto(
               "0",
-              "0.1 for adam (0.01 with anchored-gossip on non-IID partitions), else 0; for a linear model or an mlp on a table, it follows the number of rows; always 0 for dl4j:FILE, which declares its own",
+              "0.1 for adam (0.01 with anchored-gossip on non-IID partitions), else 0; for a linear model or an mlp on a table, it follows the number of rows; always 0 for dl4j:FILE, which declares its own; the model tabular has its own constant",
               "For a table of n training rows and d features, adam takes (20 d + 50)/n for mlp and 3 d/n for"
                   + " a linear model, at most 10 and at least m = 0.1 × min(1, (50,000/n)²); sgd and momentum take 6/n for mlp and 1/n for a linear"
                   + " model, at most 0.1. If a linear fit leaves a share u < 0.1 of the variance of a regression"

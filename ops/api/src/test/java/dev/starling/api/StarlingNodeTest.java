@@ -86,6 +86,30 @@ class StarlingNodeTest {
   }
 
   @Test
+  void shouldTellAMissingValueFromTheMedianWithTheModelTabular() {
+    float[][] rows = rows();
+    List<String> classes = new ArrayList<>();
+    for (int row = 0; row < SAMPLES; row++) {
+      rows[row][0] = row % 4 == 0 ? Float.NaN : row % 4;
+      classes.add(row % 4 == 0 ? "missing" : "known");
+    }
+
+    node.train(
+            TrainingPlan.of(TrainingData.ofClasses(rows, classes))
+                .learners(2)
+                .model("tabular:8")
+                .updates(200))
+        .await()
+        .model()
+        .saveIn(folder.resolve("model"));
+
+    TrainedModel model = TrainedModel.open(folder.resolve("model"));
+    assertThat(model.predict(2, 700).label()).isEqualTo("known");
+    assertThat(model.predict(Float.NaN, 700).label()).isEqualTo("missing");
+    assertThat(model.predict(Map.of("x2", 700)).label()).isEqualTo("missing");
+  }
+
+  @Test
   void shouldTrainOnNumbersAndKeepTheModel() {
     float[][] rows = rows();
     double[] targets = new double[SAMPLES];
