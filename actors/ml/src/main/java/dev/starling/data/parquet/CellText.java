@@ -13,7 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.Function;
-import org.apache.parquet.column.ColumnReader;
+import org.apache.parquet.column.values.ValuesReader;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
@@ -28,8 +28,8 @@ final class CellText {
 
   private CellText() {}
 
-  /** Returns a function that formats the current value of a column, which must not be null. */
-  static Function<ColumnReader, String> of(PrimitiveType type) {
+  /** Returns a function that consumes and formats the next value. */
+  static Function<ValuesReader, String> of(PrimitiveType type) {
     LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
     if (logical instanceof DecimalLogicalTypeAnnotation decimal) {
       return column -> new BigDecimal(integer(type, column), decimal.getScale()).toPlainString();
@@ -42,28 +42,28 @@ final class CellText {
               .format(DateTimeFormatter.ISO_LOCAL_TIME);
     }
     if (logical instanceof Float16LogicalTypeAnnotation) {
-      return column -> ofFloat(Float.parseFloat(type.stringifier().stringify(column.getBinary())));
+      return column -> ofFloat(Float.parseFloat(type.stringifier().stringify(column.readBytes())));
     }
     if (logical instanceof UUIDLogicalTypeAnnotation) {
-      return column -> type.stringifier().stringify(column.getBinary());
+      return column -> type.stringifier().stringify(column.readBytes());
     }
     return switch (type.getPrimitiveTypeName()) {
-      case BOOLEAN -> column -> column.getBoolean() ? "True" : "False";
+      case BOOLEAN -> column -> column.readBoolean() ? "True" : "False";
       // The stringifier knows whether an integer is unsigned.
-      case INT32 -> column -> type.stringifier().stringify(column.getInteger());
-      case INT64 -> column -> type.stringifier().stringify(column.getLong());
-      case FLOAT -> column -> ofFloat(column.getFloat());
-      case DOUBLE -> column -> ofDouble(column.getDouble());
-      case INT96 -> column -> ofInt96(column.getBinary());
-      case BINARY, FIXED_LEN_BYTE_ARRAY -> column -> ofBytes(column.getBinary().getBytes());
+      case INT32 -> column -> type.stringifier().stringify(column.readInteger());
+      case INT64 -> column -> type.stringifier().stringify(column.readLong());
+      case FLOAT -> column -> ofFloat(column.readFloat());
+      case DOUBLE -> column -> ofDouble(column.readDouble());
+      case INT96 -> column -> ofInt96(column.readBytes());
+      case BINARY, FIXED_LEN_BYTE_ARRAY -> column -> ofBytes(column.readBytes().getBytes());
     };
   }
 
-  private static BigInteger integer(PrimitiveType type, ColumnReader column) {
+  private static BigInteger integer(PrimitiveType type, ValuesReader column) {
     return switch (type.getPrimitiveTypeName()) {
-      case INT32 -> BigInteger.valueOf(column.getInteger());
-      case INT64 -> BigInteger.valueOf(column.getLong());
-      default -> new BigInteger(column.getBinary().getBytes());
+      case INT32 -> BigInteger.valueOf(column.readInteger());
+      case INT64 -> BigInteger.valueOf(column.readLong());
+      default -> new BigInteger(column.readBytes().getBytes());
     };
   }
 
@@ -72,7 +72,7 @@ final class CellText {
     return Float.isNaN(value) ? "" : NumberOutput.toString(value, true);
   }
 
-  private static String ofDouble(double value) {
+  static String ofDouble(double value) {
     return Double.isNaN(value) ? "" : NumberOutput.toString(value, true);
   }
 

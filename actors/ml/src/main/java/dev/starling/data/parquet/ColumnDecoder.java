@@ -4,14 +4,15 @@ import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBuilder;
 import dev.starling.data.table.block.ValueType;
 import dev.starling.data.text.NumberText;
+import java.io.IOException;
 import java.util.function.Function;
 import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.Dictionary;
-import org.apache.parquet.column.impl.ColumnReaderImpl;
+import org.apache.parquet.column.page.DataPage;
+import org.apache.parquet.column.page.DictionaryPage;
 import org.apache.parquet.column.page.PageReader;
+import org.apache.parquet.column.values.ValuesReader;
 import org.apache.parquet.io.api.Binary;
-import org.apache.parquet.io.api.PrimitiveConverter;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DateLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.TimestampLogicalTypeAnnotation;
@@ -22,13 +23,25 @@ import org.apache.parquet.schema.PrimitiveType;
  * Used by one thread at a time.
  */
 final class ColumnDecoder {
-  private final ColumnReader reader;
-  private final ValueType type;
-  private final Function<ColumnReader, String> text;
-  private final DictionaryIds ids = new DictionaryIds();
+  /** Keeps the levels and ids in the first-level cache. */
+  private static final int BATCH_ROWS = 1024;
 
-  ColumnDecoder(ColumnDescriptor column, PageReader pages) {
-    reader = new ColumnReaderImpl(column, pages, ids, null);
+  private final ColumnDescriptor descriptor;
+  private final PageReader pages;
+  private final ValueType type;
+  private final Function<ValuesReader, String> text;
+
+  /** Null if the column has none. */
+  private final Dictionary dictionary;
+
+  private PageValues page;
+  private int leftInPage;
+
+  ColumnDecoder(ColumnDescriptor column, PageReader pages) throws IOException {
+    descriptor = column;
+    this.pages = pages;
+    DictionaryPage stored = pages.readDictionaryPage();
+    dictionary = stored == null ? null : stored.getEncoding().initDictionary(column, stored);
     type = typeOf(column.getPrimitiveType());
     text = CellText.of(column.getPrimitiveType());
   }
@@ -54,91 +67,157 @@ final class ColumnDecoder {
     };
   }
 
-  /** Consumes the next {@code isWanted.length} rows, and returns the wanted ones. */
-  Column next(boolean[] isWanted, NumberText numbers) {
+  /**
+   * Consumes some rows, and returns the wanted ones.
+   *
+   * @param wanted ascending indices below {@code rows}
+   */
+  Column next(int rows, int[] wanted, NumberText numbers) throws IOException {
     ColumnBuilder column = new ColumnBuilder(type, numbers);
-    char[] entryOfId = new char[ids.count];
-    int present = reader.getDescriptor().getMaxDefinitionLevel();
-    for (boolean wanted : isWanted) {
-      boolean isNull = reader.getCurrentDefinitionLevel() < present;
-      if (wanted) {
-        column.add(isNull ? Column.EMPTY : entry(column, entryOfId));
-      } else if (!isNull) {
-        reader.skip();
+    char[] entryOfId = new char[dictionary == null ? 0 : dictionary.getMaxId() + 1];
+    int[] ranks = new int[Math.min(rows, BATCH_ROWS)];
+    int[] chosen = new int[ranks.length];
+    int first = 0;
+    int done = 0;
+    while (first < rows) {
+      int count = advance(Math.min(rows - first, ranks.length));
+      int values = readRanks(ranks, count);
+      int taken = gather(ranks, first, count, wanted, done, chosen);
+      if (page.ids() == null) {
+        addValues(chosen, taken, values, column);
+      } else {
+        page.ids().read(ranks, values);
+        addIds(chosen, taken, ranks, entryOfId, column);
       }
-      reader.consume();
+      first += count;
+      done += taken;
     }
     return column.build();
   }
 
-  private int entry(ColumnBuilder column, char[] entryOfId) {
-    ids.current = -1;
-    reader.writeCurrentValueToConverter();
-    if (ids.current < 0) {
-      return convert(column);
+  /** Returns how many of the next rows are in one page, which it opens if necessary. */
+  private int advance(int rows) throws IOException {
+    while (leftInPage <= 0) {
+      DataPage next = pages.readPage();
+      page = PageValues.of(descriptor, next, page);
+      leftInPage = next.getValueCount();
     }
-    if (entryOfId[ids.current] == Column.EMPTY) {
-      entryOfId[ids.current] = (char) convert(column);
-    }
-    return entryOfId[ids.current];
+    int count = Math.min(rows, leftInPage);
+    leftInPage -= count;
+    return count;
   }
 
-  private int convert(ColumnBuilder column) {
-    if (type == ValueType.DOUBLE && Double.isFinite(reader.getDouble())) {
-      return column.entryOf(Double.doubleToRawLongBits(reader.getDouble()));
+  /** Writes each row's index among the values, or −1 for null, and returns the number of values. */
+  private int readRanks(int[] ranks, int rows) {
+    page.levels().accept(ranks, rows);
+    int present = descriptor.getMaxDefinitionLevel();
+    int values = 0;
+    for (int row = 0; row < rows; row++) {
+      // Nulls come at random, so a branch would often be mispredicted.
+      int minusOneIfNull = (ranks[row] - present) >> 31;
+      ranks[row] = values | minusOneIfNull;
+      values += 1 + minusOneIfNull;
     }
-    if (type == ValueType.FLOAT && Float.isFinite(reader.getFloat())) {
-      return column.entryOf(ValueType.bitsOf(reader.getFloat()));
-    }
-    return switch (type) {
-      case DECIMAL, DOUBLE, FLOAT -> column.entryOf(text.apply(reader));
-      default ->
-          column.entryOf(
-              reader.getDescriptor().getPrimitiveType().getPrimitiveTypeName()
-                      == PrimitiveType.PrimitiveTypeName.INT32
-                  ? reader.getInteger()
-                  : reader.getLong());
-    };
+    return values;
   }
 
-  /**
-   * Learns whether the current value comes from the dictionary, which may change from page to page.
-   */
-  private static final class DictionaryIds extends PrimitiveConverter {
-    private int count;
-    private int current;
+  /** Copies the ranks of the wanted rows of a batch, and returns their number. */
+  private static int gather(
+      int[] ranks, int firstRow, int rows, int[] wanted, int done, int[] chosen) {
+    int next = done;
+    for (; next < wanted.length && wanted[next] < firstRow + rows; next++) {
+      chosen[next - done] = ranks[wanted[next] - firstRow];
+    }
+    return next - done;
+  }
 
-    @Override
-    public boolean hasDictionarySupport() {
-      return true;
+  private void addIds(int[] ranks, int rows, int[] ids, char[] entryOfId, ColumnBuilder column) {
+    for (int row = 0; row < rows; row++) {
+      int id = ranks[row] < 0 ? -1 : ids[ranks[row]];
+      if (id >= 0 && entryOfId[id] == Column.EMPTY) {
+        entryOfId[id] = (char) convert(new DictionaryValue(id), column);
+      }
+      column.add(id < 0 ? Column.EMPTY : entryOfId[id]);
+    }
+  }
+
+  private void addValues(int[] ranks, int rows, int values, ColumnBuilder column) {
+    int consumed = 0;
+    for (int row = 0; row < rows; row++) {
+      if (ranks[row] >= 0) {
+        skip(ranks[row] - consumed);
+        consumed = ranks[row] + 1;
+      }
+      column.add(ranks[row] < 0 ? Column.EMPTY : convert(page.values(), column));
+    }
+    skip(values - consumed);
+  }
+
+  private void skip(int values) {
+    if (values > 0) {
+      page.values().skip(values);
+    }
+  }
+
+  private int convert(ValuesReader reader, ColumnBuilder column) {
+    if (type == ValueType.DECIMAL) {
+      return column.entryOf(text.apply(reader));
+    }
+    if (type != ValueType.DOUBLE && type != ValueType.FLOAT) {
+      boolean isInt =
+          descriptor.getPrimitiveType().getPrimitiveTypeName()
+              == PrimitiveType.PrimitiveTypeName.INT32;
+      return column.entryOf(isInt ? reader.readInteger() : reader.readLong());
+    }
+    double value = type == ValueType.FLOAT ? reader.readFloat() : reader.readDouble();
+    if (!Double.isFinite(value)) {
+      return column.entryOf(CellText.ofDouble(value));
+    }
+    return column.entryOf(
+        type == ValueType.FLOAT
+            ? ValueType.bitsOf((float) value)
+            : Double.doubleToRawLongBits(value));
+  }
+
+  /** Lets a value of the dictionary be read like one of a page. */
+  private final class DictionaryValue extends ValuesReader {
+    private final int id;
+
+    DictionaryValue(int id) {
+      this.id = id;
     }
 
     @Override
-    public void setDictionary(Dictionary dictionary) {
-      count = dictionary.getMaxId() + 1;
+    public Binary readBytes() {
+      return dictionary.decodeToBinary(id);
     }
 
     @Override
-    public void addValueFromDictionary(int id) {
-      current = id;
+    public boolean readBoolean() {
+      return dictionary.decodeToBoolean(id);
     }
 
     @Override
-    public void addBinary(Binary value) {}
+    public int readInteger() {
+      return dictionary.decodeToInt(id);
+    }
 
     @Override
-    public void addBoolean(boolean value) {}
+    public long readLong() {
+      return dictionary.decodeToLong(id);
+    }
 
     @Override
-    public void addDouble(double value) {}
+    public float readFloat() {
+      return dictionary.decodeToFloat(id);
+    }
 
     @Override
-    public void addFloat(float value) {}
+    public double readDouble() {
+      return dictionary.decodeToDouble(id);
+    }
 
     @Override
-    public void addInt(int value) {}
-
-    @Override
-    public void addLong(long value) {}
+    public void skip() {}
   }
 }

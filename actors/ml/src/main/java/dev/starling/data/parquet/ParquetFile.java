@@ -27,7 +27,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.parquet.ParquetReadOptions;
 import org.apache.parquet.column.ColumnDescriptor;
@@ -275,14 +274,9 @@ public final class ParquetFile {
 
   private ColumnBlock nextBlock(
       ColumnDecoder[] decoders, long rowsBefore, int rows, Selection selection) {
-    long[] lines =
-        LongStream.rangeClosed(rowsBefore + 1, rowsBefore + rows)
-            .filter(selection.lines())
-            .toArray();
-    boolean[] isWanted = new boolean[rows];
-    for (long line : lines) {
-      isWanted[(int) (line - rowsBefore - 1)] = true;
-    }
+    int[] wanted = ColumnBlock.indices(rows, row -> selection.lines().test(rowsBefore + 1 + row));
+    long[] lines = new long[wanted.length];
+    Arrays.setAll(lines, i -> rowsBefore + 1 + wanted[i]);
     Column[] cells = new Column[decoders.length];
     Column unread = Column.empty(lines.length);
     Parallel.forEach(
@@ -291,7 +285,7 @@ public final class ParquetFile {
             cells[i] =
                 decoders[i] == null
                     ? unread
-                    : decode(() -> decoders[i].next(isWanted, selection.numbers())));
+                    : decode(() -> decoders[i].next(rows, wanted, selection.numbers())));
     return ColumnBlock.of(lines, cells.length, i -> cells[i]);
   }
 

@@ -23,7 +23,10 @@ public record RowLottery(long seed, double sampleShare, double validationShare) 
   }
 
   public byte setOf(long line) {
-    double draw = draw(line);
+    return setOfDraw(draw(line));
+  }
+
+  private static byte setOfDraw(double draw) {
     if (draw < STARTS[StratifiedHoldOut.VALIDATION]) {
       return StratifiedHoldOut.TRAIN;
     }
@@ -33,8 +36,9 @@ public record RowLottery(long seed, double sampleShare, double validationShare) 
   }
 
   public boolean isSampled(long line) {
-    byte set = setOf(line);
-    return draw(line) - STARTS[set]
+    double draw = draw(line);
+    byte set = setOfDraw(draw);
+    return draw - STARTS[set]
         < (set == StratifiedHoldOut.VALIDATION ? validationShare : sampleShare);
   }
 

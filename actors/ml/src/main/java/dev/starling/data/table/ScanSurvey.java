@@ -55,16 +55,17 @@ final class ScanSurvey {
    */
   void add(ColumnBlock block, IntPredicate hasTarget) {
     byte[] sets = new byte[block.rows()];
-    boolean[] isTrainingSample = new boolean[sets.length];
+    byte[] isTrainingSample = new byte[sets.length];
     for (int row = 0; row < sets.length; row++) {
       sets[row] = lottery.setOf(block.lines()[row]);
       rowsOfSets[sets[row]]++;
-      isTrainingSample[row] = sets[row] == StratifiedHoldOut.TRAIN && hasTarget.test(row);
-      trainingSamples += isTrainingSample[row] ? 1 : 0;
+      isTrainingSample[row] =
+          (byte) (sets[row] == StratifiedHoldOut.TRAIN && hasTarget.test(row) ? 1 : 0);
+      trainingSamples += isTrainingSample[row];
     }
     cells.add(block, isTrainingSample);
-    ColumnBlock training = block.select(row -> sets[row] == StratifiedHoldOut.TRAIN);
-    Parallel.forEach(moments.length, i -> moments[i].add(numbers(training.column(i))));
+    int[] training = ColumnBlock.indices(sets.length, row -> sets[row] == StratifiedHoldOut.TRAIN);
+    Parallel.forEach(moments.length, i -> moments[i].add(numbers(block.column(i), training)));
     ColumnBlock sampled = block.select(row -> lottery.isSampled(block.lines()[row]));
     if (sampled.rows() > 0) {
       sample.add(
@@ -75,9 +76,14 @@ final class ScanSurvey {
     }
   }
 
-  private static SampleBlock.Values numbers(Column column) {
+  private static SampleBlock.Values numbers(Column column, int[] rows) {
+    char[] all = column.codes();
+    char[] codes = new char[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      codes[i] = all[rows[i]];
+    }
     return new SampleBlock.Values(
-        column.codes(),
+        codes,
         column.perEntry(
             entry ->
                 column.isText(entry) && Double.isNaN(column.number(entry))

@@ -13,7 +13,8 @@ import java.util.function.UnaryOperator;
 /**
  * The cells of one column in one block, dictionary-encoded: each row has the code of an entry.
  * Parsing, look-ups and scaling are thus done once per distinct value. An entry is a value of the
- * column's {@link ValueType}, or else a text. Immutable.
+ * column's {@link ValueType}, or else a text. Entries are numbered in the order of their first
+ * rows. Immutable.
  */
 public final class Column {
   /** The entry of empty cells, and the only one that may be unused. */

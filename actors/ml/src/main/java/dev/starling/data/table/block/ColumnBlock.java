@@ -64,19 +64,24 @@ public record ColumnBlock(
     return new ColumnBlock(lines, width, others, irregular, repeatedHeaders);
   }
 
+  /** Returns the wanted indices below {@code end}. */
+  public static int[] indices(int end, IntPredicate isWanted) {
+    int[] indices = new int[end];
+    int count = 0;
+    for (int index = 0; index < end; index++) {
+      indices[count] = index;
+      count += isWanted.test(index) ? 1 : 0;
+    }
+    return Arrays.copyOf(indices, count);
+  }
+
   /** Returns the rows whose index is wanted. Each index is tested once, in ascending order. */
   public ColumnBlock select(IntPredicate isWanted) {
-    int[] indices = new int[rows()];
-    int count = 0;
-    for (int row = 0; row < indices.length; row++) {
-      indices[count] = row;
-      count += isWanted.test(row) ? 1 : 0;
-    }
-    if (count == rows()) {
+    int[] rows = indices(rows(), isWanted);
+    if (rows.length == rows()) {
       return this;
     }
-    int[] rows = Arrays.copyOf(indices, count);
-    long[] chosen = new long[count];
+    long[] chosen = new long[rows.length];
     Arrays.setAll(chosen, i -> lines[rows[i]]);
     return new ColumnBlock(
         chosen,
@@ -95,7 +100,8 @@ public record ColumnBlock(
     byte[] bytes = new byte[fixedBytes + all.stream().mapToInt(Column::maxBytes).sum()];
     ByteBuffer out = wrap(bytes);
     out.putInt(rows()).putInt(width).putInt(irregular.size());
-    Arrays.stream(lines).forEach(out::putLong);
+    out.asLongBuffer().put(lines);
+    out.position(out.position() + Long.BYTES * rows());
     irregular.forEach(
         row -> out.putLong(row.line()).putInt(row.cells()).putInt(row.endsQuoted() ? 1 : 0));
     IntBuffer starts = out.asIntBuffer();
@@ -112,7 +118,8 @@ public record ColumnBlock(
     long[] lines = new long[in.getInt()];
     int width = in.getInt();
     Irregular[] irregular = new Irregular[in.getInt()];
-    Arrays.setAll(lines, row -> in.getLong());
+    in.asLongBuffer().get(lines);
+    in.position(in.position() + Long.BYTES * lines.length);
     Arrays.setAll(irregular, row -> new Irregular(in.getLong(), in.getInt(), in.getInt() == 1));
     IntBuffer starts = in.asIntBuffer();
     return new ColumnBlock(

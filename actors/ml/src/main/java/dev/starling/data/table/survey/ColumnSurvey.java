@@ -60,8 +60,68 @@ public final class ColumnSurvey {
     this.maxFew = maxFew;
   }
 
-  /** Adds the cells of a block. The result does not depend on where the blocks end. */
-  public void add(Column column, long[] lines, boolean[] isTraining) {
+  /**
+   * Adds the cells of a block. The result does not depend on where the blocks end.
+   *
+   * @param isTraining 1 for a training row, else 0
+   */
+  public void add(Column column, long[] lines, byte[] isTraining) {
+    if (dependsOnOrder(column)) {
+      addRows(column, lines, isTraining);
+    } else {
+      addEntries(column, lines, isTraining);
+    }
+  }
+
+  /** Returns whether a row of the block may change how the rows after it are counted. */
+  private boolean dependsOnOrder(Column column) {
+    if (counting || !times.isGivenUp()) {
+      return true;
+    }
+    int room = maxFew - texts.size();
+    boolean hasMany = hasManyValues();
+    for (int entry = 1; entry < column.entries(); entry++) {
+      if (hasMany
+          ? firstText.isEmpty() && kindOf(column, entry) == Kind.TEXT
+          : texts.find(column.text(entry)) < 0 && --room < 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void addEntries(Column column, long[] lines, byte[] isTraining) {
+    int[] all = new int[column.entries()];
+    int[] inTraining = new int[all.length];
+    long[] firstLines = new long[all.length];
+    histogram(column.codes(), lines, isTraining, all, inTraining, firstLines);
+    for (int entry = 0; entry < all.length; entry++) {
+      Kind kind = inspect(column, entry, firstLines[entry]);
+      count(kind, all[entry], inTraining[entry]);
+      if (kind != Kind.MISSING) {
+        texts.increase(
+            isCounted() ? indexOf(column.text(entry), kind, firstLines[entry]) : -1,
+            all[entry],
+            inTraining[entry]);
+      }
+    }
+  }
+
+  private static void histogram(
+      char[] codes,
+      long[] lines,
+      byte[] isTraining,
+      int[] all,
+      int[] inTraining,
+      long[] firstLines) {
+    for (int row = codes.length - 1; row >= 0; row--) {
+      all[codes[row]]++;
+      inTraining[codes[row]] += isTraining[row];
+      firstLines[codes[row]] = lines[row];
+    }
+  }
+
+  private void addRows(Column column, long[] lines, byte[] isTraining) {
     Kind[] kinds = new Kind[column.entries()];
     int[] indices = new int[kinds.length];
     double[] numbers = column.perEntry(column::number);
@@ -73,9 +133,11 @@ public final class ColumnSurvey {
         indices[entry] = -1;
       }
       Kind kind = kinds[entry];
-      count(kind, numbers[entry]);
+      count(kind, 1, isTraining[row]);
+      counting = counting && kind == Kind.NUMBER && (rows == 1 || numbers[entry] == previous + 1);
+      previous = numbers[entry];
       if (kind == Kind.MISSING) {
-        missingInTraining += isTraining[row] ? 1 : 0;
+
         continue;
       }
       if (!times.isGivenUp() && kind != Kind.MISSING_NUMBER && kind != Kind.WORD_FOR_MISSING) {
@@ -85,7 +147,7 @@ public final class ColumnSurvey {
       if (isCounted && indices[entry] < 0) {
         indices[entry] = indexOf(column.text(entry), kind, lines[row]);
       }
-      texts.increase(isCounted ? indices[entry] : -1, 1, isTraining[row] ? 1 : 0);
+      texts.increase(isCounted ? indices[entry] : -1, 1, isTraining[row]);
     }
   }
 
@@ -101,7 +163,7 @@ public final class ColumnSurvey {
               && column.text(entry).length() > 2;
       return Kind.NUMBER;
     }
-    Kind kind = column.isText(entry) ? kindOf(column.text(entry)) : Kind.TEXT;
+    Kind kind = kindOf(column, entry);
     if (kind == Kind.TEXT && firstText.isEmpty()) {
       firstText = column.text(entry);
       firstTextLine = line;
@@ -109,7 +171,14 @@ public final class ColumnSurvey {
     return kind;
   }
 
-  private Kind kindOf(String text) {
+  private Kind kindOf(Column column, int entry) {
+    if (!Double.isNaN(column.number(entry))) {
+      return Kind.NUMBER;
+    }
+    if (!column.isText(entry)) {
+      return Kind.TEXT;
+    }
+    String text = column.text(entry);
     if (text.isEmpty() || (hasMarkers && NumberText.isMissingNumber(text))) {
       return NumberText.isMissing(text) ? Kind.MISSING : Kind.MISSING_NUMBER;
     }
@@ -119,16 +188,16 @@ public final class ColumnSurvey {
     return Double.isNaN(NumberText.parseBoolean(text)) ? Kind.TEXT : Kind.BOOLEAN;
   }
 
-  private void count(Kind kind, double value) {
-    rows++;
-    counting = counting && kind == Kind.NUMBER && (rows == 1 || value == previous + 1);
-    previous = value;
+  private void count(Kind kind, int cells, int inTraining) {
+    rows += cells;
+    missingInTraining += kind == Kind.MISSING ? inTraining : 0;
+
     switch (kind) {
-      case MISSING -> missingValues++;
-      case MISSING_NUMBER -> missingNumbers++;
-      case WORD_FOR_MISSING -> wordsForMissing++;
-      case NUMBER -> numeric++;
-      case BOOLEAN -> booleans++;
+      case MISSING -> missingValues += cells;
+      case MISSING_NUMBER -> missingNumbers += cells;
+      case WORD_FOR_MISSING -> wordsForMissing += cells;
+      case NUMBER -> numeric += cells;
+      case BOOLEAN -> booleans += cells;
       case TEXT -> {}
     }
   }

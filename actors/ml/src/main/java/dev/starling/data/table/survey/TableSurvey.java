@@ -85,11 +85,11 @@ public final class TableSurvey {
   }
 
   public void add(ColumnBlock block) {
-    add(block, new boolean[block.rows()]);
+    add(block, new byte[block.rows()]);
   }
 
   /** Adds the next block. Threads divide the columns, so each column sees its rows in order. */
-  public void add(ColumnBlock block, boolean[] isTraining) {
+  public void add(ColumnBlock block, byte[] isTraining) {
     requireHeap();
     Parallel.forEach(
         columns.size(), i -> column(i).add(block.column(i), block.lines(), isTraining));
