@@ -87,8 +87,29 @@ enum Loss {
         multiply(outputs, from, width, 1 / total);
       }
     }
+  },
+
+  /**
+   * {@link #SOFTMAX} with negligible deltas set to 0. Once a deep network separates the classes,
+   * their products would be subnormal numbers, on which a processor is many times slower.
+   */
+  FLUSHED_SOFTMAX(Layer.End.SOFTMAX) {
+    @Override
+    double lossAndDeltas(float[] outputs, int width, Batch batch, float[] deltas) {
+      double mean = SOFTMAX.lossAndDeltas(outputs, width, batch, deltas);
+      for (int i = 0; i < batch.rows() * width; i++) {
+        deltas[i] = Math.abs(deltas[i]) < NEGLIGIBLE_DELTA ? 0 : deltas[i];
+      }
+      return mean;
+    }
+
+    @Override
+    void toPredictions(float[] outputs, int width, int rows) {
+      SOFTMAX.toPredictions(outputs, width, rows);
+    }
   };
 
+  private static final float NEGLIGIBLE_DELTA = 1e-10f;
   private static final int ONE_BITS = Float.floatToRawIntBits(1);
 
   private final Layer.End end;

@@ -46,7 +46,7 @@ final class TabularSpec implements ModelSpec {
         new EmbeddingBlock(features, embeddings, maxBatch),
         new Network.Hidden(widths, Activation.ALGEBRAIC_SILU, DROPOUT, true),
         Math.max(1, classes),
-        classes == 0 ? Loss.SQUARED : Loss.SOFTMAX,
+        classes == 0 ? Loss.SQUARED : Loss.FLUSHED_SOFTMAX,
         maxBatch);
   }
 }

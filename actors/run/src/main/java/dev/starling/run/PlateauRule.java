@@ -18,6 +18,12 @@ final class PlateauRule {
 
   private static final double MIN_GAIN = 0.005;
 
+  /**
+   * On separable classes the loss falls by a constant share forever. In nats, or variances of the
+   * target.
+   */
+  private static final double MIN_ABSOLUTE_GAIN = 5e-5;
+
   /** The length of the anneal, divided by the updates before it. */
   private static final double ANNEAL_SHARE = 1.0 / 3;
 
@@ -33,7 +39,7 @@ final class PlateauRule {
     long updates = curve.get(curve.size() - 1).updates();
     double before = lowestLossUpTo(curve, (1 - WINDOW) * updates);
     if (updates * stepsPerUpdate < MIN_STEPS
-        || lowestLossUpTo(curve, (double) updates) < (1 - MIN_GAIN) * before) {
+        || lowestLossUpTo(curve, (double) updates) < (1 - MIN_GAIN) * before - MIN_ABSOLUTE_GAIN) {
       return Anneal.NONE;
     }
     return new Anneal(nowUpdates, nowUpdates + (long) Math.ceil(ANNEAL_SHARE * updates));

@@ -25,7 +25,7 @@ class PlateauRuleTest {
 
   @Test
   void shouldGoOnWhileTheLossFallsEvenIfTheInitialModelIsStillAhead() {
-    assertThat(firstAnneal(10, 1, updates -> updates == 0 ? 0 : 1.0 / updates))
+    assertThat(firstAnneal(10, 1, updates -> updates == 0 ? 0 : 100.0 / updates))
         .isEqualTo(Anneal.NONE);
   }
 
@@ -33,6 +33,11 @@ class PlateauRuleTest {
   void shouldAnnealOnceAThirdOfTheRunHasGainedNothing() {
     assertThat(firstAnneal(10, 1, updates -> updates < 600 ? 1000 - updates : 400))
         .isEqualTo(new Anneal(900, 1200));
+  }
+
+  @Test
+  void shouldNotFollowTheLossOfSeparableClassesToZero() {
+    assertThat(firstAnneal(10, 1, updates -> 0.01 / updates).fromUpdates()).isEqualTo(200);
   }
 
   @Test

@@ -9,10 +9,12 @@ import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.PredictionInputs;
 import dev.starling.data.table.encoding.SampleEncoder;
+import dev.starling.model.EmbeddingFit;
 import dev.starling.ops.predict.Predictor;
 import dev.starling.random.RandomStream;
 import dev.starling.saved.ModelDescription;
@@ -65,6 +67,16 @@ class PreprocessingPropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void shouldPreprocessAlikeEverywhere(int seed) throws IOException, OrtException {
+    check(seed, false);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void shouldEmbedAlikeEverywhere(int seed) throws IOException, OrtException {
+    check(seed, true);
+  }
+
+  private void check(int seed, boolean embeds) throws IOException, OrtException {
     random = RandomStream.named(seed, "table", 0);
     List<Kind> kinds =
         Arrays.stream(Kind.values())
@@ -72,8 +84,14 @@ class PreprocessingPropertyTest {
             .toList();
     String options = kinds.contains(Kind.CODE) ? "?categorical=CODE&max-categories=20" : "";
     Path train = write("train.csv", kinds, rows(kinds, 300, seed % 3 > 0, false));
-    DataSchema fitted = DataSources.open(train + options, seed).schema();
-    String json = ModelJson.write(ModelDescription.of("1", "softmax", fitted));
+    DataSplit split = DataSources.open(train + options, seed);
+    DataSchema fitted = split.schema();
+    String json =
+        ModelJson.write(
+            embeds
+                ? ModelDescription.of(
+                    "1", "tabular:8,5", fitted, EmbeddingFit.of(fitted, split.train()))
+                : ModelDescription.of("1", "softmax", fitted));
     ModelDescription model = ModelJson.read(json);
     List<List<Cell>> rows = rows(kinds, NEW_ROWS, true, true);
     String others = write("others.csv", kinds, rows).toString();
@@ -81,14 +99,14 @@ class PreprocessingPropertyTest {
     assertThat(model.data()).isEqualTo(fitted);
     boolean isNew =
         List.of(Kind.HEAVY_TAIL, Kind.TIME, Kind.CODE).stream().anyMatch(kinds::contains);
-    assertThat(json).contains("\"format\" : " + (isNew ? 2 : 1));
+    assertThat(json).contains("\"format\" : " + (embeds ? 3 : isNew ? 2 : 1));
     DataSet asInTraining = DataSources.like(others, fitted);
-    List<float[]> asInPredict = new ArrayList<>();
+    List<DataSet> asInPredict = new ArrayList<>();
     PredictionInputs.open(others, model.data())
         .forEachBlock(
             block -> {
               for (int row = 0; row < block.rows().size(); row++) {
-                asInPredict.add(block.rows().subset(new int[] {row}).featureArray());
+                asInPredict.add(block.rows().subset(new int[] {row}));
               }
             });
     float[] theta = new float[model.parameters()];
@@ -103,12 +121,12 @@ class PreprocessingPropertyTest {
         for (int i = 0; i < kinds.size(); i++) {
           cells.put(kinds.get(i).name(), rows.get(row).get(i).text());
         }
-        assertThat(asInPredict.get(row))
+        assertThat(asInPredict.get(row).featureArray())
             .as("seed %d, %s", seed, cells)
             .containsExactly(SampleEncoder.encode(model.data(), cells))
             .containsExactly(
                 Arrays.copyOfRange(asInTraining.featureArray(), row * width, (row + 1) * width));
-        predictor.take(new DataSet("row", width, 0, asInPredict.get(row), new float[1]));
+        predictor.take(asInPredict.get(row));
         assertThat(byOnnx[row][1])
             .as("seed %d, %s", seed, cells)
             .isCloseTo(predictor.probability(0, 1), within(1e-5f));
