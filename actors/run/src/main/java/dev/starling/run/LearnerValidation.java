@@ -23,6 +23,7 @@ public final class LearnerValidation implements AutoCloseable {
   private final DataSet rows;
   private final Workspace workspace;
   private final ValidationSpacing spacing;
+  private final PlateauRule plateau;
   private final BestModel best = new BestModel();
   private final List<ValidationPoint> curve = new ArrayList<>();
 
@@ -37,6 +38,9 @@ public final class LearnerValidation implements AutoCloseable {
     rows = assembly.selectionPart();
     this.workspace = workspace;
     spacing = new ValidationSpacing(rows.size(), run.steps().batch());
+    plateau =
+        new PlateauRule(
+            (double) assembly.trainingRows() / run.steps().batch(), run.steps().perUpdate());
   }
 
   /** Makes the initial model a candidate; call before the learner starts. */
@@ -70,10 +74,7 @@ public final class LearnerValidation implements AutoCloseable {
       return Optional.empty();
     }
     boolean isFollowed = learner.anneal().isPresent();
-    Anneal anneal =
-        isFollowed
-            ? learner.anneal()
-            : PlateauRule.annealAfter(curve, updatesOf(learner), run.steps().perUpdate());
+    Anneal anneal = isFollowed ? learner.anneal() : plateau.annealAfter(curve, updatesOf(learner));
     return Optional.of(new AnnealVote(learner.id(), anneal, isFollowed));
   }
 

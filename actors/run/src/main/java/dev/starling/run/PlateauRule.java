@@ -6,28 +6,29 @@ import java.util.List;
 
 /**
  * Decides from a validation curve when training at the full learning rate no longer pays. The
- * window and the anneal are shares of the training so far, so one rule suits runs of any length.
- * Stateless.
+ * window and the anneal are shares of the training so far, and the required gain is in proportion
+ * to the window's cost, so one rule suits runs of any length. The rule ignores the number of
+ * learners, who lower the loss further in the same steps.
+ *
+ * @param stepsPerEpoch the steps that one learner would need for the whole training set
  */
-final class PlateauRule {
-
+record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
   private static final int MIN_STEPS = 200;
 
-  /** The last share of the updates, which must lower the best loss by {@link #MIN_GAIN} of it. */
+  /** The last share of the updates, whose gain is judged. */
   private static final double WINDOW = 1.0 / 3;
 
-  private static final double MIN_GAIN = 0.005;
+  /** Fewer validations in the window can all miss the best loss by chance. */
+  private static final int MIN_VALIDATIONS = 3;
 
-  /**
-   * On separable classes the loss falls by a constant share forever. In nats, or variances of the
-   * target.
-   */
+  /** The share of the loss that an epoch must gain. An epoch has at least {@link #MIN_STEPS}. */
+  private static final double MIN_GAIN_PER_EPOCH = 0.003;
+
+  /** On separable classes the loss falls by a constant share forever. In the unit of the loss. */
   private static final double MIN_ABSOLUTE_GAIN = 5e-5;
 
   /** The length of the anneal, divided by the updates before it. */
-  private static final double ANNEAL_SHARE = 1.0 / 3;
-
-  private PlateauRule() {}
+  private static final double ANNEAL_SHARE = 0.5;
 
   /**
    * Returns the anneal that should start now, or {@link Anneal#NONE} while the loss still falls.
@@ -35,11 +36,16 @@ final class PlateauRule {
    * @param curve finite losses, oldest first; not empty
    * @param nowUpdates mean updates per learner, which have advanced during the last validation
    */
-  static Anneal annealAfter(List<ValidationPoint> curve, long nowUpdates, int stepsPerUpdate) {
+  Anneal annealAfter(List<ValidationPoint> curve, long nowUpdates) {
     long updates = curve.get(curve.size() - 1).updates();
-    double before = lowestLossUpTo(curve, (1 - WINDOW) * updates);
-    if (updates * stepsPerUpdate < MIN_STEPS
-        || lowestLossUpTo(curve, (double) updates) < (1 - MIN_GAIN) * before - MIN_ABSOLUTE_GAIN) {
+    long steps = updates * stepsPerUpdate;
+    double windowStart = (1 - WINDOW) * updates;
+    double epochs = WINDOW * steps / Math.max(MIN_STEPS, stepsPerEpoch);
+    double required =
+        lowestLossUpTo(curve, windowStart) / (1 + MIN_GAIN_PER_EPOCH * epochs) - MIN_ABSOLUTE_GAIN;
+    if (steps < MIN_STEPS
+        || curve.stream().filter(point -> point.updates() > windowStart).count() < MIN_VALIDATIONS
+        || lowestLossUpTo(curve, (double) updates) < required) {
       return Anneal.NONE;
     }
     return new Anneal(nowUpdates, nowUpdates + (long) Math.ceil(ANNEAL_SHARE * updates));

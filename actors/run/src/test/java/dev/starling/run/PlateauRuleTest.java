@@ -18,7 +18,7 @@ class PlateauRuleTest {
     Anneal anneal = Anneal.NONE;
     for (long updates = first; updates <= 10_000 && !anneal.isPresent(); updates += 10) {
       curve.add(new ValidationPoint(updates, loss.applyAsDouble(updates)));
-      anneal = PlateauRule.annealAfter(curve, updates, stepsPerUpdate);
+      anneal = new PlateauRule(100, stepsPerUpdate).annealAfter(curve, updates);
     }
     return anneal;
   }
@@ -32,7 +32,7 @@ class PlateauRuleTest {
   @Test
   void shouldAnnealOnceAThirdOfTheRunHasGainedNothing() {
     assertThat(firstAnneal(10, 1, updates -> updates < 600 ? 1000 - updates : 400))
-        .isEqualTo(new Anneal(900, 1200));
+        .isEqualTo(new Anneal(900, 1350));
   }
 
   @Test
@@ -41,9 +41,26 @@ class PlateauRuleTest {
   }
 
   @Test
+  void shouldWeighTheGainAgainstTheEpochsThatItTook() {
+    List<ValidationPoint> curve =
+        List.of(
+            new ValidationPoint(2000, 1),
+            new ValidationPoint(2400, 1),
+            new ValidationPoint(2700, 0.99),
+            new ValidationPoint(3000, 1));
+    assertThat(new PlateauRule(1000, 1).annealAfter(curve, 3000)).isEqualTo(Anneal.NONE);
+    assertThat(new PlateauRule(200, 1).annealAfter(curve, 3000)).isEqualTo(new Anneal(3000, 4500));
+  }
+
+  @Test
+  void shouldNotDecideOnTwoValidations() {
+    assertThat(firstAnneal(10, 100, updates -> 1).fromUpdates()).isEqualTo(70);
+  }
+
+  @Test
   void shouldMakeTheLeastNumberOfStepsWhateverTheirNumberPerUpdate() {
     assertThat(firstAnneal(10, 1, updates -> 0).fromUpdates()).isEqualTo(200);
-    assertThat(firstAnneal(10, 4, updates -> 0).fromUpdates()).isEqualTo(50);
+    assertThat(firstAnneal(10, 2, updates -> 0).fromUpdates()).isEqualTo(100);
   }
 
   @Test
