@@ -48,7 +48,7 @@ final class StepRules {
               .reads(FROM, ALGORITHM, OPTIMIZER, DP_EPSILON));
 
   private static final double TABULAR_RATE = 0.006;
-  private static final double TABULAR_DECAY = 0.05;
+  private static final double TABULAR_DECAY = 0.1;
   private static final double MIN_ADAM_DECAY = 0.1;
   private static final double FULL_FLOOR_ROWS = 50_000;
   private static final double MAX_ADAM_DECAY = 10;
