@@ -65,9 +65,15 @@ final class Scoring implements AutoCloseable {
   private void afterStep(VirtualSlot slot, AnnealQuorum quorum) {
     LearnerValidation validation = validations.get(slot.id());
     if (validation.isDue(slot.learner())) {
-      validation.advance(slot.learner()).ifPresent(vote -> quorum.count(vote, cluster.live()));
+      validation
+          .advance(slot.learner())
+          .ifPresent(vote -> quorum.count(vote, cluster.live(), this::isDiverged));
     }
     slot.onAnneal(quorum.decided(), cluster.nowNs());
+  }
+
+  private boolean isDiverged(int id) {
+    return cluster.learner(id).state() == LearnerState.QUARANTINED;
   }
 
   /** Evaluates the current models. Diverged learners, and those without a model, score NaN. */

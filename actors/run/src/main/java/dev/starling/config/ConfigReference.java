@@ -18,7 +18,7 @@ public final class ConfigReference {
 
   private ConfigReference() {}
 
-  /** Returns a configuration file that sets every key to its default. */
+  /** Returns a configuration file that lists every key with its default. */
   public static String hocon() {
     StringBuilder text = new StringBuilder(HEADER);
     String section = "";
@@ -32,7 +32,12 @@ public final class ConfigReference {
         appendComment(text, "Values: " + key.domain() + ".");
       }
       String name = key.name().substring(section.length() + 1);
-      text.append("  ").append(name).append(" = ").append(defaultLiteral(key)).append('\n');
+      // A stated batch size would replace the one that the model and the data select.
+      text.append(key.equals(Keys.BATCH) ? "  # " : "  ")
+          .append(name)
+          .append(" = ")
+          .append(defaultLiteral(key))
+          .append('\n');
     }
     return text.append("}\n").toString();
   }

@@ -353,7 +353,7 @@ public final class Keys {
               "Batch size: samples per mini-batch.",
               "Small batches give noisy gradients; large ones give fewer steps in the same"
                   + " time. If this key and steps.size are unset, adam on a table takes 64, 128 or 256 from 128,000, 256,000 or 512,000 training rows on."
-                  + " The model tabular takes 256 unless this key is set, as it is in a file from 'starling config'.");
+                  + " The model tabular takes 256 unless this key is set, so 'starling config' prints the key as a comment.");
 
   public static final Key<String> OPTIMIZER =
       choice("steps.optimizer", "auto", "sgd", "momentum", "adam")

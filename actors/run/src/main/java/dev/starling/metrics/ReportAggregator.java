@@ -17,11 +17,13 @@ import dev.starling.measure.ScoredModels;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSum;
 import dev.starling.run.AnnealQuorum;
+import dev.starling.run.AnnealVote;
 import dev.starling.run.EarlyStopping;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import dev.starling.summary.RunEnd;
 import dev.starling.summary.Spread;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -82,6 +84,19 @@ public final class ReportAggregator {
 
   public AnnealQuorum annealQuorum() {
     return annealQuorum;
+  }
+
+  /**
+   * Counts a vote among the live learners that had not diverged at their latest evaluation, and
+   * returns whether the vote has decided the anneal.
+   */
+  public boolean countVote(AnnealVote vote, BitSet live) {
+    BitSet diverged = new BitSet();
+    scores.values().stream()
+        .flatMap(node -> node.scores().stream())
+        .filter(LearnerScore::quarantined)
+        .forEach(score -> diverged.set(score.learner()));
+    return annealQuorum.count(vote, live, diverged::get);
   }
 
   public void add(NodeReport report) {

@@ -2,6 +2,7 @@ package dev.starling.run;
 
 import dev.starling.learning.settings.Anneal;
 import java.util.BitSet;
+import java.util.function.IntPredicate;
 
 /**
  * Decides one anneal for all learners, once the latest votes of half of the live learners ask for
@@ -14,12 +15,19 @@ public final class AnnealQuorum {
   private final BitSet inFavour = new BitSet();
   private Anneal decided = Anneal.NONE;
 
-  /** Counts a vote, and returns whether it has brought the decision. */
-  public boolean count(AnnealVote vote, BitSet live) {
+  /**
+   * Counts a vote, and returns whether it has brought the decision.
+   *
+   * @param isDiverged selects the learners that cannot vote, and so are no part of the quorum
+   */
+  public boolean count(AnnealVote vote, BitSet live, IntPredicate isDiverged) {
+    BitSet voters = new BitSet();
+    // A vote shows that its learner has recovered, which the caller may not know yet.
+    live.stream().filter(id -> id == vote.learner() || !isDiverged.test(id)).forEach(voters::set);
     inFavour.set(vote.learner(), vote.anneal().isPresent());
-    inFavour.and(live);
+    inFavour.and(voters);
     if (decided.isPresent()
-        || (!vote.isFollowed() && 2 * inFavour.cardinality() < live.cardinality())) {
+        || (!vote.isFollowed() && 2 * inFavour.cardinality() < voters.cardinality())) {
       return false;
     }
     decided = vote.anneal();

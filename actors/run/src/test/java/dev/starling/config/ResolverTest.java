@@ -228,6 +228,20 @@ class ResolverTest {
   }
 
   @Test
+  void shouldLeaveTheBatchSizeToTheModelInTheTemplate() throws IOException {
+    write("batch.csv", "x,y\n", row -> row % 7 + "," + row % 2);
+    Path template = Files.writeString(folder.resolve("batch.conf"), ConfigReference.hocon());
+    String tabular = "data.source=@/batch.csv run.model=tabular";
+
+    assertThat(ConfigReference.hocon().lines().filter(line -> line.matches("  # [a-z-]+ = \\S+")))
+        .containsExactly("  # batch = 32");
+    assertThat(values(RunConfig.load(Optional.of(template), split(tabular))))
+        .containsEntry("steps.batch", "256");
+    assertThat(values(RunConfig.load(Optional.of(template), split(tabular + " steps.batch=32"))))
+        .containsEntry("steps.batch", "32");
+  }
+
+  @Test
   void shouldKeepGossipAndTheLengthOfTheRunFromTheRulesOfTheOptimizer() {
     Set<Key<?>> inputs = new HashSet<>();
     Stream.of(Keys.OPTIMIZER, Keys.STEP_SIZE, Keys.MOMENTUM, Keys.WEIGHT_DECAY)

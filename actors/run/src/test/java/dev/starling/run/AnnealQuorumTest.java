@@ -10,10 +10,18 @@ class AnnealQuorumTest {
   private static final Anneal EARLY = new Anneal(300, 400);
   private static final Anneal LATE = new Anneal(600, 800);
   private final AnnealQuorum quorum = new AnnealQuorum();
+  private final BitSet diverged = new BitSet();
   private final BitSet live = BitSet.valueOf(new long[] {0b1111});
 
   private boolean vote(int learner, Anneal anneal) {
-    return quorum.count(new AnnealVote(learner, anneal, false), live);
+    return quorum.count(new AnnealVote(learner, anneal, false), live, diverged::get);
+  }
+
+  @Test
+  void shouldNotWaitForDivergedLearners() {
+    assertThat(vote(0, EARLY)).isFalse();
+    diverged.set(1, 4);
+    assertThat(vote(0, LATE)).isTrue();
   }
 
   @Test
@@ -38,7 +46,7 @@ class AnnealQuorumTest {
 
   @Test
   void shouldAdoptTheAnnealThatOneResumedLearnerFollows() {
-    quorum.count(new AnnealVote(3, EARLY, true), live);
+    quorum.count(new AnnealVote(3, EARLY, true), live, diverged::get);
     assertThat(quorum.decided()).isEqualTo(EARLY);
   }
 }

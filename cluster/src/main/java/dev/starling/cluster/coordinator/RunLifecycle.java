@@ -541,7 +541,7 @@ final class RunLifecycle {
   }
 
   private void onVoted(AnnealVote vote) {
-    if (run.isRunning() && run.statistics().annealQuorum().count(vote, run.churn().live())) {
+    if (run.isRunning() && run.statistics().countVote(vote, run.churn().live())) {
       // The backup carries the decision to every node.
       publish();
     }

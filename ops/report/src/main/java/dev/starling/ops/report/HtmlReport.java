@@ -209,7 +209,7 @@ public final class HtmlReport {
 
   private void sites(RunSummary summary) {
     if (summary.sites() != null) {
-      SiteTable table = new SiteTable(summary.sites());
+      SiteTable table = new SiteTable(summary.sites(), summary.bounds());
       section("Clients");
       paragraph(
           sentence(table.caption()) + ". With few test samples, a small gain or loss is noise.");

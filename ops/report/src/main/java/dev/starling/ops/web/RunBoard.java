@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
@@ -193,9 +194,11 @@ public final class RunBoard {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     facts.writeTo(json);
     json.put("phase", phase).put("stop", stopText).put("notice", notice).put("results", results);
+    json.put("isTraining", isTraining);
     curves.writeTo(json.putObject("curves"));
     if (curves.newest() != null) {
-      double byRows = isTraining ? facts.shareDone(curves.newest()) : 0;
+      Anneal anneal = progress == null ? Anneal.NONE : progress.anneal();
+      double byRows = isTraining ? facts.shareDone(curves.newest(), anneal) : 0;
       json.put("done", Double.isNaN(shareDone) ? byRows : shareDone);
     }
     if (progress != null) {

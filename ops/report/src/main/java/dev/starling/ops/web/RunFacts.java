@@ -89,10 +89,14 @@ public record RunFacts(
     about.forEach(words::add);
   }
 
-  /** Returns the completed fraction, from 0 to 1, of whichever limit is nearest. */
-  double shareDone(MetricsRow row) {
+  /**
+   * Returns the completed fraction, from 0 to 1, of whichever limit is nearest; 0 while the end is
+   * open.
+   */
+  double shareDone(MetricsRow row, Anneal anneal) {
+    long planned = anneal.shorten(updates);
     double made = areUpdatesShared ? row.updates().mean() : (double) row.updates().min();
-    double byUpdates = updates > 0 ? made / updates : 0;
+    double byUpdates = planned > 0 ? made / planned : 0;
     double bySeconds = seconds > 0 ? row.seconds() / seconds : 0;
     return Math.min(1, Math.max(byUpdates, bySeconds));
   }

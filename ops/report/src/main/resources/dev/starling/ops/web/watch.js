@@ -219,8 +219,10 @@
     const isUnderWay = isNumber(state.done) && state.done > 0;
     $('#phase').textContent = state.phase + (isUnderWay ? `, ${Math.floor(100 * state.done)} % done` : '');
     $('#phase').className = '';
-    show('#done', isUnderWay);
-    $('#done').value = state.done || 0;
+    show('#done', isUnderWay || state.isTraining);
+    // Without a value the bar is indeterminate, as the end is before a plateau.
+    if (isUnderWay) $('#done').value = state.done;
+    else $('#done').removeAttribute('value');
     show('#stop', state.stop !== '');
     $('#stop').textContent = state.stop;
     if (offered !== JSON.stringify(state.files)) {

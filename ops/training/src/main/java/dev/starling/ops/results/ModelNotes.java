@@ -13,8 +13,10 @@ import dev.starling.model.Models;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.Notice;
+import dev.starling.summary.ValidationSummary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -25,12 +27,14 @@ final class ModelNotes {
   private static final long LARGE_TABLE_ROWS = 10_000;
 
   private final RunDescription run;
+  private final boolean isContinued;
   private final List<String> ofData;
   private Optional<String> ofUnits = Optional.empty();
 
   /** Inspects the data at once, because their files may change during training. */
   ModelNotes(RunAssembly assembly) {
     run = assembly.description();
+    isContinued = assembly.start().isPresent();
     if (run.data().placement().isLocal() || !isTable(assembly.data())) {
       ofData = List.of();
     } else if (assembly.start().isPresent()) {
@@ -75,8 +79,9 @@ final class ModelNotes {
    * Returns all notes; null if there are none.
    *
    * @param notices null if there are none
+   * @param validation null if the validation loss has decided nothing
    */
-  List<String> all(List<Notice> notices) {
+  List<String> all(List<Notice> notices, ValidationSummary validation) {
     List<String> notes = new ArrayList<>();
     ofUnits.ifPresent(notes::add);
     if (notices != null && notices.stream().anyMatch(ModelNotes::isSgdByLearningRate)) {
@@ -87,8 +92,17 @@ final class ModelNotes {
                       ? "momentum"
                       : "adam"));
     }
+    keptInitialModel(isContinued, validation).ifPresent(notes::add);
     notes.addAll(ofData);
     return notes.isEmpty() ? null : notes;
+  }
+
+  /** Warns of leakage, which cannot be detected: a saved model does not list its training rows. */
+  static Optional<String> keptInitialModel(boolean isContinued, ValidationSummary validation) {
+    return isContinued && validation != null && Objects.equals(validation.bestUpdates(), 0L)
+        ? Optional.of(
+            "the initial model may have been kept because it was trained on rows that are now in the validation set; if so, give --validation a file of new rows, or add --set run.keep-best=off")
+        : Optional.empty();
   }
 
   /** The reason's text is all that a resumed run still knows of the choice. */

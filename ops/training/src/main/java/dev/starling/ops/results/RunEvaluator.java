@@ -167,7 +167,7 @@ public final class RunEvaluator {
             .metrics(metrics)
             .fit(fit)
             .weighted(weighted)
-            .notes(notes.all(measured.notices()))
+            .notes(notes.all(measured.notices(), measured.validation()))
             .updates(measured.updates().withEpochs(assembly.epochsPerUpdate()))
             .privacy(PrivacySummary.of(assembly, outcome.measured().host().isRealTime()))
             .sites(sites.summaries(baselines))

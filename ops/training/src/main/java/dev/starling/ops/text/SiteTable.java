@@ -1,6 +1,7 @@
 package dev.starling.ops.text;
 
 import dev.starling.data.text.TextCell;
+import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.SiteSummary;
 import java.util.ArrayList;
@@ -53,8 +54,14 @@ public final class SiteTable {
   private final List<SiteSummary> sites;
   private final Measure measure;
   private final boolean hasBaselines;
+  private final boolean areBaselinesCut;
 
-  public SiteTable(List<SiteSummary> sites) {
+  /**
+   * Leaves out baselines that were shorter than the run, since they would overstate each gain.
+   *
+   * @param baselines null if the run has none
+   */
+  public SiteTable(List<SiteSummary> sites, BaselineSummary baselines) {
     this.sites = List.copyOf(sites);
     // With very small sites, most lack one of the two classes, and so have no ROC AUC.
     long withAuc = count(Measure.ROC_AUC);
@@ -63,18 +70,19 @@ public final class SiteTable {
         2 * withAuc > withAccuracy
             ? Measure.ROC_AUC
             : count(Measure.RMSE) > 0 ? Measure.RMSE : Measure.ACCURACY;
-    hasBaselines = sites.stream().anyMatch(site -> site.localOnly() != null);
+    areBaselinesCut = baselines != null && baselines.shortenedTo() != null;
+    hasBaselines = !areBaselinesCut && sites.stream().anyMatch(site -> site.localOnly() != null);
   }
 
   private long count(Measure wanted) {
     return sites.stream().filter(site -> wanted.of(site.collaborative()) != null).count();
   }
 
-  /** Returns the improvement over the local-only baseline; null if either score is unknown. */
+  /** Returns the improvement over the local-only baseline; null if the two cannot be compared. */
   private Double gain(SiteSummary site) {
     Double joined = measure.of(site.collaborative());
     Double local = measure.of(site.localOnly());
-    if (joined == null || local == null) {
+    if (areBaselinesCut || joined == null || local == null) {
       return null;
     }
     return measure == Measure.RMSE ? local - joined : joined - local;
@@ -83,6 +91,9 @@ public final class SiteTable {
   /** Returns a sentence that names the measure and counts the sites that gain and lose. */
   public String caption() {
     String what = measure.label + " of each client's model on its own test samples";
+    if (areBaselinesCut) {
+      return what + "; gains need baselines as long as the run, which --updates gives";
+    }
     List<Double> gains = sites.stream().map(this::gain).filter(Objects::nonNull).toList();
     return gains.isEmpty()
         ? what

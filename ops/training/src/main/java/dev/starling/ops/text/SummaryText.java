@@ -50,7 +50,7 @@ public final class SummaryText {
     }
     ScoreText.addMetrics(summary.metrics(), lines);
     if (summary.sites() != null) {
-      new SiteTable(summary.sites()).addTo(lines);
+      new SiteTable(summary.sites(), summary.bounds()).addTo(lines);
     }
     if (summary.privacy() != null) {
       PrivacyText.add(summary.privacy(), lines);

@@ -2,6 +2,7 @@ package dev.starling.ops.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.SiteSummary;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,13 +22,24 @@ class SiteTableTest {
   }
 
   @Test
+  void shouldClaimNoGainOverShortenedBaselines() {
+    SiteTable table =
+        new SiteTable(List.of(site("a", 2, 3)), new BaselineSummary(1.0, null, "loss", null, 50L));
+
+    assertThat(table.caption()).contains("--updates").doesNotContain("helps");
+    assertThat(table.header()).containsExactly("client", "train", "test", "collaborative");
+    assertThat(table.rows().get(0)).hasSize(4);
+  }
+
+  @Test
   void shouldCountALowerErrorAsAGainAndListTheHarmedFirst() {
     SiteTable table =
         new SiteTable(
             List.of(
                 site("helped", 2, 3),
                 new SiteSummary("untested", 1, 5, 0, null, null, null),
-                site("harmed", 3, 2)));
+                site("harmed", 3, 2)),
+            null);
 
     assertThat(table.caption()).startsWith("rmse").endsWith("helps 1 and harms 1 of 3");
     assertThat(table.rows())
@@ -39,7 +51,7 @@ class SiteTableTest {
   void shouldShowTheExtremesOfManySites() {
     SummaryLines lines = new SummaryLines();
 
-    new SiteTable(IntStream.range(0, 50).mapToObj(i -> site("<" + i + ">", 25, i)).toList())
+    new SiteTable(IntStream.range(0, 50).mapToObj(i -> site("<" + i + ">", 25, i)).toList(), null)
         .addTo(lines);
 
     assertThat(lines.text(false))
