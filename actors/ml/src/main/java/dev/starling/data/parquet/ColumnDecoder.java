@@ -34,6 +34,7 @@ final class ColumnDecoder {
   /** Null if the column has none. */
   private final Dictionary dictionary;
 
+  private final int meanEntryBytes;
   private PageValues page;
   private int leftInPage;
 
@@ -41,9 +42,16 @@ final class ColumnDecoder {
     descriptor = column;
     this.pages = pages;
     DictionaryPage stored = pages.readDictionaryPage();
+    meanEntryBytes =
+        stored == null ? 0 : stored.getUncompressedSize() / Math.max(1, stored.getDictionarySize());
     dictionary = stored == null ? null : stored.getEncoding().initDictionary(column, stored);
     type = typeOf(column.getPrimitiveType());
     text = CellText.of(column.getPrimitiveType());
+  }
+
+  /** Returns the mean size of the dictionary's values; 0 without a dictionary. */
+  int meanEntryBytes() {
+    return meanEntryBytes;
   }
 
   /** Returns {@link ValueType#DECIMAL} for the types that are read as {@link CellText}. */

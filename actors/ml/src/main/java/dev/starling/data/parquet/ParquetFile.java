@@ -18,9 +18,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,8 +35,11 @@ import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.page.PageReadStore;
 import org.apache.parquet.conf.PlainParquetConfiguration;
 import org.apache.parquet.hadoop.ParquetFileReader;
+import org.apache.parquet.hadoop.metadata.BlockMetaData;
+import org.apache.parquet.hadoop.metadata.ColumnPath;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.hadoop.metadata.FileMetaData;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 
 /**
  * The scalar columns of a Parquet file. A named pandas index comes first, as in pandas' CSV, and an
@@ -251,9 +256,10 @@ public final class ParquetFile {
           Parallel.forEach(
               used.length,
               i -> decoders[used[i]] = decode(() -> decoder(pages, columns.get(used[i]))));
+          int maxRows = maxBlockRows(reader.getRowGroups().get(group), decoders);
           long end = rowsBefore + pages.getRowCount();
           while (rowsBefore < end) {
-            int rows = (int) Math.min(end - rowsBefore, ColumnBlock.maxRows(columns.size()));
+            int rows = (int) Math.min(end - rowsBefore, maxRows);
             sink.accept(nextBlock(decoders, rowsBefore, rows, selection));
             rowsBefore += rows;
           }
@@ -262,6 +268,25 @@ public final class ParquetFile {
     } catch (IOException error) {
       throw damaged(error);
     }
+  }
+
+  /** Limits a block by its cells, and by the estimated length of its strings. */
+  private int maxBlockRows(BlockMetaData group, ColumnDecoder[] decoders) {
+    Map<ColumnPath, Long> storedBytes = new HashMap<>();
+    group
+        .getColumns()
+        .forEach(chunk -> storedBytes.put(chunk.getPath(), chunk.getTotalUncompressedSize()));
+    long rowBytes = 0;
+    for (int i = 0; i < decoders.length; i++) {
+      ColumnDescriptor column = columns.get(i);
+      if (decoders[i] != null
+          && column.getPrimitiveType().getPrimitiveTypeName() == PrimitiveTypeName.BINARY) {
+        long bytes = storedBytes.getOrDefault(ColumnPath.get(column.getPath()), 0L);
+        rowBytes += Math.max(bytes / group.getRowCount(), decoders[i].meanEntryBytes());
+      }
+    }
+    long rows = Math.max(1, ColumnBlock.MAX_CHARS / Math.max(1, rowBytes));
+    return (int) Math.min(rows, ColumnBlock.maxRows(decoders.length));
   }
 
   private static ColumnDecoder decoder(PageReadStore pages, ColumnDescriptor column)

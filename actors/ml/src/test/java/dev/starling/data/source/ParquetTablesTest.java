@@ -9,6 +9,7 @@ import dev.starling.data.parquet.ParquetFiles;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteTables;
+import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.block.Selection;
 import dev.starling.data.text.NumberText;
 import java.io.IOException;
@@ -139,6 +140,23 @@ class ParquetTablesTest {
                                 IntStream.range(0, block.width())
                                     .mapToObj(i -> block.column(i).textInRow(row))
                                     .toList())));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "16"})
+  void shouldPutFewerRowsInABlockIfTheirStringsAreLong(int distinct) throws IOException {
+    String text = "x".repeat(ColumnBlock.MAX_CHARS / 8);
+    List<String> rows = IntStream.range(0, 16).mapToObj(row -> text + (row % distinct)).toList();
+    Path file =
+        ParquetFiles.write(folder.resolve("long.parquet"), "required binary review;", "{}", rows);
+    List<Integer> sizes = new ArrayList<>();
+
+    ParquetFile.of(file)
+        .read(
+            new Selection(0, 1, line -> true, column -> true, new NumberText(false)),
+            block -> sizes.add(block.rows()));
+
+    assertThat(sizes).containsExactly(7, 7, 2);
   }
 
   @Test

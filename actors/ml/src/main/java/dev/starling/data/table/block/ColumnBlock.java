@@ -32,6 +32,9 @@ public record ColumnBlock(
   public static final int MAX_CELLS =
       (int) Math.min(1 << 19, Runtime.getRuntime().maxMemory() / 1024 / (Parallel.THREADS + 2));
 
+  /** Limits a block of long cells. */
+  public static final int MAX_CHARS = 8 * MAX_CELLS;
+
   /** Codes have 16 bits. */
   private static final int MAX_ROWS = 1 << 15;
 

@@ -22,9 +22,6 @@ import java.util.stream.Stream;
  * tasks, and any other by the calling thread. Used once.
  */
 final class TextBlocks {
-  /** Limits a block of long cells. */
-  private static final int MAX_CHARS = 8 * ColumnBlock.MAX_CELLS;
-
   /** A program at the other end of a pipe may wait for the answer to its rows. */
   private static final int STREAMED_ROWS = 256;
 
@@ -56,7 +53,8 @@ final class TextBlocks {
               && format.syntax() instanceof RowSyntax.Delimited syntax
               && syntax.separator() != Separator.BLANKS
           ? submitPieces(
-              syntax, new TextCutter(text, syntax.separator().mark(), maxRows, MAX_CHARS))
+              syntax,
+              new TextCutter(text, syntax.separator().mark(), maxRows, ColumnBlock.MAX_CHARS))
           : submitParsed(
               text, isStream ? Integer.highestOneBit(Math.min(STREAMED_ROWS, maxRows)) : maxRows);
     } catch (IOException error) {
@@ -101,7 +99,7 @@ final class TextBlocks {
             row -> {
               line[0] = row.line();
               block[0].add(row);
-              if (block[0].rows == maxRows || block[0].chars >= MAX_CHARS) {
+              if (block[0].rows == maxRows || block[0].chars >= ColumnBlock.MAX_CHARS) {
                 tasks.accept(block[0]::build);
                 block[0] = new Builder();
               }
