@@ -209,6 +209,18 @@ class TableFileTest {
   }
 
   @Test
+  void shouldKeepAColumnThatHardlyRepeatsOnRequest() {
+    StringBuilder text = new StringBuilder("name,a,y\n");
+    for (int i = 0; i < 300; i++) {
+      text.append("n%d,%d,%d%n".formatted(Math.max(9, i), i % 7, i % 2));
+    }
+
+    assertThat(read(text.toString(), "").names()).containsExactly("a");
+    assertThat(read(text.toString(), "?keep=name").schema().columns().get(0).categories())
+        .containsExactly("n9");
+  }
+
+  @Test
   void shouldRecognizeAHeaderOfWhichOneNameIsAlsoAValue() {
     String text = "a1,b1,c1,won\n" + "c0,c1,c1,c0\nc1,c0,c0,c1\n".repeat(5);
 

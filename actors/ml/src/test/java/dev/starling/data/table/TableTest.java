@@ -111,6 +111,18 @@ class TableTest {
     assertThat(survey.minValues(4, true)).isEqualTo(stratified);
   }
 
+  @Test
+  void shouldNotHoldIdentifiersIfOnlyTheTypesAreWanted() {
+    StringBuilder text = new StringBuilder("patient,w,y\n");
+    IntStream.range(0, 500).forEach(i -> text.append("p%d,1,%d%n".formatted(i, i % 2)));
+    byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+
+    try (Table table = parse(TextFile.of("f", () -> new ByteArrayInputStream(bytes), ""), 0)) {
+      assertThat(table.survey(table.options(), 2).column(0).texts().size()).isEqualTo(500);
+      assertThat(table.survey(table.options(), -1).column(0).texts().size()).isEqualTo(100);
+    }
+  }
+
   private static Table parse(TextFile text, long valuesPerRow) {
     TableOptions options = TableOptions.of(SPEC);
     return Table.parse(

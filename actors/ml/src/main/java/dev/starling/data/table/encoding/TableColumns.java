@@ -230,7 +230,8 @@ public final class TableColumns {
       }
       notes.add(advice + ", or they stay categories");
     }
-    if (hasTooMany && !FrequentCategories.repeat(cells.texts())) {
+    boolean isKept = kept.contains(column) && !rowIndices.contains(column);
+    if (hasTooMany && !isKept && !FrequentCategories.repeat(cells.texts())) {
       highCardinality.add(format.describe(column));
       notes.add(
           "%s has values that hardly repeat, such as '%s', and was dropped"

@@ -58,7 +58,7 @@ public final class TableSurvey {
 
   /**
    * @param target the target column, whose distinct values are kept up to the maximum number of
-   *     classes
+   *     classes; −1 if only the types are wanted, so that identifiers need not be held
    */
   public TableSurvey(String file, TableFormat format, TableOptions options, int target) {
     this.file = file;
@@ -67,6 +67,7 @@ public final class TableSurvey {
     this.target = target;
     List<Integer> without = format.columnsOf(options.without(), file);
     List<Integer> categorical = format.columnsOf(options.categorical(), file);
+    List<Integer> kept = format.columnsOf(options.keep(), file);
     for (int column = 0; column < format.columns(); column++) {
       int maxDistinct =
           column == target
@@ -74,10 +75,9 @@ public final class TableSurvey {
               : categorical.contains(column) || format.categorical().contains(column)
                   ? MAX_COUNTED
                   : FEW_CATEGORIES;
-      int maxCounted =
-          column == target || without.contains(column) || format.indices().contains(column)
-              ? maxDistinct
-              : MAX_COUNTED;
+      boolean isDropped =
+          without.contains(column) || (format.indices().contains(column) && !kept.contains(column));
+      int maxCounted = target < 0 || column == target || isDropped ? maxDistinct : MAX_COUNTED;
       columns.add(
           new ColumnSurvey(
               maxDistinct, maxCounted, !format.hasOwnMissingMark(), options.reading()));
