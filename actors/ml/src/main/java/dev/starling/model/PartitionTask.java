@@ -34,6 +34,12 @@ public final class PartitionTask implements LocalTask {
   private final FirstDraws firstBatches = new FirstDraws();
   private final OwnParameters own;
   private int next;
+  private boolean isRepartitioned;
+
+  /**
+   * The amount by which the rows of this epoch are shifted from those of the partition, cyclically.
+   */
+  private int shift;
 
   /**
    * @param rows the partition, as row indices into {@code train}; copied
@@ -83,6 +89,23 @@ public final class PartitionTask implements LocalTask {
     next = rows.length;
   }
 
+  /**
+   * Makes the task take other rows in each epoch, as PyTorch's {@code DistributedSampler} does. All
+   * learners shift their row indices by one, so random partitions stay disjoint, and no row is
+   * stored twice. Call before the first batch.
+   */
+  public PartitionTask repartitionedEachEpoch() {
+    isRepartitioned = true;
+    return this;
+  }
+
+  private void shiftBy(int rows) {
+    shift = Math.floorMod((long) shift + rows, train.size());
+    for (int i = 0; i < order.length; i++) {
+      order[i] = Math.floorMod((long) order[i] + rows, train.size());
+    }
+  }
+
   @Override
   public int parameters() {
     return model.parameters();
@@ -103,6 +126,9 @@ public final class PartitionTask implements LocalTask {
     batch.clear();
     while (batch.rows() < batchSize) {
       if (next == order.length) {
+        if (isRepartitioned) {
+          shiftBy(1);
+        }
         random.shuffle(order);
         next = 0;
       }
@@ -195,6 +221,9 @@ public final class PartitionTask implements LocalTask {
     for (int row : order) {
       out.putInt(row);
     }
+    if (isRepartitioned) {
+      out.putInt(shift);
+    }
   }
 
   /** Restores a permutation of this partition; rejects one of different rows. */
@@ -214,6 +243,9 @@ public final class PartitionTask implements LocalTask {
     int[] saved = new int[count];
     for (int i = 0; i < count; i++) {
       saved[i] = in.getInt();
+    }
+    if (isRepartitioned) {
+      shiftBy(in.getInt() - shift);
     }
     requireSameRows(saved);
     System.arraycopy(saved, 0, order, 0, count);

@@ -460,7 +460,7 @@ public final class RunAssembly {
                 privacyPlans.get().accountOf(id, accountIncarnation),
                 Optional.of(NoiseSource.secure()),
                 workspace)
-            : plainTask(id, incarnation, workspace);
+            : gossipingTask(id, incarnation, workspace);
     return learner(id, incarnation, settingsOf(id), task, workspace);
   }
 
@@ -482,7 +482,7 @@ public final class RunAssembly {
                 accounts.computeIfAbsent(id, any -> StepAccount.of(description.stepsPerLearner())),
                 Optional.empty(),
                 workspace)
-            : plainTask(id, incarnation, workspace);
+            : gossipingTask(id, incarnation, workspace);
     return learner(id, incarnation, settingsOf(id), task, workspace);
   }
 
@@ -502,6 +502,12 @@ public final class RunAssembly {
   /** Returns the learners' plans of DP-SGD; empty if the run has no privacy. */
   public Optional<PrivacyPlans> privacyPlans() {
     return privacyPlans;
+  }
+
+  private LocalTask gossipingTask(int id, int incarnation, Workspace workspace) {
+    return description.repartitionsEachEpoch()
+        ? task(partitions.rows(id), workspace).repartitionedEachEpoch()
+        : plainTask(id, incarnation, workspace);
   }
 
   private LocalTask plainTask(int id, int incarnation, Workspace workspace) {

@@ -139,6 +139,18 @@ public record RunDescription(
         "the model tabular cannot be used with " + obstacle + "; use an MLP, such as mlp:128,128");
   }
 
+  /**
+   * Returns whether the learners take other rows in each epoch. Primal gossip assumes that they
+   * share one objective, but a model with embeddings learns the sampling noise of a fixed
+   * partition, and the gain then keeps the learners apart.
+   */
+  public boolean repartitionsEachEpoch() {
+    return ModelTraits.of(model).embedsColumns()
+        && gossip.algorithm().isPrimal()
+        && data.split().equals("iid")
+        && !data.isSharded();
+  }
+
   private static void requireCanAttack(AttackPlan attacks, int learners, Gossip gossip) {
     if (attacks.highest() >= learners) {
       throw new IllegalArgumentException(
