@@ -8,6 +8,7 @@ import dev.starling.learning.StateBuffer;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +52,22 @@ final class PartitionTaskStateTest {
     model.batches.clear();
     run(fresh, RandomStream.restored(stream), 10);
     assertThat(model.batches).isEqualTo(straight);
+  }
+
+  @Test
+  void shouldTakeOtherRowsInEachEpochAlsoAfterARestore() {
+    RandomStream order = RandomStream.named(1, "order", 0);
+    int[] rows = {3, 7, 18};
+    PartitionTask task = task(rows).repartitionedEachEpoch();
+    run(task, order, 2);
+    StateBuffer state = new StateBuffer();
+    task.save(state);
+    PartitionTask fresh = task(rows).repartitionedEachEpoch();
+    fresh.restore(state.rewind());
+    run(fresh, order, 1);
+
+    assertThat(model.batches.stream().map(Set::copyOf))
+        .containsExactly(Set.of(4f, 8f, 19f), Set.of(5f, 9f, 0f), Set.of(6f, 10f, 1f));
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
@@ -38,6 +39,8 @@ class DecisionsWithoutMatrixTest {
           BitSet.class,
           // The node controller measures links and received pushes, not the exact staleness.
           GossipPlan.class,
+          // Two update counts, which follow from the validation loss.
+          Anneal.class,
           StateReader.class,
           StateWriter.class);
 

@@ -20,6 +20,7 @@ import org.apache.parquet.schema.PrimitiveType;
  * <p>A segment is the number of rows, the size of a dictionary, its UTF-8 entries with their
  * lengths, and a 16-bit code per row. Without a dictionary, it has a double per row.
  */
+@SuppressWarnings("ByteBufferBackingArray") // Each segment is a whole heap buffer of its own.
 public final class OutputColumn {
   /** The most rows of a segment. */
   public static final int MAX_ROWS = 1 << Character.SIZE;

@@ -185,7 +185,7 @@ public final class ParquetType {
   }
 
   private static Object parseBoolean(String text) {
-    return text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")
+    return (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"))
         ? Boolean.valueOf(text)
         : null;
   }
