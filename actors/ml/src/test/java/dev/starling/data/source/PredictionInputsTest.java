@@ -63,7 +63,7 @@ class PredictionInputsTest {
     assertThat(input.warnings())
         .containsExactly(
             "column 'colour': 3 rows contain 'Red', 'blue', not seen in training and "
-                + "encoded as all zeros; known categories: 'red'");
+                + "treated as unknown; known categories: 'red'");
   }
 
   @Test

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
           + " columns are passed through, and the target column may be absent. Without a header, the"
           + " columns must be in the positions that they had in training.",
       "",
-      "Missing values are imputed as in training. An unseen category is encoded as all zeros, or is"
+      "Missing values are treated as in training. An unseen category is encoded as all zeros (by tabular, as its unknown category), or is"
           + " pooled with the rare ones if the column has any. All cores are used, and the rows keep their order. They are streamed, so the file need not fit"
           + " in memory. In CSV output, text that a spreadsheet would run as a formula gets a leading"
           + " apostrophe.",

@@ -54,7 +54,7 @@ public final class UnknownCategories {
     return rows == 0
         ? Optional.empty()
         : Optional.of(
-            ("column '%s': %s %s%s, not seen in training and encoded as all zeros; known "
+            ("column '%s': %s %s%s, not seen in training and treated as unknown; known "
                     + "categories: %s")
                 .formatted(
                     column.name(),
