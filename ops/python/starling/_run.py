@@ -22,6 +22,7 @@ import sys
 import tempfile
 from typing import Mapping, Sequence
 
+from ._cores import usable_cores
 from ._job import Job
 from ._job_record import FOLDER_VARIABLE
 
@@ -43,7 +44,7 @@ Example: starling-run --nproc 2 -m starling.examples.char_gpt"""
 def main(arguments: Sequence[str] | None = None) -> None:
     options = parse(arguments)
     command = [sys.executable, "-u", *(["-m"] if options.module else []), *options.script]
-    environment = member_environment(options, os.environ, len(os.sched_getaffinity(0)))
+    environment = member_environment(options, os.environ, usable_cores())
     own = [own_variables(options, os.environ, rank) for rank in range(options.nproc)]
     with tempfile.TemporaryDirectory(prefix="starling-run-") as folder:
         environment[FOLDER_VARIABLE] = folder
@@ -64,7 +65,8 @@ def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser.add_argument("--min-members", type=int, metavar="N",
                         help="members of all machines to wait for before the first step (default: --nproc)")
     parser.add_argument("--threads", type=int, metavar="N",
-                        help="OMP_NUM_THREADS of each member (default: as set, or an equal share of the cores)")
+                        help="OMP_NUM_THREADS of each member (default: as set, or an equal share of the cores, "
+                             "within a container's CPU quota)")
     parser.add_argument("--gpus", type=_indices, metavar="I,...",
                         help="GPUs that the members take in turn; each member sees only its own, as cuda:0")
     parser.add_argument("--first-rank", type=int, metavar="N",

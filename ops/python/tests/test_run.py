@@ -10,6 +10,7 @@ import numpy as np
 import pytest
 from support import TIMEOUT_SECONDS, has_ended, until
 
+from starling._cores import usable_cores
 from starling._environment import with_run_defaults
 from starling._fit import Fit
 from starling._job import Job
@@ -211,3 +212,22 @@ def test_a_wrong_command_line_is_explained(arguments, message, capsys, monkeypat
     with pytest.raises(SystemExit, match="2"):
         parse(arguments)
     assert message in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("memberships, files, cores", [
+    ("0::/", {"cpu.max": "400000 100000"}, 4), ("0::/", {"cpu.max": "max 100000"}, 64),
+    ("0::/", {"cpu.max": "250000 100000"}, 2), ("0::/", {"cpu.max": "50000 100000"}, 1),
+    ("0::/", {"cpu.max": "9900000 100000"}, 64), ("0::/../..", {"cpu.max": "300000 100000"}, 3),
+    ("0::/pod/a:b", {"pod/cpu.max": "300000 100000", "pod/a:b/cpu.max": "800000 100000"}, 3),
+    ("4:cpu,cpuacct:/docker/1\n0::/", {"cpu,cpuacct/cpu.cfs_quota_us": "600", "cpu,cpuacct/cpu.cfs_period_us": "100"},
+     6),
+    ("4:cpuacct,cpu:/", {"cpu/cpu.cfs_quota_us": "500", "cpu/cpu.cfs_period_us": "100"}, 5),
+    ("4:cpu:/", {"cpu/cpu.cfs_quota_us": "-1", "cpu/cpu.cfs_period_us": "100"}, 64),
+    ("4:cpuset:/", {"cpuset/cpu.max": "1 1"}, 64), ("0::/", {"cpu.max": "1 0"}, 64), ("nonsense", {}, 64)])
+def test_the_cores_are_limited_by_the_smallest_cpu_quota(tmp_path, monkeypatch, memberships, files, cores):
+    monkeypatch.setattr(os, "sched_getaffinity", lambda _: range(64))
+    assert usable_cores(tmp_path) == 64
+    for name, text in [("proc/self/cgroup", memberships), *((f"sys/fs/cgroup/{k}", v) for k, v in files.items())]:
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(text + "\n")
+    assert usable_cores(tmp_path) == cores
