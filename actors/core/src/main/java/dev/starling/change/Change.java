@@ -51,6 +51,9 @@ public enum Change {
       Since.READING_6, "A header is recognized although some of its names occur as values."),
   WEIGHTED_VALIDATION(Since.READING_6, "Validation rows keep their sample weights."),
   LARGER_VALIDATION_SAMPLE(Since.READING_6, "A sharded table validates on twice as many rows."),
+  SHARDED_HOLD_OUT(
+      Since.READING_6,
+      "A sharded table may have held-out files, groups, times, weights or a model's schema, and takes its categories and class weights from the training set."),
 
   // Behaviour: these changes follow run.behaviour, or the recorded behaviour-version.
   BOUNDED_LEAD(Since.BEHAVIOUR_1, "A free-running learner has a staleness bound.", "clock.lead=0"),

@@ -76,7 +76,11 @@ public final class HeapFullException extends DataException {
 
   /** Returns whether small objects of this total size fit the heap without constant collection. */
   public static boolean fits(long bytes) {
-    return bytes <= Runtime.getRuntime().maxMemory() / 4 * 3;
+    return fits(bytes, Runtime.getRuntime().maxMemory());
+  }
+
+  public static boolean fits(long bytes, long heapBytes) {
+    return bytes <= heapBytes / 4 * 3;
   }
 
   /**

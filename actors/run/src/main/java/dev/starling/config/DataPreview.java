@@ -11,7 +11,6 @@ import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.ShardedTable;
-import dev.starling.data.table.TableScan;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.model.EmbeddingFit;
@@ -167,7 +166,8 @@ final class DataPreview {
 
   private DataSplit read(String source, long seed) {
     if (ShardedTable.isSharded(source)) {
-      TableScan.Summary summary = TableWorkers.NONE.survey(source, seed);
+      ShardedTable.Summary summary =
+          TableWorkers.NONE.survey(source, seed, Sharding.knownSchema(settings));
       trainingRows =
           (int) Math.min(Integer.MAX_VALUE, summary.rowsOfSets().get(StratifiedHoldOut.TRAIN));
       return summary.sample();

@@ -333,7 +333,7 @@ public final class Keys {
               "Requires the split iid. A sharded run has no baselines.")
           .auto(
               "off",
-              "on for a table of 25 million cells or more under train --cluster and local, if the other options allow it");
+              "on for a table of 25 million cells or more under train --cluster and local, if the other options allow it; with data.validation, data.test, data.holdout-by, data.sample-weights or run.from only if the table does not fit the smallest heap");
 
   // steps
 

@@ -14,7 +14,6 @@ import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.OwnData;
 import dev.starling.data.source.ShardedTable;
-import dev.starling.data.table.TableScan;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.EmbeddingFit;
 import dev.starling.model.ModelTraits;
@@ -79,7 +78,7 @@ record NodeShare(
    */
   static NodeShare of(RunDescription run, NodeData node, Optional<DataSchema> known) {
     if (run.data().isSharded()) {
-      return RunInput.DATA.open(run, () -> ofSharded(run, node));
+      return RunInput.DATA.open(run, () -> ofSharded(run, node, known.orElse(null)));
     }
     if (run.data().placement().isLocal()) {
       return ofLocal(run, node, known);
@@ -92,24 +91,26 @@ record NodeShare(
     }
   }
 
-  private static NodeShare ofSharded(RunDescription run, NodeData node) {
-    ShardedTable table =
-        ShardedTable.open(run.data().source(), run.dataSeed(), node.folder().orElse(null));
+  private static NodeShare ofSharded(RunDescription run, NodeData node, DataSchema known) {
+    String source = run.data().source();
     TablePlan plan = run.data().plan();
+    ShardedTable table;
     DataSplit sample;
     if (plan.equals(TablePlan.NONE)) {
-      TableScan.Summary summary = TableWorkers.NONE.survey(run.data().source(), run.dataSeed());
+      table = ShardedTable.open(source, run.dataSeed(), null, known);
+      ShardedTable.Summary summary = TableWorkers.NONE.survey(source, run.dataSeed(), known);
       plan = TablePlan.of(table, summary);
       sample = summary.sample();
     } else {
-      sample = table.requireDigest(plan.digest()).scan().readSample(plan.schema());
+      table = plan.open(source, run.dataSeed(), node.folder().orElse(null));
+      sample = table.readSample(plan.points(), plan.schema());
     }
     return new NodeShare(
         sample,
         Partitions.none(sample.train()),
         (double) plan.trainingRows() / run.learners(),
         plan,
-        Optional.of(new LearnerRows(table.scan(), plan, run.learners())),
+        Optional.of(new LearnerRows(table.scan(plan.points()), plan, run.learners())),
         List.of());
   }
 

@@ -18,6 +18,8 @@ import dev.starling.cluster.measure.LearnerUpdates;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.data.sample.SplitKey;
+import dev.starling.data.sample.SplitPoints;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.group.Mean;
@@ -129,6 +131,11 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registry
         .record(640, TablePlan.class)
         .record(641, TableTask.class)
+        .record(650, TableTask.Survey.class)
+        .record(651, TableTask.Predict.class)
+        .record(652, TableTask.KeepSample.class)
+        .record(653, SplitPoints.class)
+        .enumeration(654, SplitKey.class)
         .record(647, ColumnEmbedding.Numeric.class)
         .record(648, ColumnEmbedding.Categorical.class)
         .record(642, TableMessage.Execute.class)

@@ -18,8 +18,9 @@ public final class CompactRows {
     /**
      * @param stored has the row from {@code offset} on, with NaN for a missing value
      * @param target not scaled
+     * @param weight not normalized; NaN if the rows have no weights
      */
-    void accept(float[] stored, int offset, double target);
+    void accept(float[] stored, int offset, double target, double weight);
   }
 
   public CompactRows(DataSchema schema) {

@@ -19,6 +19,10 @@ public final class DataSetBuilder implements CompactRows.Sink {
 
   private float[] stored = {};
   private float[] targets = {};
+
+  /** Empty unless the rows have weights. */
+  private double[] weights = {};
+
   private int size;
 
   /**
@@ -47,11 +51,15 @@ public final class DataSetBuilder implements CompactRows.Sink {
   }
 
   @Override
-  public void accept(float[] rows, int offset, double target) {
+  public void accept(float[] rows, int offset, double target, double weight) {
     if (size == targets.length) {
       reserve(size + size / 2L + 1);
     }
     System.arraycopy(rows, offset, stored, size * layout.values(), layout.values());
+    if (!Double.isNaN(weight)) {
+      weights = size < weights.length ? weights : Arrays.copyOf(weights, targets.length);
+      weights[size] = weight;
+    }
     targets[size++] = schema.target().scale().apply(target);
   }
 
@@ -64,11 +72,21 @@ public final class DataSetBuilder implements CompactRows.Sink {
     size = 0;
   }
 
-  /** Imputes the missing values, and returns the rows without copying them. */
+  /** Returns the rows with weights of mean 1, or without weights if all are 0. */
   public DataSet build() {
+    return build(SampleWeights.mean(weights, Math.min(size, weights.length)));
+  }
+
+  /**
+   * Imputes the missing values, and returns the rows without copying them.
+   *
+   * @param meanWeight divides the weights; 0 for no weights
+   */
+  public DataSet build(double meanWeight) {
     BitSet missing = MedianImputer.impute(stored, schema, layout);
     return new DataSet(
             name, layout, schema.target().classes().size(), stored, Arrays.copyOf(targets, size))
-        .withMissing(missing);
+        .withMissing(missing)
+        .withWeights(meanWeight == 0 ? null : SampleWeights.divided(weights, size, meanWeight));
   }
 }

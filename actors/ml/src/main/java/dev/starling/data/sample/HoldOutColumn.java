@@ -4,14 +4,10 @@ import dev.starling.data.DataException;
 import dev.starling.data.DateOrder;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
-import dev.starling.data.text.NumberText;
-import dev.starling.data.text.TimeText;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.DoubleStream;
 
 /**
  * The value of {@code --holdout-by}: {@code COLUMN}, {@code time:COLUMN} or {@code group:COLUMN}.
@@ -41,41 +37,77 @@ public record HoldOutColumn(String name, Kind kind) {
    * @throws DataException if a cell of a time column is not a time
    */
   public Optional<double[]> times(String file, List<String> cells, SourceSpec source) {
-    if (kind == Kind.GROUP) {
+    SplitKey key = keyOf(cells, source);
+    if (!key.isTime()) {
       return Optional.empty();
     }
-    double[] dates = dates(cells, source);
-    boolean areDates = Arrays.stream(dates).filter(Double::isNaN).count() * 2 < dates.length;
-    if (kind == Kind.AUTO && !areDates) {
-      return Optional.empty();
-    }
-    NumberText numbers = new NumberText(false);
-    double[] times = areDates ? dates : cells.stream().mapToDouble(numbers::of).toArray();
+    double[] times = keys(key, cells, 0, source).toArray();
     for (int row = 0; row < times.length; row++) {
       if (Double.isNaN(times[row])) {
-        throw new DataException(
-            "%s: column '%s' contains '%s', but --holdout-by needs %s in every row"
-                .formatted(file, name, cells.get(row), areDates ? "a date" : "a date or a number"));
+        throw invalid(key, file, cells.get(row));
       }
     }
     return Optional.of(times);
   }
 
   /**
-   * Parses the cells in the order that fits most; reading the column as a feature rejects a tie.
+   * Returns where to cut a sharded table, given this column's cells in a sample of its rows.
+   * Invalid cells are left to the survey, because they may belong to rows of totals.
    */
-  private static double[] dates(List<String> cells, SourceSpec source) {
-    DateOrder order = DateOrder.parse(source.options().getOrDefault("dates", "auto"));
+  public SplitPoints points(List<String> cells, StratifiedHoldOut sets, SourceSpec source) {
+    SplitKey key = keyOf(cells, source);
+    double[] valid = keys(key, cells, sets.seed(), source).filter(Double::isFinite).toArray();
+    if (valid.length == 0 && !cells.isEmpty()) {
+      throw invalid(key, sets.name(), cells.get(0));
+    }
+    return SplitPoints.ofSample(key, valid, sets, name);
+  }
+
+  private static DoubleStream keys(SplitKey key, List<String> cells, long seed, SourceSpec source) {
     ReadingVersion reading = ReadingVersion.of(source);
-    return (order == DateOrder.AUTO
-            ? Stream.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST)
-            : Stream.of(order))
-        .map(
-            each ->
-                cells.stream()
-                    .mapToDouble(cell -> TimeText.epochSeconds(cell, each, reading))
-                    .toArray())
-        .min(Comparator.comparingLong(times -> Arrays.stream(times).filter(Double::isNaN).count()))
-        .orElseThrow();
+    return cells.stream().mapToDouble(cell -> key.of(cell, seed, reading));
+  }
+
+  /** Returns the error for a cell that has no key. */
+  public DataException invalid(SplitKey key, String file, String cell) {
+    String needed =
+        switch (key) {
+          case GROUP -> "a value";
+          case NUMBER -> "a date or a number";
+          default -> "a date";
+        };
+    return new DataException(
+        "%s: column '%s' contains '%s', but --holdout-by needs %s in every row"
+            .formatted(file, name, cell, needed));
+  }
+
+  /** Takes dates in the order that fits most; reading the column as a feature rejects a tie. */
+  private SplitKey keyOf(List<String> cells, SourceSpec source) {
+    if (kind == Kind.GROUP) {
+      return SplitKey.GROUP;
+    }
+    DateOrder order = DateOrder.parse(source.options().getOrDefault("dates", "auto"));
+    long dayFirst =
+        order == DateOrder.MONTH_FIRST ? 0 : countValid(SplitKey.DAY_FIRST_DATE, cells, source);
+    long monthFirst =
+        order == DateOrder.DAY_FIRST || dayFirst == cells.size()
+            ? 0
+            : countValid(SplitKey.MONTH_FIRST_DATE, cells, source);
+    if (2 * Math.max(dayFirst, monthFirst) > cells.size()) {
+      return monthFirst > dayFirst ? SplitKey.MONTH_FIRST_DATE : SplitKey.DAY_FIRST_DATE;
+    }
+    return kind == Kind.TIME ? SplitKey.NUMBER : SplitKey.GROUP;
+  }
+
+  private static long countValid(SplitKey key, List<String> cells, SourceSpec source) {
+    return keys(key, cells, 0, source).filter(Double::isFinite).count();
+  }
+
+  /** Returns the note that tells the user how the rows were split. */
+  public String note(boolean isTime) {
+    return isTime
+        ? "the latest rows by column '%s' are held out".formatted(name)
+        : "rows with the same value in column '%s' are held out together; the column is not a feature"
+            .formatted(name);
   }
 }

@@ -3,29 +3,55 @@ package dev.starling.data.sample;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.data.ShareableText;
+import dev.starling.data.table.block.Column;
 import java.util.Arrays;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Validates and normalizes the weights of samples in the training loss. Stateless. */
 public final class SampleWeights {
+  public static final String UNWEIGHTED_VALIDATION =
+      "the validation set has no sample weights, so the validation loss is unweighted";
+
   private SampleWeights() {}
 
+  /** Returns whether a validation file has the training file's column of weights. */
+  public static boolean areIn(Predicate<String> hasColumn, String column) {
+    // In a file without weights, a column's number would select another column.
+    return !column.matches("\\d*") && hasColumn.test(column);
+  }
+
   /**
-   * Returns {@code weight} if it is a number of at least 0.
+   * Returns the weight of each row.
    *
-   * @param weight NaN if {@code text} is not a number
-   * @throws DataException otherwise
+   * @throws DataException if one is not a number of at least 0
    */
+  public static double[] of(Column cells, long[] lines, String file) {
+    double[] weights = new double[lines.length];
+    for (int row = 0; row < lines.length; row++) {
+      weights[row] = cells.number(cells.codes()[row]);
+      if (!(weights[row] >= 0)) {
+        throw invalid(cells.textInRow(row), file, lines[row]);
+      }
+    }
+    return weights;
+  }
+
+  /** Returns {@code weight}, which is NaN if {@code text} is no number, if it is at least 0. */
   public static double checked(double weight, String text, String file, long line) {
     if (!(weight >= 0)) {
-      throw ShareableText.attach(
-          new DataException(
-              "%s: row %d has the sample weight '%s'; expected a number of at least 0"
-                  .formatted(file, line, text)),
-          "the sample weight in row %d is not a number of at least 0",
-          line);
+      throw invalid(text, file, line);
     }
     return weight;
+  }
+
+  private static DataException invalid(String text, String file, long line) {
+    return ShareableText.attach(
+        new DataException(
+            "%s: row %d has the sample weight '%s'; expected a number of at least 0"
+                .formatted(file, line, text)),
+        "the sample weight in row %d is not a number of at least 0",
+        line);
   }
 
   /**
@@ -59,16 +85,28 @@ public final class SampleWeights {
             .filter(row -> partOf[row] == part)
             .mapToDouble(row -> weights[row])
             .toArray();
-    double mean = Arrays.stream(chosen).map(weight -> weight / chosen.length).sum();
+    return divided(chosen, chosen.length, requirePositive(file, mean(chosen, chosen.length)));
+  }
+
+  static double mean(double[] weights, int rows) {
+    return Arrays.stream(weights, 0, rows).map(weight -> weight / rows).sum();
+  }
+
+  /** Returns the mean weight of the training set, unless it is 0. */
+  public static double requirePositive(String file, double mean) {
     if (mean == 0) {
       throw ShareableText.attach(
           new DataException(file + ": all training samples have the weight 0"),
           "all training samples have the weight 0");
     }
-    float[] normalized = new float[chosen.length];
-    for (int i = 0; i < chosen.length; i++) {
-      normalized[i] = (float) (chosen[i] / mean);
+    return mean;
+  }
+
+  static float[] divided(double[] weights, int rows, double mean) {
+    float[] divided = new float[rows];
+    for (int i = 0; i < rows; i++) {
+      divided[i] = (float) (weights[i] / mean);
     }
-    return normalized;
+    return divided;
   }
 }

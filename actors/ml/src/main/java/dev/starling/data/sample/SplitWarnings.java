@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -46,22 +47,41 @@ public final class SplitWarnings {
   public static List<String> ofClasses(DataSplit data) {
     List<String> warnings = new ArrayList<>();
     List<String> names = data.schema().target().classes();
-    addMissing(data.train(), names, "training", "the model cannot learn them", warnings);
-    addMissing(data.validation(), names, "validation", "its scores say nothing of them", warnings);
-    addMissing(data.test(), names, "test", "its scores say nothing of them", warnings);
+    addMissing(classesIn(data.train()), names, "training", "the model cannot learn them", warnings);
+    addMissing(
+        classesIn(data.validation()),
+        names,
+        "validation",
+        "its scores say nothing of them",
+        warnings);
+    addMissing(classesIn(data.test()), names, "test", "its scores say nothing of them", warnings);
     return warnings;
   }
 
-  private static void addMissing(
-      DataSet set, List<String> names, String setName, String effect, List<String> warnings) {
-    if (names.isEmpty()) {
-      return;
-    }
+  /** Returns a line if a class has no training rows. */
+  public static List<String> ofTrainingClasses(List<String> names, long[] rows) {
+    List<String> warnings = new ArrayList<>();
+    addMissing(
+        label -> rows[label] > 0, names, "training", "the model cannot learn them", warnings);
+    return warnings;
+  }
+
+  private static IntPredicate classesIn(DataSet set) {
     BitSet present = new BitSet();
-    IntStream.range(0, set.size()).forEach(row -> present.set((int) set.target(row)));
+    IntStream.range(0, set.classes() == 0 ? 0 : set.size())
+        .forEach(row -> present.set((int) set.target(row)));
+    return present::get;
+  }
+
+  private static void addMissing(
+      IntPredicate isPresent,
+      List<String> names,
+      String setName,
+      String effect,
+      List<String> warnings) {
     List<String> missing =
         IntStream.range(0, names.size())
-            .filter(label -> !present.get(label))
+            .filter(label -> !isPresent.test(label))
             .mapToObj(label -> "'" + names.get(label) + "'")
             .toList();
     if (!missing.isEmpty()) {

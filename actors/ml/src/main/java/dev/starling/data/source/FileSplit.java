@@ -147,13 +147,11 @@ final class FileSplit {
       double[] all = times.get();
       ofFree =
           holdOut.latest(Arrays.stream(free).mapToDouble(row -> all[row]).toArray(), heldBy.name());
-      notes.add("the latest rows by column '%s' are held out".formatted(heldBy.name()));
+      notes.add(heldBy.note(true));
     } else if (!heldBy.name().isEmpty()) {
       int[] groups = ids(filledCells(heldBy.name(), "--holdout-by"), free);
       ofFree = holdOut.grouped(groups, ids(sites, free), classes(free), heldBy.name());
-      notes.add(
-          "rows with the same value in column '%s' are held out together; the column is not a feature"
-              .formatted(heldBy.name()));
+      notes.add(heldBy.note(false));
     } else if (isStratified() && !(sites.isEmpty() && file.schema().target().isNumber())) {
       ofFree = holdOut.stratified(ids(sites, free), classes(free));
     } else {
@@ -215,11 +213,10 @@ final class FileSplit {
                 testSites = other.file.cells(other.siteColumn());
               }
               String weights = source.option(WEIGHTS);
-              // In a file without weights, a column's number would select another column.
+
               if (part.equals("validation")
                   && weighsValidation()
-                  && !weights.matches("\\d*")
-                  && other.file.hasColumn(weights)) {
+                  && SampleWeights.areIn(other.file::hasColumn, weights)) {
                 return FileSamples.read(
                     beside.with(WEIGHTS, weights),
                     schema,
@@ -242,7 +239,7 @@ final class FileSplit {
     if (weighsValidation()
         && data.train().weights() != null
         && data.validation().weights() == null) {
-      all.add("the validation set has no sample weights, so the validation loss is unweighted");
+      all.add(SampleWeights.UNWEIGHTED_VALIDATION);
     }
     if (known == null && isStratified()) {
       all.addAll(SplitWarnings.ofClasses(data));

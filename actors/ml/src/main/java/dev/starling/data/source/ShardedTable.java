@@ -4,12 +4,18 @@ import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
 import dev.starling.data.LoadProgress;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.DataSetBuilder;
-import dev.starling.data.sample.RowLottery;
+import dev.starling.data.sample.SampleWeights;
+import dev.starling.data.sample.SplitPoints;
+import dev.starling.data.sample.SplitWarnings;
+import dev.starling.data.sample.StratifiedHoldOut;
+import dev.starling.data.table.ChunkedTable;
+import dev.starling.data.table.ScanSurvey;
 import dev.starling.data.table.TableScan;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
@@ -20,13 +26,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
@@ -39,40 +51,76 @@ public final class ShardedTable {
   public static final String OPTION = "sharded";
 
   /** The source options that need all rows in one place. */
-  private static final List<String> UNSUPPORTED =
-      List.of("by", "holdout-by", "validation", "test", "sample-weights", "schema", "missing");
+  private static final List<String> UNSUPPORTED = List.of("by", "schema", "missing");
+
+  /** The source options that can be sharded since {@link Change#SHARDED_HOLD_OUT}. */
+  private static final List<String> HOLD_OUT =
+      List.of("holdout-by", "validation", "test", "sample-weights");
+
+  /** The names of the sets. Those of the held-out sets are also the options for their files. */
+  private static final List<String> SETS = List.of("train", "validation", "test");
 
   private static final int DIGESTED_BYTES = 1 << 16;
   private static final AtomicReference<ShardedTable> LATEST = new AtomicReference<>();
 
-  private record Key(SourceSpec source, long seed, String digestOfEnds, List<Long> modifiedMs) {}
+  private record Key(
+      SourceSpec source, long seed, DataSchema known, String digestOfEnds, List<Long> modifiedMs) {}
+
+  /**
+   * The result of surveying all files.
+   *
+   * @param table the survey of the file with the training set
+   * @param sample a bounded sample of each set
+   * @param rowsOfSets the samples in each set, including those of held-out files
+   */
+  public record Summary(ScanSurvey.Result table, DataSplit sample, List<Long> rowsOfSets) {}
 
   private final Key key;
-  private final TableScan scan;
-  private TableScan.Summary summary;
+  private final ChunkedTable table;
+  private final Map<Map.Entry<Integer, DataSchema>, TableScan> heldOut = new ConcurrentHashMap<>();
+  private final AtomicReference<List<byte[]>> offeredSample = new AtomicReference<>();
+  private volatile SplitPoints points;
   private volatile String digest;
+  private Summary summary;
 
   private ShardedTable(Key key) {
     this.key = key;
-    scan =
-        new TableScan(
-            FileSamples.input(key.source().path(), key.source(), null), key.source(), key.seed());
+    table = chunked(key.source(), key.known());
+  }
+
+  private static ChunkedTable chunked(SourceSpec source, DataSchema known) {
+    return new ChunkedTable(FileSamples.input(source.path(), source, known), source, known);
+  }
+
+  /** Returns whether a source has held-out files, a column to hold out by, or sample weights. */
+  public static boolean hasHoldOutOption(String spec) {
+    return HOLD_OUT.stream().anyMatch(SourceSpec.parse(spec).options()::containsKey);
   }
 
   public static boolean isSharded(String spec) {
     return SourceSpec.parse(spec).options().containsKey(OPTION);
   }
 
-  /** Returns what a source would need to be sharded; empty if it lacks nothing. */
-  public static Optional<String> missingFor(String spec) {
+  /**
+   * Returns what a source would need to be sharded; empty if it lacks nothing.
+   *
+   * @param needed the change that allows the options of the run
+   */
+  public static Optional<String> missingFor(String spec, Change needed) {
     if (!DataSources.isTable(spec)
         || DataSources.hasFilesPerSite(spec)
         || !DataSources.pipes(spec).isEmpty()
         || DataSources.isLibsvm(spec)) {
       return Optional.of("one table in a file or in part files, and not in LIBSVM format");
     }
-    if (!ReadingVersion.of(SourceSpec.parse(spec)).has(Change.SHARDED_TABLES)) {
-      return Optional.of("data.reading above " + ReadingVersion.before(Change.SHARDED_TABLES));
+    if (!ReadingVersion.of(SourceSpec.parse(spec)).has(needed)) {
+      return Optional.of("data.reading above " + ReadingVersion.before(needed));
+    }
+    if (hasHoldOutOption(spec)
+        && DataSources.missingFiles(spec).isEmpty()
+        && heldOutFiles(DataSources.located(SourceSpec.parse(spec), null))
+            .anyMatch(file -> SiteFiles.isOfSites(file.path(), file))) {
+      return Optional.of("validation and test sets that are one table each");
     }
     return UNSUPPORTED.stream()
         .filter(SourceSpec.parse(spec).options()::containsKey)
@@ -80,24 +128,36 @@ public final class ShardedTable {
         .map(option -> "a table without the option " + option);
   }
 
+  private static Stream<SourceSpec> heldOutFiles(SourceSpec source) {
+    return SETS.stream().map(source::beside).filter(Objects::nonNull);
+  }
+
+  private static SourceSpec without(String option, SourceSpec source) {
+    Map<String, String> options = new LinkedHashMap<>(source.options());
+    options.remove(option);
+    return new SourceSpec(source.argument(), source.kind(), source.argument(), options);
+  }
+
   /**
    * Reads the format of a table.
    *
    * @param folder fallback directory for files that are not at the path in {@code spec}; may be
    *     null
+   * @param known the schema of the model that the run continues; null to infer one
    */
-  public static ShardedTable open(String spec, long seed, Path folder) {
-    SourceSpec located = DataSources.located(SourceSpec.parse(spec), folder);
-    Map<String, String> options = new LinkedHashMap<>(located.options());
-    options.remove(OPTION);
-    SourceSpec source =
-        new SourceSpec(located.argument(), located.kind(), located.argument(), options);
+  public static ShardedTable open(String spec, long seed, Path folder, DataSchema known) {
+    SourceSpec source = without(OPTION, DataSources.located(SourceSpec.parse(spec), folder));
+    if (known != null) {
+      // The model adds this option only after the survey, and it cannot change a known schema.
+      source = without("embed", source);
+    }
     FileSamples.requireKnownOptions(source);
-    List<Path> files = SiteFiles.paths(source).toList();
+    List<Path> files = DataSources.tableFiles(source);
     Key key =
         new Key(
             source,
             seed,
+            known,
             digestOf(files),
             files.stream().map(file -> file.toFile().lastModified()).toList());
     ShardedTable table = LATEST.get();
@@ -135,7 +195,7 @@ public final class ShardedTable {
    */
   public String digest() {
     if (digest == null) {
-      List<Path> files = SiteFiles.paths(key.source()).toList();
+      List<Path> files = DataSources.tableFiles(key.source());
       CRC32C checksum = new CRC32C();
       for (Path file : files) {
         LoadProgress.report(0, 0);
@@ -157,28 +217,150 @@ public final class ShardedTable {
   public ShardedTable requireDigest(String ofSubmitter) {
     if (!digest().equals(ofSubmitter)) {
       String reason = "the files differ from the submitter's; copy the same files to this node";
-      throw ShareableText.attach(new DataException(scan.name() + ": " + reason), reason);
+      throw ShareableText.attach(new DataException(name() + ": " + reason), reason);
     }
     return this;
   }
 
-  public TableScan scan() {
-    return scan;
+  public String name() {
+    return table.name();
   }
 
-  /** Returns the merged surveys, which only the first call requests. */
-  public synchronized TableScan.Summary summary(Consumer<Consumer<byte[]>> surveys) {
+  /** Returns the schema of the model that the run continues. */
+  public Optional<DataSchema> known() {
+    return Optional.ofNullable(key.known());
+  }
+
+  /** Returns the approximate number of rows times columns, with the rows of held-out files. */
+  public long cells() {
+    long others =
+        heldOutFiles(key.source())
+            .mapToLong(file -> FileSamples.input(file.path(), file, null).expectedRows())
+            .sum();
+    return (table.expectedRows() + others) * table.columns();
+  }
+
+  /** Returns {@link ChunkedTable#splitPoints}. Nodes get them from the submitter instead. */
+  public SplitPoints points() {
+    if (points == null) {
+      points = table.splitPoints(key.seed());
+    }
+    return points;
+  }
+
+  /** Returns the scan of the file with the training set. */
+  public TableScan scan(SplitPoints cuts) {
+    return new TableScan(table, key.seed(), cuts);
+  }
+
+  /** Returns the scan of the file with a set; see {@link StratifiedHoldOut} for their numbers. */
+  public TableScan scanOf(int set, SplitPoints cuts, DataSchema schema) {
+    return hasOwnFile(set)
+        ? heldOut.computeIfAbsent(Map.entry(set, schema), any -> openHeldOut(set, schema))
+        : scan(cuts);
+  }
+
+  private boolean hasOwnFile(int set) {
+    return !key.source().option(SETS.get(set)).isEmpty();
+  }
+
+  private TableScan openHeldOut(int set, DataSchema schema) {
+    ChunkedTable file =
+        chunked(without(FileSplit.HOLDOUT_BY, key.source().beside(SETS.get(set))), schema);
+    return new TableScan(
+        set == StratifiedHoldOut.TEST
+            ? file
+            : file.weightedBy(key.source().option("sample-weights")),
+        key.seed(),
+        SplitPoints.allIn(set));
+  }
+
+  /**
+   * Returns the summary. Only the first call requests the surveys of the training file's chunks,
+   * and reads the held-out files.
+   */
+  public synchronized Summary summary(Consumer<Consumer<byte[]>> surveys) {
     if (summary == null) {
-      summary = scan.infer(surveys);
+      ScanSurvey all = new ScanSurvey(scan(points()));
+      surveys.accept(all::merge);
+      summary = summarise(all.result());
     }
     return summary;
   }
 
-  /** Reads all rows of one set; see {@link StratifiedHoldOut} for their numbers. */
-  public DataSet readSet(int set, DataSchema schema) {
+  private Summary summarise(ScanSurvey.Result main) {
+    DataSchema schema = main.schema();
+    List<ScanSurvey.Result> ofSets =
+        IntStream.range(0, SETS.size())
+            .mapToObj(set -> hasOwnFile(set) ? survey(scanOf(set, points(), schema)) : main)
+            .toList();
+    DataSplit sample = sample(points(), schema, set -> ofSets.get(set).sample());
+    List<String> notes = new ArrayList<>(main.notes());
+    if (main.meanWeight() > 0 && sample.validation().weights() == null) {
+      notes.add(SampleWeights.UNWEIGHTED_VALIDATION);
+    }
+    notes.addAll(key.known() == null ? SplitWarnings.ofColumns(sample) : List.of());
+    return new Summary(
+        main,
+        new DataSplit(sample.train(), sample.validation(), sample.test(), schema, notes),
+        IntStream.range(0, SETS.size())
+            .mapToObj(set -> ofSets.get(set).rowsOfSets().get(set))
+            .toList());
+  }
+
+  private static ScanSurvey.Result survey(TableScan scan) {
+    ScanSurvey survey = new ScanSurvey(scan);
+    IntStream.range(0, scan.table().chunks()).forEach(survey::read);
+    return survey.result();
+  }
+
+  /** Spares the next {@link #readSample} its pass over the training file. */
+  public void offerSample(List<byte[]> blocks) {
+    offeredSample.set(blocks);
+  }
+
+  /** Returns the same sample as the {@link #summary} has, without a survey. */
+  public DataSplit readSample(SplitPoints cuts, DataSchema schema) {
+    return sample(
+        cuts, schema, set -> set == StratifiedHoldOut.TRAIN ? offeredSample.getAndSet(null) : null);
+  }
+
+  /**
+   * @param blocks gives the sampled rows of a set's file, or null if they must be read
+   */
+  private DataSplit sample(SplitPoints cuts, DataSchema schema, IntFunction<List<byte[]>> blocks) {
+    List<DataSetBuilder> sets =
+        IntStream.range(0, SETS.size())
+            .mapToObj(
+                set ->
+                    new DataSetBuilder(
+                        scanOf(set, cuts, schema).name()
+                            + (hasOwnFile(set) ? "" : " " + SETS.get(set)),
+                        schema,
+                        0))
+            .toList();
+    for (int file = 0; file < SETS.size(); file++) {
+      if (file == StratifiedHoldOut.TRAIN || hasOwnFile(file)) {
+        TableScan scan = scanOf(file, cuts, schema);
+        TableScan.Router router =
+            (line, set) -> scan.lottery().isSampled(line, set) ? sets.get(set) : null;
+        Optional.ofNullable(blocks.apply(file))
+            .ifPresentOrElse(
+                rows -> scan.read(rows, schema, router), () -> scan.read(schema, router));
+      }
+    }
+    return new DataSplit(sets.get(0).build(), sets.get(1).build(), sets.get(2).build(), schema);
+  }
+
+  /** Reads all rows of one set. */
+  public DataSet readSet(int wanted, DataSchema schema) {
+    TableScan scan = scanOf(wanted, points(), schema);
     DataSetBuilder rows =
-        new DataSetBuilder(scan.name(), schema, scan.expectedRows() * RowLottery.shareOf(set));
-    scan.read(schema, line -> scan.lottery().setOf(line) == set ? rows : null);
+        new DataSetBuilder(
+            scan.name(),
+            schema,
+            scan.table().expectedRows() * scan.lottery().points().shareOf(wanted));
+    scan.read(schema, (line, set) -> set == wanted ? rows : null);
     return rows.build();
   }
 }

@@ -43,27 +43,38 @@ public final class UnusedData {
       notes.add(CANNOT_USE + "columns that it was not trained with: " + listed(columns));
     }
     List<String> pooled = new ArrayList<>();
-    boolean mayHaveUnknown = false;
+    List<String> unknown = new ArrayList<>();
     int first = 0;
     for (FeatureColumn column : data.schema().columns()) {
       if (column.isCategorical()) {
         long rows = rowsWithoutCategory(data.train(), first, column.categories().size());
-        mayHaveUnknown |= rows > 0 && !column.isPooled();
-        if (rows > 0 && column.isPooled()) {
-          pooled.add("%,d in %s".formatted(rows, quoted(column.name())));
+        if (rows > 0) {
+          (column.isPooled() ? pooled : unknown)
+              .add("%,d in %s".formatted(rows, quoted(column.name())));
         }
       }
       first += column.features();
     }
-    if (mayHaveUnknown) {
+    boolean isSample = ShardedTable.isSharded(spec);
+    String affected =
+        "; of %,d %straining rows, that affects "
+            .formatted(data.train().size(), isSample ? "sampled " : "");
+    if (!unknown.isEmpty() && isSample) {
+      notes.add(
+          CANNOT_USE
+              + "new categories, or missing values where it had none"
+              + affected
+              + listed(unknown));
+    } else if (!unknown.isEmpty()) {
       // The rows have lost the names of these categories, so the table is read again.
       DataSources.unknownCategories(spec, data.schema())
           .forEach(line -> notes.add(CANNOT_USE + "new categories in " + TextCell.plain(line)));
     }
     if (!pooled.isEmpty()) {
       notes.add(
-          "the continued model pools new categories with its rare ones; of %,d training rows, that affects %s"
-              .formatted(data.train().size(), listed(pooled)));
+          "the continued model pools new categories with its rare ones"
+              + affected
+              + listed(pooled));
     }
     return notes;
   }

@@ -1,16 +1,28 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
+import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Parallel;
 import dev.starling.data.Scale;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.preprocessing.Moments;
+import dev.starling.data.preprocessing.RobustScaling;
 import dev.starling.data.preprocessing.SampleBlock;
+import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.sample.RowLottery;
+import dev.starling.data.sample.SampleReader;
+import dev.starling.data.sample.SampleWeights;
+import dev.starling.data.sample.SplitWarnings;
 import dev.starling.data.sample.StratifiedHoldOut;
+import dev.starling.data.table.block.BlockStore;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.encoding.ColumnEncoder;
+import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.ColumnSurvey;
 import dev.starling.data.table.survey.TableSurvey;
+import dev.starling.data.table.survey.TotalRows;
 import dev.starling.data.text.NumberText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -20,60 +32,171 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * The mergeable result of reading chunks of a table: the evidence for the column types, the moments
- * of the training rows, and the sampled rows. Used by one thread.
+ * of the training rows, and the sampled rows. Under a known schema, the cells are validated
+ * instead. Used by one thread.
  */
-final class ScanSurvey {
+public final class ScanSurvey {
+  private final TableScan scan;
+  private final ChunkedTable table;
+  private final SourceSpec features;
+
+  /** Null under a known schema. */
   private final TableSurvey cells;
-  private final RowLottery lottery;
-  private final IntPredicate isExcluded;
+
   private final Moments[] moments;
+  private final Moments trainingWeights = new Moments();
   private final long[] rowsOfSets = new long[RowLottery.SETS];
 
-  /** Blocks of the sampled rows. */
+  /** The rows that have a target. */
+  private final long[] samplesOfSets = new long[RowLottery.SETS];
+
+  /** The training samples of each class of a known schema. */
+  private final long[] samplesOfClasses;
+
   private final List<byte[]> sample = new ArrayList<>();
 
-  /** The training rows that have a target. */
-  private long trainingSamples;
+  /**
+   * The merged surveys of all chunks.
+   *
+   * @param sample the blocks of the sampled rows
+   * @param rowsOfSets the samples in each set; estimated if a marker such as "-" is a missing
+   *     target
+   * @param rowsOfClasses the samples of each class, from which class weights follow
+   * @param rowsOfFeatures the training samples in which each one-hot feature is 1; empty under a
+   *     known schema
+   * @param meanWeight the mean sample weight of the training set; 0 without weights
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  public record Result(
+      DataSchema schema,
+      List<String> notes,
+      List<byte[]> sample,
+      List<Long> rowsOfSets,
+      List<Long> rowsOfClasses,
+      int[] rowsOfFeatures,
+      double meanWeight) {}
 
-  ScanSurvey(TableSurvey cells, int columns, RowLottery lottery, IntPredicate isExcluded) {
-    this.isExcluded = isExcluded;
-    this.cells = cells;
-    this.lottery = lottery;
-    moments = Stream.generate(Moments::new).limit(columns).toArray(Moments[]::new);
+  /** The table has rows of totals, which only a reading of the whole table can drop. */
+  public static final class TotalsException extends DataException {
+    private static final long serialVersionUID = 1L;
+
+    TotalsException(String message) {
+      super(message);
+    }
   }
 
-  /**
-   * @param hasTarget tests the index of a row
-   */
-  void add(ColumnBlock block, IntPredicate hasTarget) {
-    byte[] sets = new byte[block.rows()];
-    byte[] isTrainingSample = new byte[sets.length];
-    for (int row = 0; row < sets.length; row++) {
-      sets[row] = lottery.setOf(block.lines()[row]);
-      rowsOfSets[sets[row]]++;
-      isTrainingSample[row] =
-          (byte) (sets[row] == StratifiedHoldOut.TRAIN && hasTarget.test(row) ? 1 : 0);
-      trainingSamples += isTrainingSample[row];
+  public ScanSurvey(TableScan scan) {
+    this.scan = scan;
+    table = scan.table();
+    features = table.features(scan.lottery().points().key());
+    boolean infers = table.known == null;
+    cells =
+        infers
+            ? new TableSurvey(table.name(), table.format, TableOptions.of(features), table.target)
+            : null;
+    moments =
+        Stream.generate(Moments::new).limit(infers ? table.columns() : 0).toArray(Moments[]::new);
+    samplesOfClasses = new long[infers ? 0 : table.known.target().classes().size()];
+  }
+
+  /** Adds the rows of a chunk, and returns this survey. */
+  public ScanSurvey read(int chunk) {
+    TotalRows totals = new TotalRows(table.format, table.options);
+    List<DataException> invalid = new ArrayList<>();
+    Function<ColumnBlock, ChunkedTable.Encoded> encoding =
+        cells == null ? table.encoding(table.known) : null;
+    table.read(
+        chunk,
+        line -> true,
+        table.isUsed,
+        block -> {
+          try {
+            return prepare(block, encoding);
+          } catch (DataException mayBeOfTotal) {
+            return (Runnable) () -> invalid.add(mayBeOfTotal);
+          }
+        },
+        (block, adding) -> {
+          totals.add(block);
+          if (invalid.isEmpty()) {
+            adding.run();
+          }
+        });
+    Set<Long> lines = totals.lines(new ArrayList<>());
+    if (!lines.isEmpty()) {
+      throw new TotalsException(
+          "%s: row %d is a total of other rows, which a sharded table cannot drop; delete it, or use --set data.sharded=off"
+              .formatted(table.name(), Collections.min(lines)));
     }
-    cells.add(block, isTrainingSample);
+    if (!invalid.isEmpty()) {
+      throw table.input.withOwnRows(invalid.get(0));
+    }
+    return this;
+  }
+
+  /** Validates a block on any thread, and returns the action that adds it. */
+  private Runnable prepare(
+      ColumnBlock block, Function<ColumnBlock, ChunkedTable.Encoded> encoding) {
+    if (cells != null) {
+      scan.requireKeysAndWeights(table.surelyLabelled(block));
+      byte[] sets = scan.setsOf(block);
+      return () -> addCells(block, sets);
+    }
+    ChunkedTable.Encoded rows = encoding.apply(block);
+    scan.requireKeysAndWeights(rows.block());
+    byte[] sets = scan.setsOf(rows.block());
+    return () -> {
+      byte[] isTraining = addRows(rows.block(), sets, row -> true);
+      for (int row = 0; samplesOfClasses.length > 0 && row < sets.length; row++) {
+        samplesOfClasses[(int) rows.targets()[row]] += isTraining[row];
+      }
+    };
+  }
+
+  private void addCells(ColumnBlock block, byte[] sets) {
+    cells.add(block, addRows(block, sets, table.hasTarget(block)));
     int[] training = ColumnBlock.indices(sets.length, row -> sets[row] == StratifiedHoldOut.TRAIN);
     Parallel.forEach(moments.length, i -> moments[i].add(numbers(block.column(i), training)));
-    ColumnBlock sampled = block.select(row -> lottery.isSampled(block.lines()[row]));
+  }
+
+  /** Counts and samples the rows. Returns 1 for each training sample, and 0 for other rows. */
+  private byte[] addRows(ColumnBlock block, byte[] sets, IntPredicate hasTarget) {
+    byte[] isTraining = new byte[sets.length];
+    for (int row = 0; row < sets.length; row++) {
+      rowsOfSets[sets[row]]++;
+      if (hasTarget.test(row)) {
+        samplesOfSets[sets[row]]++;
+        isTraining[row] = (byte) (sets[row] == StratifiedHoldOut.TRAIN ? 1 : 0);
+      }
+    }
+    if (table.weights >= 0) {
+      trainingWeights.add(
+          numbers(
+              block.column(table.weights),
+              ColumnBlock.indices(sets.length, row -> isTraining[row] == 1)));
+    }
+    ColumnBlock sampled =
+        block.select(row -> scan.lottery().isSampled(block.lines()[row], sets[row]));
     if (sampled.rows() > 0) {
       sample.add(
           sampled
               .withColumns(
-                  i -> isExcluded.test(i) ? Column.empty(sampled.rows()) : sampled.column(i))
+                  i -> table.isUsed.test(i) ? sampled.column(i) : Column.empty(sampled.rows()))
               .toBytes());
     }
+    return isTraining;
   }
 
   private static SampleBlock.Values numbers(Column column, int[] rows) {
@@ -91,17 +214,25 @@ final class ScanSurvey {
                     : column.number(entry)));
   }
 
-  byte[] toBytes() {
+  private List<long[]> counters() {
+    return List.of(rowsOfSets, samplesOfSets, samplesOfClasses);
+  }
+
+  public byte[] toBytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      cells.requireWholeRows().write(out);
+      if (cells != null) {
+        cells.requireWholeRows().write(out);
+      }
       for (Moments column : moments) {
         column.write(out);
       }
-      for (long rows : rowsOfSets) {
-        out.writeLong(rows);
+      trainingWeights.write(out);
+      for (long[] counter : counters()) {
+        for (long rows : counter) {
+          out.writeLong(rows);
+        }
       }
-      out.writeLong(trainingSamples);
       for (byte[] block : sample) {
         out.writeInt(block.length);
         out.write(block);
@@ -113,16 +244,20 @@ final class ScanSurvey {
   }
 
   /** Adds the {@link #toBytes} of the next chunk. */
-  void merge(byte[] chunk) {
+  public void merge(byte[] chunk) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(chunk))) {
-      cells.merge(in);
+      if (cells != null) {
+        cells.merge(in);
+      }
       for (Moments column : moments) {
         column.merge(in);
       }
-      for (int set = 0; set < rowsOfSets.length; set++) {
-        rowsOfSets[set] += in.readLong();
+      trainingWeights.merge(in);
+      for (long[] counter : counters()) {
+        for (int i = 0; i < counter.length; i++) {
+          counter[i] += in.readLong();
+        }
       }
-      trainingSamples += in.readLong();
       while (in.available() > 0) {
         sample.add(in.readNBytes(in.readInt()));
       }
@@ -131,16 +266,96 @@ final class ScanSurvey {
     }
   }
 
-  /** Returns the sampled rows in the order of the table. */
-  Stream<ColumnBlock> sampled() {
-    return sample.stream().map(ColumnBlock::fromBytes);
+  /** Ends the survey. An unknown schema is inferred by the rules for a table that is read whole. */
+  public Result result() {
+    if (cells == null) {
+      return result(
+          table.known, List.of(), Arrays.stream(samplesOfSets), samplesOfClasses, new int[0]);
+    }
+    try (Table training =
+        new Table(
+            table.input,
+            table.format,
+            table.options,
+            table.format.warnings(),
+            null,
+            new BlockStore(Long.MAX_VALUE),
+            Set.of(),
+            block -> block)) {
+      for (byte[] bytes : sample) {
+        ColumnBlock block = ColumnBlock.fromBytes(bytes);
+        byte[] sets = scan.setsOf(block);
+        training.store().add(block.select(row -> sets[row] == StratifiedHoldOut.TRAIN).toBytes());
+      }
+      return infer(training);
+    } catch (DataException error) {
+      throw table.input.withOwnRows(error);
+    }
+  }
+
+  private Result result(
+      DataSchema schema,
+      List<String> notes,
+      LongStream ofSets,
+      long[] ofClasses,
+      int[] ofFeatures) {
+    if (table.weights >= 0 && samplesOfSets[StratifiedHoldOut.TRAIN] > 0) {
+      SampleWeights.requirePositive(table.name(), trainingWeights.mean());
+    }
+    return new Result(
+        schema,
+        notes,
+        sample,
+        ofSets.boxed().toList(),
+        Arrays.stream(ofClasses).boxed().toList(),
+        ofFeatures,
+        trainingWeights.mean());
+  }
+
+  private Result infer(Table training) {
+    boolean countsBySet = table.options.reading().has(Change.SHARDED_HOLD_OUT);
+    List<String> notes = new ArrayList<>();
+    TableSamples ofAll = TableFile.infer(training, cells, features, notes);
+    TableSamples samples =
+        countsBySet
+            ? ofAll.withCategories(columns -> columns.forEach(column -> column.add(cells)), notes)
+            : ofAll;
+    DataSchema schema =
+        SampleReader.fit(
+            samples,
+            Scaling.isEnabled(features, true),
+            fitted -> standardized(fitted, samples.encoders(), table.target));
+    ColumnSurvey targets = cells.column(table.target);
+    long[] ofClasses = samples.labels().counts(targets.texts()::count);
+    long kept =
+        schema.target().isNumber()
+            ? targets.rows() - targets.missingUnlessCategorical()
+            : Arrays.stream(ofClasses).sum();
+    TableFile.noteMissingValues(training, cells, samples.encoders(), targets.rows() - kept, notes);
+    if (table.keys >= 0) {
+      notes.add(table.heldBy.note(scan.lottery().points().key().isTime()));
+    }
+    notes.addAll(RobustScaling.notes(schema));
+    notes.replaceAll(table.input::withOwnRows);
+    if (countsBySet) {
+      ofClasses = samples.labels().counts(targets.texts()::trainingCount);
+      notes.addAll(SplitWarnings.ofTrainingClasses(schema.target().classes(), ofClasses));
+    }
+    long[] ofSets = countsBySet ? samplesOfSets : rowsOfSets;
+    long counted = Arrays.stream(ofSets).sum();
+    return result(
+        schema,
+        notes,
+        Arrays.stream(ofSets).map(rows -> Math.round((double) rows * kept / counted)),
+        ofClasses,
+        rowsOfFeatures(samples.encoders()));
   }
 
   /**
    * Returns for each one-hot feature the training samples in which it is 1, and 0 for other
    * features.
    */
-  int[] rowsOfFeatures(List<ColumnEncoder> encoders) {
+  private int[] rowsOfFeatures(List<ColumnEncoder> encoders) {
     return encoders.stream()
         .map(this::rowsOfFeatures)
         .flatMapToLong(Arrays::stream)
@@ -154,25 +369,16 @@ final class ScanSurvey {
       rows[i] = cells.column(encoder.column()).trainingRows(encoder.categories().category(i));
     }
     if (encoder.isPooled()) {
-      rows[rows.length - 1] = trainingSamples - Arrays.stream(rows).sum();
+      rows[rows.length - 1] = samplesOfSets[StratifiedHoldOut.TRAIN] - Arrays.stream(rows).sum();
     }
     return rows;
-  }
-
-  TableSurvey cells() {
-    return cells;
-  }
-
-  /** Returns the rows of a set, including those without a target. */
-  long rows(int set) {
-    return rowsOfSets[set];
   }
 
   /**
    * Returns {@code schema} with the mean and deviation of all training rows for each numeric
    * column.
    */
-  DataSchema standardized(DataSchema schema, List<ColumnEncoder> encoders, int target) {
+  private DataSchema standardized(DataSchema schema, List<ColumnEncoder> encoders, int target) {
     Map<Integer, Scale> scales = new HashMap<>();
     for (int index : schema.numericColumns()) {
       if (encoders.get(index).time() == null) {

@@ -3,7 +3,6 @@ package dev.starling.data.table;
 import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.sample.HoldOutColumn;
@@ -193,17 +192,7 @@ public final class TableFile implements AutoCloseable {
     TableFormat format =
         table == null ? declarations.apply(file.format(options, schema)) : table.format();
     ColumnMatch match = ColumnMatch.of(file.name(), format, options, schema);
-    int target = match.target();
-    if (target < 0) {
-      throw ShareableText.attach(
-          new DataException(
-              "%s lacks the target column '%s'; specify it with --target; %s"
-                  .formatted(
-                      file.name(),
-                      schema.target().name(),
-                      format.namesNear(schema.target().name()))),
-          "the table lacks the run's target column; its name must match exactly");
-    }
+    int target = match.requireTarget(file.name(), format, schema);
     if (table == null) {
       long[] samples = {0};
       List<ColumnEncoder> needed =

@@ -26,8 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
 /**
  * The samples of a table. Rows without a target are skipped, and optionally rows with any missing
@@ -119,22 +117,12 @@ final class TableSamples implements SampleFile {
 
   @Override
   public boolean hasColumn(String column) {
-    return !column.isEmpty()
-        && IntStream.range(0, format.columns())
-            .anyMatch(
-                each ->
-                    column.equals(format.nameOf(each))
-                        || column.equals(Integer.toString(each + 1)));
+    return OptionColumns.has(format, column);
   }
 
   @Override
   public List<String> cells(String column) {
-    int index = format.columnOf(column, name());
-    if (index == targetColumn) {
-      throw new DataException(
-          "%s: %s is the target, so the rows cannot be split by it"
-              .formatted(name(), format.describe(index)));
-    }
+    int index = OptionColumns.ofSplit(name(), format, targetColumn, column);
     List<String> cells = new ArrayList<>(size);
     Map<String, String> distinct = new HashMap<>();
     forEachOfSamples(
@@ -150,6 +138,18 @@ final class TableSamples implements SampleFile {
 
   @Override
   public SampleFile withCategoriesOf(IntPredicate isTraining, List<String> notes) {
+    return withCategories(
+        columns ->
+            forEachOfSamples(
+                isTraining,
+                block -> Parallel.forEach(columns.size(), i -> columns.get(i).add(block))),
+        notes);
+  }
+
+  /**
+   * @param counting adds the training rows to the categorical columns
+   */
+  TableSamples withCategories(Consumer<List<TrainingCategories>> counting, List<String> notes) {
     Map<Integer, TrainingCategories> counts = new HashMap<>();
     encoders.stream()
         .filter(encoder -> encoder.categories() != null)
@@ -157,9 +157,7 @@ final class TableSamples implements SampleFile {
     if (counts.isEmpty()) {
       return this;
     }
-    List<TrainingCategories> columns = List.copyOf(counts.values());
-    forEachOfSamples(
-        isTraining, block -> Parallel.forEach(columns.size(), i -> columns.get(i).add(block)));
+    counting.accept(List.copyOf(counts.values()));
     List<ColumnEncoder> fitted =
         encoders.stream()
             .map(all -> all.categories() == null ? all : counts.get(all.column()).encoder(options))
@@ -191,28 +189,12 @@ final class TableSamples implements SampleFile {
     if (options.sampleWeights().isEmpty()) {
       return null;
     }
-    int column = format.columnOf(options.sampleWeights(), name());
-    if (column == targetColumn) {
-      throw new DataException(
-          "%s: %s cannot be both the target and the sample weight"
-              .formatted(name(), format.describe(column)));
-    }
-
-    DoubleStream.Builder weights = DoubleStream.builder();
+    int column = OptionColumns.ofWeights(name(), format, targetColumn, options.sampleWeights());
+    DoubleBuffer weights = DoubleBuffer.allocate(size);
     forEachOfSamples(
         any -> true,
-        block -> {
-          Column cells = block.column(column);
-          for (int row = 0; row < block.rows(); row++) {
-            weights.add(
-                SampleWeights.checked(
-                    cells.number(cells.codes()[row]),
-                    cells.textInRow(row),
-                    name(),
-                    block.lines()[row]));
-          }
-        });
-    return weights.build().toArray();
+        block -> weights.put(SampleWeights.of(block.column(column), block.lines(), name())));
+    return weights.array();
   }
 
   /** Passes on the rows that are samples, and whose index among the samples is wanted. */

@@ -3,333 +3,160 @@ package dev.starling.data.table;
 import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.DataSplit;
-import dev.starling.data.LoadProgress;
-import dev.starling.data.SourceSpec;
+import dev.starling.data.RowLayout;
 import dev.starling.data.preprocessing.CompactRows;
-import dev.starling.data.preprocessing.RobustScaling;
-import dev.starling.data.preprocessing.Scaling;
-import dev.starling.data.sample.DataSetBuilder;
+import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.RowLottery;
-import dev.starling.data.sample.SampleReader;
-import dev.starling.data.sample.SplitWarnings;
+import dev.starling.data.sample.SampleWeights;
+import dev.starling.data.sample.SplitPoints;
 import dev.starling.data.sample.StratifiedHoldOut;
-import dev.starling.data.table.block.BlockStore;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
-import dev.starling.data.table.block.Selection;
-import dev.starling.data.table.encoding.ColumnEncoder;
-import dev.starling.data.table.encoding.Labels;
-import dev.starling.data.table.encoding.TableColumns;
-import dev.starling.data.table.format.TableFormat;
-import dev.starling.data.table.format.TableInput;
-import dev.starling.data.table.format.TableOptions;
-import dev.starling.data.table.survey.ColumnSurvey;
-import dev.starling.data.table.survey.TableSurvey;
-import dev.starling.data.table.survey.TotalRows;
-import dev.starling.data.text.NumberText;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
-import java.util.function.LongFunction;
-import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Streams a table that no machine holds as a whole. Machines {@link #survey} its chunks, one of
- * them merges the surveys with {@link #infer}, and each then reads only the rows that it needs.
- * Skipped rows are not parsed. Thread-safe.
+ * Streams the sets of a table that no machine holds as a whole. Each machine reads only the rows
+ * that it needs, under the schema that a {@link ScanSurvey} has found. Thread-safe.
  */
 public final class TableScan {
-  /** Independent of the number of machines, so that merged moments have the same rounding. */
-  private static final int MAX_CHUNKS = 32;
-
   private static final int MIN_SAMPLE_ROWS = 500;
   private static final int MAX_SAMPLE_ROWS = 10_000;
   private static final int SAMPLE_CELLS = 400_000;
 
-  private final TableInput input;
-  private final SourceSpec spec;
-  private final TableOptions options;
-  private final TableFormat format;
-  private final int target;
-  private final IntPredicate isUsed;
-  private final long expectedRows;
+  private final ChunkedTable table;
   private final RowLottery lottery;
 
-  /**
-   * The merged surveys of all chunks.
-   *
-   * @param sample a bounded sample of each set, with the schema of the whole table
-   * @param rowsOfSets the samples in each set; estimated if some rows have no target
-   * @param rowsOfClasses the samples of each class in all sets
-   * @param rowsOfFeatures the training samples in which each one-hot feature is 1
-   */
-  public record Summary(
-      DataSplit sample, List<Long> rowsOfSets, List<Long> rowsOfClasses, int[] rowsOfFeatures) {}
-
-  /** The table has rows of totals, which only a reading of the whole table can drop. */
-  public static final class TotalsException extends DataException {
-    private static final long serialVersionUID = 1L;
-
-    TotalsException(String message) {
-      super(message);
-    }
+  /** Chooses where rows go. Any thread may ask, but only the reading thread uses a sink. */
+  public interface Router {
+    /** Returns null if the row is to be skipped. */
+    CompactRows.Sink sinkOf(long line, int set);
   }
 
-  public TableScan(TableInput input, SourceSpec spec, long seed) {
-    this.input = input;
-    this.spec = spec;
-    options = TableOptions.of(spec);
-    format = input.format(options, null);
-    target = TableColumns.target(format, options, input.name());
-    input.numberSlicesApart();
-    Set<Integer> without = Set.copyOf(format.columnsOf(options.without(), input.name()));
-    isUsed = column -> column == target || !without.contains(column);
-    expectedRows = input.expectedRows() > input.slices() ? input.expectedRows() : countRows();
+  public TableScan(ChunkedTable table, long seed, SplitPoints points) {
+    this.table = table;
     double sampleRows =
         Math.max(
-            MIN_SAMPLE_ROWS, Math.min(MAX_SAMPLE_ROWS, (double) SAMPLE_CELLS / format.columns()));
-    double share = sampleRows / expectedRows;
+            MIN_SAMPLE_ROWS, Math.min(MAX_SAMPLE_ROWS, (double) SAMPLE_CELLS / table.columns()));
+    double share = sampleRows / table.expectedRows();
     lottery =
         new RowLottery(
             seed,
+            points,
             share,
-            options.reading().has(Change.LARGER_VALIDATION_SAMPLE) ? 2 * share : share);
+            table.options.reading().has(Change.LARGER_VALIDATION_SAMPLE) ? 2 * share : share);
   }
 
-  private long countRows() {
-    long[] rows = {0};
-    input.read(
-        format,
-        input.allRows(column -> false, options.numbers(format)),
-        block -> {
-          rows[0] += block.rows();
-          LoadProgress.report(0, 0);
-        });
-    return rows[0];
-  }
-
-  public long expectedRows() {
-    return expectedRows;
+  public ChunkedTable table() {
+    return table;
   }
 
   public String name() {
-    return input.name();
-  }
-
-  /** Returns the approximate number of rows times columns. */
-  public long cells() {
-    return expectedRows * format.columns();
-  }
-
-  /** Returns the number of runs of consecutive part files or row groups; 1 for a text file. */
-  public int chunks() {
-    return Math.min(MAX_CHUNKS, input.slices());
+    return table.name();
   }
 
   public RowLottery lottery() {
     return lottery;
   }
 
-  private ScanSurvey newSurvey() {
-    return new ScanSurvey(
-        new TableSurvey(name(), format, options, target),
-        format.columns(),
-        lottery,
-        isUsed.negate());
-  }
-
-  /** Reads one chunk, and returns its statistics and sampled rows. */
-  public byte[] survey(int chunk) {
-    ScanSurvey survey = newSurvey();
-    TotalRows totals = new TotalRows(format, options);
-    readChunk(
-        chunk,
-        line -> true,
-        this::hasTarget,
-        (block, hasTarget) -> {
-          totals.add(block);
-          survey.add(block, hasTarget);
-        });
-    Set<Long> lines = totals.lines(new ArrayList<>());
-    if (!lines.isEmpty()) {
-      throw new TotalsException(
-          "%s: row %d is a total of other rows, which a sharded table cannot drop; delete it, or use --set data.sharded=off"
-              .formatted(name(), Collections.min(lines)));
+  /** Returns the set of each row, which is arbitrary for a row without a key. */
+  byte[] setsOf(ColumnBlock block) {
+    byte[] sets = new byte[block.rows()];
+    SampleBlock.Values keys = lottery.drawsSets() ? null : keysOf(block);
+    for (int row = 0; row < sets.length; row++) {
+      sets[row] =
+          keys == null ? lottery.setOf(block.lines()[row]) : lottery.points().setOf(keys.get(row));
     }
-    return survey.toBytes();
+    return sets;
   }
 
-  private IntPredicate hasTarget(ColumnBlock block) {
-    Column cells = block.column(target);
-    return row -> {
-      int entry = cells.codes()[row];
-      return entry != Column.EMPTY
-          && (format.hasOwnMissingMark()
-              || !cells.isText(entry)
-              || !NumberText.isMissing(cells.text(entry)));
-    };
+  private SampleBlock.Values keysOf(ColumnBlock block) {
+    Column cells = block.column(table.keys);
+    return new SampleBlock.Values(
+        cells.codes(), lottery.points().key().of(cells, lottery.seed(), table.options.reading()));
   }
 
-  /**
-   * Merges the surveys of all chunks, given in their order, by the rules for a table that is read
-   * whole.
-   */
-  public Summary infer(Consumer<Consumer<byte[]>> surveys) {
-    ScanSurvey all = newSurvey();
-    surveys.accept(all::merge);
-    try (Table training =
-        new Table(
-            input,
-            format,
-            options,
-            format.warnings(),
-            null,
-            new BlockStore(Long.MAX_VALUE),
-            Set.of(),
-            block -> block)) {
-      all.sampled()
-          .map(
-              block ->
-                  block.select(row -> lottery.setOf(block.lines()[row]) == StratifiedHoldOut.TRAIN))
-          .forEach(block -> training.store().add(block.toBytes()));
-      return summarise(all, training);
-    } catch (DataException error) {
-      throw input.withOwnRows(error);
+  /** Refuses samples that lack a valid group, time or weight. */
+  void requireKeysAndWeights(ColumnBlock samples) {
+    weightsOf(samples);
+    SampleBlock.Values keys = lottery.drawsSets() ? null : keysOf(samples);
+    for (int row = 0; keys != null && row < samples.rows(); row++) {
+      if (Double.isNaN(keys.get(row))) {
+        throw table.heldBy.invalid(
+            lottery.points().key(), name(), samples.column(table.keys).textInRow(row));
+      }
     }
   }
 
-  private Summary summarise(ScanSurvey all, Table training) {
-    List<String> notes = new ArrayList<>();
-    TableSamples samples = TableFile.infer(training, all.cells(), spec, notes);
-    DataSchema schema =
-        SampleReader.fit(
-            samples,
-            Scaling.isEnabled(spec, true),
-            fitted -> all.standardized(fitted, samples.encoders(), target));
-    ColumnSurvey targets = all.cells().column(target);
-    long[] ofClasses = samples.labels().counts();
-    long kept =
-        schema.target().isNumber()
-            ? targets.rows() - targets.missingUnlessCategorical()
-            : Arrays.stream(ofClasses).sum();
-    TableFile.noteMissingValues(
-        training, all.cells(), samples.encoders(), targets.rows() - kept, notes);
-    notes.addAll(RobustScaling.notes(schema));
-    notes.replaceAll(input::withOwnRows);
-    DataSplit sample =
-        sampleOf(
-            schema, sinks -> all.sampled().map(encoding(schema, sinks)).forEach(Runnable::run));
-    notes.addAll(SplitWarnings.ofColumns(sample));
-    return new Summary(
-        new DataSplit(sample.train(), sample.validation(), sample.test(), schema, notes),
-        IntStream.range(0, RowLottery.SETS)
-            .mapToObj(set -> Math.round((double) all.rows(set) * kept / targets.rows()))
-            .toList(),
-        Arrays.stream(ofClasses).boxed().toList(),
-        all.rowsOfFeatures(samples.encoders()));
-  }
-
-  /** Reads the same sample as {@link #infer} returns, from the files. */
-  public DataSplit readSample(DataSchema schema) {
-    return sampleOf(
-        schema, sinks -> read(schema, line -> lottery.isSampled(line) ? sinks.apply(line) : null));
-  }
-
-  private DataSplit sampleOf(DataSchema schema, Consumer<LongFunction<CompactRows.Sink>> rows) {
-    List<DataSetBuilder> sets =
-        Stream.of(" train", " validation", " test")
-            .map(set -> new DataSetBuilder(name() + set, schema, 0))
-            .toList();
-    rows.accept(line -> sets.get(lottery.setOf(line)));
-    return new DataSplit(sets.get(0).build(), sets.get(1).build(), sets.get(2).build(), schema);
-  }
-
-  /**
-   * Passes the samples of one chunk to their sinks.
-   *
-   * @param sinks maps a row's line to its sink, or to null if the row is to be skipped. Any thread
-   *     may ask, but only the calling thread uses a sink.
-   */
-  public void read(int chunk, DataSchema schema, LongFunction<CompactRows.Sink> sinks) {
-    readChunk(
-        chunk,
-        line -> sinks.apply(line) != null,
-        encoding(schema, sinks),
-        (block, delivery) -> delivery.run());
+  private double[] weightsOf(ColumnBlock samples) {
+    return table.weights < 0
+        ? null
+        : SampleWeights.of(samples.column(table.weights), samples.lines(), name());
   }
 
   /** Passes the samples of all chunks to their sinks. */
-  public void read(DataSchema schema, LongFunction<CompactRows.Sink> sinks) {
-    IntStream.range(0, chunks()).forEach(chunk -> read(chunk, schema, sinks));
+  public void read(DataSchema schema, Router router) {
+    IntStream.range(0, table.chunks()).forEach(chunk -> read(chunk, schema, router));
   }
 
-  /** Returns a function that encodes a block, and whose result delivers the rows. */
-  private Function<ColumnBlock, Runnable> encoding(
-      DataSchema schema, LongFunction<CompactRows.Sink> sinks) {
-    List<String> names = IntStream.range(0, format.columns()).mapToObj(format::nameOf).toList();
-    NumberText numbers = options.numbers(format);
-    List<ColumnEncoder> encoders =
-        schema.columns().stream()
-            .map(
-                column ->
-                    ColumnEncoder.of(
-                        names.indexOf(column.name()), column, numbers, options.reading()))
-            .toList();
-    Labels labels = Labels.known(name(), format.describe(target), schema.target(), numbers);
-    CompactRows rows = new CompactRows(schema);
-    return all -> {
-      double[] ofAll = labels.of(all.column(target), all.lines(), true);
-      ColumnBlock block = all.select(row -> !Double.isNaN(ofAll[row]));
-      double[] targets = Arrays.stream(ofAll).filter(value -> !Double.isNaN(value)).toArray();
-      float[] stored = rows.store(ColumnEncoder.encode(name(), encoders, block, targets));
-      return () -> {
-        for (int row = 0; row < targets.length; row++) {
-          sinks
-              .apply(block.lines()[row])
-              .accept(stored, row * rows.layout().values(), targets[row]);
-        }
-      };
-    };
+  /** Passes the samples of one chunk to their sinks. */
+  public void read(int chunk, DataSchema schema, Router router) {
+    Function<ColumnBlock, Runnable> delivery = delivery(schema, router);
+    table.read(
+        chunk,
+        line -> mayBeWanted(line, router),
+        table.isUsed,
+        delivery,
+        (block, rows) -> rows.run());
   }
 
-  private <T> void readChunk(
-      int chunk,
-      LongPredicate wanted,
-      Function<ColumnBlock, T> work,
-      BiConsumer<ColumnBlock, T> sink) {
-    LongAdder rows = new LongAdder();
-    LongPredicate counted =
-        line -> {
-          rows.increment();
-          return wanted.test(line);
-        };
-    Selection selection =
-        new Selection(
-            firstSlice(chunk), firstSlice(chunk + 1), counted, isUsed, options.numbers(format));
+  /** Passes on the rows of {@link ScanSurvey.Result#sample}, without reading the files. */
+  public void read(List<byte[]> sample, DataSchema schema, Router router) {
     try {
-      input.read(
-          format,
-          selection,
-          work,
-          sink.andThen(
-              (block, result) ->
-                  LoadProgress.report(expectedRows * chunk / chunks() + rows.sum(), expectedRows)));
+      sample.stream()
+          .map(ColumnBlock::fromBytes)
+          .map(delivery(schema, router))
+          .forEach(Runnable::run);
     } catch (DataException error) {
-      throw input.withOwnRows(error);
+      throw table.input.withOwnRows(error);
     }
   }
 
-  private int firstSlice(int chunk) {
-    return chunk * input.slices() / chunks();
+  private boolean mayBeWanted(long line, Router router) {
+    if (lottery.drawsSets()) {
+      return router.sinkOf(line, lottery.setOf(line)) != null;
+    }
+    for (int set = 0; set < RowLottery.SETS; set++) {
+      if (lottery.points().shareOf(set) > 0 && router.sinkOf(line, set) != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns a function that encodes a block, and whose result delivers the rows. */
+  private Function<ColumnBlock, Runnable> delivery(DataSchema schema, Router router) {
+    int width = RowLayout.compact(schema).values();
+    return table
+        .encoding(schema)
+        .andThen(
+            rows -> {
+              byte[] sets = setsOf(rows.block());
+              double[] weights = weightsOf(rows.block());
+              return () -> {
+                for (int row = 0; row < sets.length; row++) {
+                  CompactRows.Sink sink = router.sinkOf(rows.block().lines()[row], sets[row]);
+                  if (sink != null) {
+                    boolean isWeighted = weights != null && sets[row] != StratifiedHoldOut.TEST;
+                    sink.accept(
+                        rows.stored(),
+                        row * width,
+                        rows.targets()[row],
+                        isWeighted ? weights[row] : Double.NaN);
+                  }
+                }
+              };
+            });
   }
 }

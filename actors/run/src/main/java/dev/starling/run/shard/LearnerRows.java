@@ -6,6 +6,7 @@ import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
 import dev.starling.data.RowLayout;
 import dev.starling.data.sample.DataSetBuilder;
+import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.table.TableScan;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,16 +29,21 @@ public final class LearnerRows {
   /** A row's target, and its place in the order of an epoch. */
   private static final int EXTRA_VALUES = 2;
 
+  /** A weight is read as a double, and kept as a float. */
+  private static final int WEIGHT_VALUES = 3;
+
   private final TableScan scan;
   private final DataSchema schema;
   private final int learners;
   private final double meanRows;
+  private final double meanWeight;
   private final Map<Integer, CompletableFuture<DataSet>> held = new ConcurrentHashMap<>();
 
   public LearnerRows(TableScan scan, TablePlan plan, int learners) {
     this.scan = scan;
     this.learners = learners;
     schema = plan.schema();
+    meanWeight = plan.meanWeight();
     meanRows = (double) plan.trainingRows() / learners;
   }
 
@@ -72,7 +78,7 @@ public final class LearnerRows {
     try {
       requireHeapFor(held.size());
       DataSetBuilder[] read = progress.during(() -> read(waiting.keySet()));
-      waiting.forEach((learner, rows) -> rows.complete(read[learner].build()));
+      waiting.forEach((learner, rows) -> rows.complete(read[learner].build(meanWeight)));
     } catch (RuntimeException | OutOfMemoryError fault) {
       waiting.values().forEach(rows -> rows.completeExceptionally(fault));
     }
@@ -80,12 +86,21 @@ public final class LearnerRows {
 
   /** Refuses early, because a heap that runs full may end any thread of the node. */
   public void requireHeapFor(int hosted) {
-    long bytes =
-        (long)
-            (hosted * meanRows * (RowLayout.compact(schema).values() + EXTRA_VALUES) * Float.BYTES);
-    if (!HeapFullException.fits(bytes + RESERVED_BYTES)) {
+    long bytes = bytes(hosted * meanRows, RowLayout.compact(schema).values(), meanWeight > 0);
+    if (!fit(bytes, Runtime.getRuntime().maxMemory())) {
       throw HeapFullException.ofShare(hosted, learners, bytes);
     }
+  }
+
+  /** Returns the memory for training on rows with so many stored values each. */
+  public static long bytes(double rows, int values, boolean areWeighted) {
+    return (long)
+        (rows * (values + EXTRA_VALUES + (areWeighted ? WEIGHT_VALUES : 0)) * Float.BYTES);
+  }
+
+  /** Returns whether a node with that heap can train on rows of this size. */
+  public static boolean fit(long bytes, long heapBytes) {
+    return HeapFullException.fits(bytes + RESERVED_BYTES, heapBytes);
   }
 
   private DataSetBuilder[] read(Set<Integer> wanted) {
@@ -97,10 +112,8 @@ public final class LearnerRows {
     }
     scan.read(
         schema,
-        line -> {
-          int learner = scan.lottery().learnerOf(line, learners);
-          return learner < 0 ? null : rows[learner];
-        });
+        (line, set) ->
+            set == StratifiedHoldOut.TRAIN ? rows[scan.lottery().learnerOf(line, learners)] : null);
     return rows;
   }
 }

@@ -3,11 +3,12 @@ package dev.starling.run.shard;
 import dev.starling.data.BinaryText;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.sample.SplitPoints;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.source.ShardedTable;
-import dev.starling.data.table.TableScan;
+import dev.starling.data.table.ScanSurvey;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +17,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.DeflaterOutputStream;
@@ -29,11 +31,27 @@ import java.util.zip.InflaterInputStream;
  *     #rowsOfFeatures}
  * @param rowsOfSets the samples of the training, validation and test set
  * @param rowsOfClasses the samples of each class; empty for regression
+ * @param isSchemaKnown whether the schema is that of a model that the run continues
+ * @param meanWeight the mean sample weight of the training set; 0 without weights
  */
 public record TablePlan(
-    String digest, byte[] deflated, List<Long> rowsOfSets, List<Long> rowsOfClasses) {
+    String digest,
+    byte[] deflated,
+    List<Long> rowsOfSets,
+    List<Long> rowsOfClasses,
+    boolean isSchemaKnown,
+    SplitPoints points,
+    double meanWeight) {
   /** The plan of data that are not sharded, or not surveyed yet. */
-  public static final TablePlan NONE = ofDigest("");
+  public static final TablePlan NONE =
+      new TablePlan(
+          "",
+          new byte[0],
+          List.of(),
+          List.of(),
+          false,
+          SplitPoints.allIn(StratifiedHoldOut.TRAIN),
+          0);
 
   /** A plan travels in one control message, of at most 4 MiB. */
   private static final int MAX_SCHEMA_BYTES = 3 << 20;
@@ -43,16 +61,44 @@ public record TablePlan(
     rowsOfClasses = List.copyOf(rowsOfClasses);
   }
 
-  static TablePlan ofDigest(String digest) {
-    return new TablePlan(digest, new byte[0], List.of(), List.of());
+  /** Returns the facts that a survey needs, which include no counts. */
+  static TablePlan beforeSurvey(ShardedTable table) {
+    return new TablePlan(
+        table.digest(),
+        table.known().map(schema -> deflate(table, schema, new int[0])).orElse(new byte[0]),
+        List.of(),
+        List.of(),
+        table.known().isPresent(),
+        table.points(),
+        0);
   }
 
-  public static TablePlan of(ShardedTable table, TableScan.Summary summary) {
+  public static TablePlan of(ShardedTable table, ShardedTable.Summary summary) {
+    ScanSurvey.Result survey = summary.table();
+    return new TablePlan(
+        table.digest(),
+        deflate(table, survey.schema(), survey.rowsOfFeatures()),
+        summary.rowsOfSets(),
+        survey.rowsOfClasses(),
+        table.known().isPresent(),
+        table.points(),
+        survey.meanWeight());
+  }
+
+  /**
+   * Opens the files on this machine, which must be the submitter's; see {@link ShardedTable#open}.
+   */
+  public ShardedTable open(String source, long seed, Path folder) {
+    return ShardedTable.open(source, seed, folder, isSchemaKnown ? schema() : null)
+        .requireDigest(digest);
+  }
+
+  private static byte[] deflate(ShardedTable table, DataSchema schema, int[] rowsOfFeatures) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out =
         new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(bytes)))) {
-      BinaryText.write(out, SchemaJson.write(AgreedSchema.of(summary.sample().schema())));
-      for (int rows : summary.rowsOfFeatures()) {
+      BinaryText.write(out, SchemaJson.write(AgreedSchema.of(schema)));
+      for (int rows : rowsOfFeatures) {
         out.writeInt(rows);
       }
     } catch (IOException error) {
@@ -60,11 +106,10 @@ public record TablePlan(
     }
     if (bytes.size() > MAX_SCHEMA_BYTES) {
       throw new DataException(
-          table.scan().name()
+          table.name()
               + " has too many columns and categories to be sharded (their compressed schema exceeds 3 MiB); add a lower max-categories=N to the data source, or use --set data.sharded=off");
     }
-    return new TablePlan(
-        table.digest(), bytes.toByteArray(), summary.rowsOfSets(), summary.rowsOfClasses());
+    return bytes.toByteArray();
   }
 
   public DataSchema schema() {
@@ -108,7 +153,10 @@ public record TablePlan(
         && digest.equals(plan.digest)
         && Arrays.equals(deflated, plan.deflated)
         && rowsOfSets.equals(plan.rowsOfSets)
-        && rowsOfClasses.equals(plan.rowsOfClasses);
+        && rowsOfClasses.equals(plan.rowsOfClasses)
+        && isSchemaKnown == plan.isSchemaKnown
+        && points.equals(plan.points)
+        && Double.compare(meanWeight, plan.meanWeight) == 0;
   }
 
   @Override

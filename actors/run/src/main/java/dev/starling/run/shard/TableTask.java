@@ -1,38 +1,49 @@
 package dev.starling.run.shard;
 
+import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.source.ShardedTable;
+import dev.starling.data.table.ScanSurvey;
 import dev.starling.data.table.TableScan;
 import dev.starling.model.ColumnEmbedding;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Work on the chunks of a sharded table, which any machine with its files can do: a survey, or the
- * predictions of a model for the test rows.
- *
- * @param plan has only the digest for a survey
- * @param model "" for a survey
- */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
-public record TableTask(
-    String source,
-    long seed,
-    TablePlan plan,
-    String model,
-    List<ColumnEmbedding> embeddings,
-    float[] theta) {
-  static TableTask survey(String source, long seed, String digest) {
+/** Work on a sharded table, which any machine with its files can do. */
+public record TableTask(String source, long seed, TablePlan plan, Work work) {
+  /** The kinds of work. */
+  public sealed interface Work {}
 
-    return new TableTask(source, seed, TablePlan.ofDigest(digest), "", List.of(), new float[0]);
-  }
+  /** Returns the {@link ScanSurvey} of a chunk of the training file. */
+  public record Survey() implements Work {}
+
+  /** Returns the {@link TestPredictions} for a chunk of the file with the test set. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  public record Predict(String model, List<ColumnEmbedding> embeddings, float[] theta)
+      implements Work {}
+
+  /** Keeps the sample that the surveys have drawn. Without blocks, only verifies the files. */
+  public record KeepSample(List<byte[]> blocks) implements Work {}
 
   /**
-   * Does the work on one chunk; blocks.
+   * Does the work on one chunk, and returns at least one byte; blocks.
    *
    * @param folder the node's data directory; may be null
    */
   public byte[] execute(int chunk, Path folder) {
-    TableScan scan = ShardedTable.open(source, seed, folder).requireDigest(plan.digest()).scan();
-    return model.isEmpty() ? scan.survey(chunk) : TestPredictions.ofChunk(this, scan, chunk);
+    if (work instanceof KeepSample sample) {
+      plan.open(source, seed, folder)
+          .offerSample(sample.blocks().isEmpty() ? null : sample.blocks());
+      return new byte[1];
+    }
+    return work instanceof Predict model
+        ? TestPredictions.ofChunk(model, plan, scan(folder), chunk)
+        : new ScanSurvey(scan(folder)).read(chunk).toBytes();
+  }
+
+  TableScan scan(Path folder) {
+    ShardedTable table = plan.open(source, seed, folder);
+    return work instanceof Predict
+        ? table.scanOf(StratifiedHoldOut.TEST, plan.points(), plan.schema())
+        : table.scan(plan.points());
   }
 }

@@ -1,12 +1,13 @@
 package dev.starling.run.shard;
 
+import dev.starling.data.DataSchema;
 import dev.starling.data.LoadProgress;
 import dev.starling.data.source.ShardedTable;
-import dev.starling.data.table.TableScan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -24,23 +25,61 @@ public record TableWorkers(List<Node> nodes) {
   /** Reads all chunks on this machine. */
   public static final TableWorkers NONE = new TableWorkers(List.of());
 
+  /**
+   * A node holds several copies of a message while it arrives, so it reads a larger sample itself.
+   */
+  private static final long MAX_SENT_SAMPLE_BYTES = 16 << 20;
+
   /** A machine that has the files. */
   public interface Node {
     /** Blocks, and returns the result of {@link TableTask#execute}; empty if the node fails. */
     Optional<byte[]> execute(TableTask task, int chunk) throws InterruptedException;
   }
 
-  /** Surveys a table, unless this process has just done so. */
-  public TableScan.Summary survey(String source, long seed) {
-    ShardedTable table = ShardedTable.open(source, seed, null);
-    return table.summary(merge -> execute(TableTask.survey(source, seed, table.digest()), merge));
+  /** Surveys a table, unless this process has just done so; see {@link ShardedTable#open}. */
+  public ShardedTable.Summary survey(String source, long seed, DataSchema known) {
+    ShardedTable table = ShardedTable.open(source, seed, null, known);
+    return table.summary(
+        merge ->
+            execute(
+                new TableTask(source, seed, TablePlan.beforeSurvey(table), new TableTask.Survey()),
+                merge));
+  }
+
+  /**
+   * Sends the sample of a table to the nodes, each of which would otherwise pass over all rows for
+   * it. A node gets no row before it has confirmed that it has the same files.
+   */
+  public void shareSample(String source, long seed, DataSchema known) {
+    List<byte[]> sample = survey(source, seed, known).table().sample();
+    if (sample.stream().mapToLong(block -> block.length).sum() > MAX_SENT_SAMPLE_BYTES) {
+      return;
+    }
+    TablePlan plan = TablePlan.beforeSurvey(ShardedTable.open(source, seed, null, known));
+    TableTask verify = new TableTask(source, seed, plan, new TableTask.KeepSample(List.of()));
+    TableTask keep = new TableTask(source, seed, plan, new TableTask.KeepSample(sample));
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      threads.invokeAll(
+          nodes.stream()
+              .<Callable<Boolean>>map(
+                  node ->
+                      () ->
+                          node.execute(verify, 0).isPresent() && node.execute(keep, 0).isPresent())
+              .toList());
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while the nodes received the sample", stopped);
+    } finally {
+      threads.shutdownNow();
+    }
   }
 
   /**
    * Passes on the result of each chunk, in their order, and keeps none for longer than that needs.
    */
   void execute(TableTask task, Consumer<byte[]> sink) {
-    int chunks = ShardedTable.open(task.source(), task.seed(), null).scan().chunks();
+    int chunks = task.scan(null).table().chunks();
     Map<Integer, byte[]> results = new ConcurrentHashMap<>();
     Queue<Integer> waiting =
         new ConcurrentLinkedQueue<>(IntStream.range(0, chunks).boxed().toList());

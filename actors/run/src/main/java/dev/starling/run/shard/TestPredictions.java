@@ -35,10 +35,12 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
   private static final int HEADER_BYTES = 3 * Double.BYTES;
 
   /** Has each test row scored once, by one of the workers. */
-  public static TestPredictions collect(TableTask task, TableWorkers workers) {
+  public static TestPredictions collect(
+      String source, long seed, TablePlan plan, TableTask.Predict task, TableWorkers workers) {
     List<ByteBuffer> chunks = new ArrayList<>();
-    workers.execute(task, bytes -> chunks.add(ByteBuffer.wrap(bytes)));
-    DataSchema schema = task.plan().schema();
+    workers.execute(
+        new TableTask(source, seed, plan, task), bytes -> chunks.add(ByteBuffer.wrap(bytes)));
+    DataSchema schema = plan.schema();
     try (Model model = create(task, schema)) {
       int width = model.outputs();
       int kept =
@@ -73,26 +75,23 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
     }
   }
 
-  private static Model create(TableTask task, DataSchema schema) {
+  private static Model create(TableTask.Predict task, DataSchema schema) {
     return Models.parse(task.model())
         .withEmbeddings(task.embeddings())
         .create(schema.features(), schema.target().classes().size(), BATCH_ROWS);
   }
 
-  static byte[] ofChunk(TableTask task, TableScan scan, int chunk) {
-    DataSchema schema = task.plan().schema();
+  static byte[] ofChunk(TableTask.Predict task, TablePlan plan, TableScan scan, int chunk) {
+    DataSchema schema = plan.schema();
     try (Model model = create(task, schema);
         ParameterVector theta = ParameterVector.allocate(model.parameters());
         Batch batch = Batch.allocate(BATCH_ROWS, schema.features())) {
       theta.copyFrom(task.theta());
-      long stride = 1 + task.plan().testRows() * (model.outputs() + 1) / MAX_VALUES;
+      long stride = 1 + plan.testRows() * (model.outputs() + 1) / MAX_VALUES;
       Scorer scorer =
           new Scorer(
               model, theta, batch, new DataSetBuilder(scan.name(), schema, BATCH_ROWS), stride);
-      scan.read(
-          chunk,
-          schema,
-          line -> scan.lottery().setOf(line) == StratifiedHoldOut.TEST ? scorer : null);
+      scan.read(chunk, schema, (line, set) -> set == StratifiedHoldOut.TEST ? scorer : null);
       return scorer.finish();
     }
   }
@@ -143,11 +142,11 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
     }
 
     @Override
-    public void accept(float[] rows, int offset, double target) {
+    public void accept(float[] rows, int offset, double target, double weight) {
       if (pending.size() == BATCH_ROWS) {
         scorePending();
       }
-      pending.accept(rows, offset, target);
+      pending.accept(rows, offset, target, weight);
     }
 
     private void scorePending() {

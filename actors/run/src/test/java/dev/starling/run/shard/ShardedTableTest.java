@@ -61,11 +61,11 @@ class ShardedTableTest {
   }
 
   private ShardedTable table() {
-    return ShardedTable.open(source, SEED, null);
+    return ShardedTable.open(source, SEED, null, null);
   }
 
   private TablePlan plan() {
-    return TablePlan.of(table(), TableWorkers.NONE.survey(source, SEED));
+    return TablePlan.of(table(), TableWorkers.NONE.survey(source, SEED, null));
   }
 
   @Test
@@ -79,13 +79,16 @@ class ShardedTableTest {
         .usingRecursiveComparison()
         .ignoringFields("columns.scales", "columns.imputedValue")
         .isEqualTo(whole);
-    assertThat(plan().rowsOfClasses()).containsExactly(2000L, 2000L, 2000L);
+    DataSet train = table().readSet(StratifiedHoldOut.TRAIN, plan().schema());
+    Long[] ofClasses = {0L, 0L, 0L};
+    IntStream.range(0, train.size()).forEach(row -> ofClasses[(int) train.target(row)]++);
+    assertThat(plan().rowsOfClasses()).containsExactly(ofClasses);
   }
 
   @Test
   void shouldGiveEachRowToOneLearnerOrSetAndMixSortedParts() {
     DataSchema schema = plan().schema();
-    LearnerRows rows = new LearnerRows(table().scan(), plan(), 2);
+    LearnerRows rows = new LearnerRows(table().scan(plan().points()), plan(), 2);
     List<DataSet> sets =
         List.of(
             rows.load(0, new LoadProgress()).join(),
@@ -128,11 +131,11 @@ class ShardedTableTest {
           return chunk < 2 ? Optional.of(task.execute(chunk, null)) : Optional.empty();
         };
 
-    DataSplit merged = new TableWorkers(List.of(failsAtThird)).survey(source, SEED).sample();
+    DataSplit merged = new TableWorkers(List.of(failsAtThird)).survey(source, SEED, null).sample();
 
     assertThat(asked).containsExactly(0, 1, 2);
     assertThat(DataFingerprint.of(merged, true))
-        .isEqualTo(DataFingerprint.of(table().scan().readSample(plan().schema()), true));
+        .isEqualTo(DataFingerprint.of(table().readSample(plan().points(), plan().schema()), true));
   }
 
   @Test
@@ -145,7 +148,11 @@ class ShardedTableTest {
 
     TestPredictions streamed =
         TestPredictions.collect(
-            new TableTask(source, SEED, plan(), "softmax", List.of(), theta), TableWorkers.NONE);
+            source,
+            SEED,
+            plan(),
+            new TableTask.Predict("softmax", List.of(), theta),
+            TableWorkers.NONE);
 
     assertThat(streamed.total().samples()).isEqualTo(test.size()).isEqualTo(streamed.rows().size());
     assertThat(streamed.total().accuracy()).isEqualTo(whole.accuracy());
@@ -163,13 +170,16 @@ class ShardedTableTest {
   void shouldCountRowsWithoutATarget() throws IOException {
     Files.writeString(part(5), Files.readString(part(5)) + "6000,1,s1,1972-01-01,\n");
 
-    assertThat(TableWorkers.NONE.survey(source, SEED).sample().notes())
+    assertThat(TableWorkers.NONE.survey(source, SEED, null).sample().notes())
         .contains("1 row was dropped because of a missing target");
   }
 
   @Test
   void shouldGiveNoRowsToASubmitterWithOtherFiles() {
-    assertThatThrownBy(() -> TableTask.survey(source, SEED, "").execute(0, null))
+    assertThatThrownBy(
+            () ->
+                new TableTask(source, SEED, TablePlan.NONE, new TableTask.Survey())
+                    .execute(0, null))
         .hasMessageContaining("differ from the submitter's")
         .hasMessageNotContaining(table().digest());
   }
@@ -179,15 +189,20 @@ class ShardedTableTest {
     LoadProgress progress = new LoadProgress();
     progress.cancel();
 
-    assertThatThrownBy(new LearnerRows(table().scan(), plan(), 1).load(0, progress)::join)
+    assertThatThrownBy(
+            new LearnerRows(table().scan(plan().points()), plan(), 1).load(0, progress)::join)
         .isInstanceOf(CancellationException.class);
   }
 
   @Test
   void shouldStateTheHeapBeforeLoadingAShareThatCannotFit() {
-    TablePlan huge = new TablePlan("", plan().deflated(), List.of(1L << 40, 1L, 1L), List.of());
+    TablePlan huge =
+        new TablePlan(
+            "", plan().deflated(), List.of(1L << 40, 1L, 1L), List.of(), false, plan().points(), 0);
 
-    assertThatThrownBy(new LearnerRows(table().scan(), huge, 3).load(0, new LoadProgress())::join)
+    assertThatThrownBy(
+            new LearnerRows(table().scan(plan().points()), huge, 3).load(0, new LoadProgress())
+                ::join)
         .hasMessageContainingAll("1 of the 3 learners", "add nodes", "-Xmx");
   }
 
@@ -212,7 +227,7 @@ class ShardedTableTest {
   void shouldReadAPartWhoseNameOnlyStartsLikeALicence() throws IOException {
     Files.move(part(0), folder.resolve("licensed.csv"));
 
-    assertThat(plan().rowsOfClasses()).containsOnly(2000L);
+    assertThat(plan().rowsOfSets().stream().mapToLong(Long::longValue).sum()).isEqualTo(ROWS);
   }
 
   @Test
@@ -221,8 +236,8 @@ class ShardedTableTest {
     Path one = Files.writeString(folder.resolve("one.csv"), "x,y\n" + half + "2,b\n" + half);
     Path other = Files.writeString(folder.resolve("other.csv"), "x,y\n" + half + "3,b\n" + half);
 
-    assertThat(ShardedTable.open(one.toString(), SEED, null).digest())
-        .isNotEqualTo(ShardedTable.open(other.toString(), SEED, null).digest());
+    assertThat(ShardedTable.open(one.toString(), SEED, null, null).digest())
+        .isNotEqualTo(ShardedTable.open(other.toString(), SEED, null, null).digest());
   }
 
   @Test
@@ -234,5 +249,25 @@ class ShardedTableTest {
     IntStream.range(0, train.size()).forEach(row -> expected[(int) train.storedRows()[row]]++);
 
     assertThat(plan().rowsOfFeatures()).hasSize(4).doesNotContain(0).isEqualTo(expected);
+  }
+
+  @Test
+  void shouldSendTheSampleOnlyToNodesWithTheFilesAndSpareThemAPass() throws IOException {
+    List<TableTask.Work> refused = new ArrayList<>();
+    TableWorkers.Node lacksFiles =
+        (task, chunk) -> {
+          refused.add(task.work());
+          return Optional.empty();
+        };
+    DataSplit surveyed = TableWorkers.NONE.survey(source, SEED, null).sample();
+    ShardedTable table = table();
+
+    new TableWorkers(List.of(lacksFiles, (task, chunk) -> Optional.of(task.execute(chunk, null))))
+        .shareSample(source, SEED, null);
+    Files.delete(part(0));
+
+    assertThat(refused).containsExactly(new TableTask.KeepSample(List.of()));
+    assertThat(DataFingerprint.of(table.readSample(table.points(), surveyed.schema()), true))
+        .isEqualTo(DataFingerprint.of(surveyed, true));
   }
 }

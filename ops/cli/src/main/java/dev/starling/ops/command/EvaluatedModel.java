@@ -101,11 +101,12 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     }
     Optional<ShardedTable> sharded =
         run.data().isSharded()
-            ? Optional.of(ShardedTable.open(own, run.dataSeed(), null))
+            ? Optional.of(
+                ShardedTable.open(own, run.dataSeed(), null, run.from().isEmpty() ? null : known))
             : Optional.empty();
     DataSplit split =
         sharded
-            .map(table -> table.scan().readSample(known))
+            .map(table -> table.readSample(table.points(), known))
             .orElseGet(() -> DataSources.like(own, run.dataSeed(), null, known));
     return new EvaluatedModel(
         model,

@@ -3,6 +3,7 @@ package dev.starling.ops.command;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.config.RunConfig;
+import dev.starling.config.Sharding;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.local.LocalCluster;
 import dev.starling.ops.options.TrainOptions;
@@ -17,6 +18,7 @@ import dev.starling.ops.web.RunPage;
 import dev.starling.run.shard.TableWorkers;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -67,7 +69,12 @@ public final class LocalCommand implements Callable<Integer> {
       throw new IllegalArgumentException("--jvms must lie in [1, " + MAX_JVMS + "], was " + jvms);
     }
     TrainRequest asked =
-        options.requestForNodes(console, RunStorage.LOCAL, TableWorkers.NONE::survey);
+        options.requestForNodes(
+            console,
+            RunStorage.LOCAL,
+            () ->
+                Sharding.Machines.of(
+                    TableWorkers.NONE, LongStream.of(LocalCluster.Plan.heapBytes(jvms))));
     RunConfig config = asked.config();
     config.requireRealTime();
     config.requireSharedData();

@@ -14,6 +14,7 @@ import dev.starling.cluster.site.Party;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.config.Hardware;
 import dev.starling.config.RunConfig;
+import dev.starling.config.Sharding;
 import dev.starling.keys.Keys;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ClusterOption;
@@ -38,6 +39,7 @@ import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
 import dev.starling.ops.web.RunPage;
 import dev.starling.run.Checkpoints;
+import dev.starling.run.shard.TableWorkers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -199,7 +201,7 @@ public final class TrainCommand implements Callable<Integer> {
     TrainRequest request =
         standing == null
             ? options.request(console)
-            : options.requestForNodes(console, storageOfNodes(), this::surveyOnNodes);
+            : options.requestForNodes(console, storageOfNodes(), this::machinesForTable);
     request.config().requireRealTime();
     if (standing == null) {
       request.config().requireSharedData();
@@ -220,18 +222,16 @@ public final class TrainCommand implements Callable<Integer> {
     }
   }
 
-  private void surveyOnNodes(String source, long seed) {
+  private Sharding.Machines machinesForTable() {
+    List<ClusterStatus.NodeStatus> nodes = List.of();
+    TableWorkers workers = TableWorkers.NONE;
     try {
       ClusterClient cluster = reach(options.ownConfig());
       ClusterStatus status = cluster.status();
+      nodes = status.nodes().stream().filter(ClusterStatus.NodeStatus::isReachable).toList();
       // Reading would take processor time and memory from a run in progress.
       if (status.runId().isEmpty()) {
-        cluster
-            .tableWorkers(
-                status.nodes().stream()
-                    .filter(ClusterStatus.NodeStatus::isReachable)
-                    .map(ClusterStatus.NodeStatus::address))
-            .survey(source, seed);
+        workers = cluster.tableWorkers(nodes.stream().map(ClusterStatus.NodeStatus::address));
       } else if (!options.isDryRun()) {
         throw new RunFailedException(
             "the run cannot start: run "
@@ -244,6 +244,8 @@ public final class TrainCommand implements Callable<Integer> {
         throw unreachable;
       }
     }
+    return Sharding.Machines.of(
+        workers, nodes.stream().mapToLong(node -> node.capacity().heapBytes()));
   }
 
   /** Connects only if the configuration depends on the cluster. */
@@ -352,7 +354,7 @@ public final class TrainCommand implements Callable<Integer> {
     }
     TrainRequest request;
     try {
-      request = options.requestForNodes(console, storageOfNodes(), this::surveyOnNodes);
+      request = options.requestForNodes(console, storageOfNodes(), this::machinesForTable);
     } catch (IllegalArgumentException nothing) {
       throw new IllegalArgumentException(otherwise + nothing.getMessage(), nothing);
     }

@@ -68,8 +68,7 @@ public final class LocalCluster implements AutoCloseable {
       LaneCount byDefault = defaultLanes(budget, jvms, run.learners());
       int each = lanes.orElse(byDefault.lanes());
       budget.requireLocalCluster(driverParent, jvms, each);
-      long heapBytes =
-          Math.max(LEAST_HEAP_BYTES, (long) (HEAP_SHARE * physicalBytes() / (jvms + 1)));
+      long heapBytes = heapBytes(jvms);
       List<String> notes = new ArrayList<>();
       notes.add(
           String.format(
@@ -95,6 +94,11 @@ public final class LocalCluster implements AutoCloseable {
         notes.add("the JVMs have lanes for only %d of %d cores".formatted(jvms * each, cores));
       }
       return new Plan(jvms, each, heapBytes, driverParent.toAbsolutePath(), notes);
+    }
+
+    /** Returns the maximum heap of each of so many JVMs. */
+    public static long heapBytes(int jvms) {
+      return Math.max(LEAST_HEAP_BYTES, (long) (HEAP_SHARE * physicalBytes() / (jvms + 1)));
     }
 
     /** Returns the hardware that the JVMs can offer to a run; see {@link #of}. */

@@ -25,7 +25,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -115,10 +115,10 @@ public final class TrainOptions {
   /**
    * Like {@link #request}, for a run on several nodes, which shard a large table.
    *
-   * @param survey see {@link Sharding#forNodes}
+   * @param cluster see {@link Sharding#forNodes}
    */
   public TrainRequest requestForNodes(
-      Console console, RunStorage storage, ObjLongConsumer<String> survey) {
+      Console console, RunStorage storage, Supplier<Sharding.Machines> cluster) {
     return resumed == null
         ? newRun(
             console,
@@ -126,7 +126,7 @@ public final class TrainOptions {
                 Sharding.forNodes(
                     Optional.ofNullable(file),
                     storage.data().complete(Optional.ofNullable(file), overrides),
-                    survey))
+                    cluster))
         : goingOn(StoppedRun.find(resumed, storage));
   }
 

@@ -21,10 +21,11 @@ record ShardedScores(int savedLearner, TestPredictions predictions) {
       int savedLearner,
       float[] theta,
       TableWorkers workers) {
-    TableTask task =
-        new TableTask(
-            run.data().source(), run.dataSeed(), run.data().plan(), run.model(), embeddings, theta);
-    return new ShardedScores(savedLearner, TestPredictions.collect(task, workers));
+    TableTask.Predict task = new TableTask.Predict(run.model(), embeddings, theta);
+    return new ShardedScores(
+        savedLearner,
+        TestPredictions.collect(
+            run.data().source(), run.dataSeed(), run.data().plan(), task, workers));
   }
 
   RunResult in(RunResult result) {

@@ -50,6 +50,19 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
     return new ColumnMatch(encoders(schema, places, format, options), target);
   }
 
+  /** Returns the target column of a table that must have one. */
+  public int requireTarget(String file, TableFormat format, DataSchema schema) {
+    if (target < 0) {
+      throw ShareableText.attach(
+          new DataException(
+              "%s lacks the target column '%s'; specify it with --target; %s"
+                  .formatted(
+                      file, schema.target().name(), format.namesNear(schema.target().name()))),
+          "the table lacks the run's target column; its name must match exactly");
+    }
+    return target;
+  }
+
   private static boolean isPlain(String name) {
     return name.matches("column \\d+");
   }

@@ -10,6 +10,7 @@ import dev.starling.data.text.NumberText;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 
 /**
  * Label encoder: parses cells of the target column into class indices or regression targets.
@@ -141,12 +142,12 @@ public final class Labels {
     return BigDecimal.valueOf(label).stripTrailingZeros().toPlainString();
   }
 
-  /** Returns the rows of each class, if the labels were inferred from a survey. */
-  public long[] counts() {
+  /** Returns the rows of each class, given those of each spelling in the survey. */
+  public long[] counts(IntToLongFunction ofSpelling) {
     long[] counts = new long[classes.size()];
     for (int spelling = 0; spelling < classOf.length; spelling++) {
       if (classOf[spelling] != NONE) {
-        counts[classOf[spelling]] += texts.count(spelling);
+        counts[classOf[spelling]] += ofSpelling.applyAsLong(spelling);
       }
     }
     return counts;

@@ -5,6 +5,7 @@ import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.ColumnSurvey;
 import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
@@ -42,6 +43,18 @@ public final class TrainingCategories {
         hasMissingValues |= rows[entry] > 0;
       } else {
         counted.increase(counted.intern(cells.text(entry), 0), rows[entry], rows[entry]);
+      }
+    }
+  }
+
+  /** Adds the training rows that a survey has counted. */
+  public void add(TableSurvey survey) {
+    ColumnSurvey cells = survey.column(encoder.column());
+    hasMissingValues |= cells.trainingRows(FeatureColumn.MISSING) > 0;
+    for (String category : cells.texts().categories()) {
+      long rows = cells.trainingRows(category);
+      if (rows > 0) {
+        counted.increase(counted.intern(category, 0), rows, rows);
       }
     }
   }
