@@ -4,7 +4,9 @@ import dev.starling.data.FeatureColumn;
 import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.schema.ColumnStatistics.ColumnType;
 import dev.starling.data.table.MappedTable;
-import java.math.BigDecimal;
+import dev.starling.data.table.block.Column;
+import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.survey.TableSurvey;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,12 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The values of one column of a site's table. They stay at the site. Used by one thread. */
-final class ColumnValues implements MappedTable.CellSink {
-  /** Maximum number of categories that are counted; those first seen later count as rare. */
-  private static final int MAX_COUNTED = 200_000;
-
-  /** A target with more distinct integers than this is a quantity. */
-  private static final int MAX_INTEGER_CLASSES = 100;
+final class ColumnValues implements MappedTable.ColumnSink {
 
   private final FeatureColumn column;
   private final Map<String, Long> categories = new HashMap<>();
@@ -32,52 +29,45 @@ final class ColumnValues implements MappedTable.CellSink {
     this.column = column;
   }
 
-  /** Reads {@code columns}, of which the last is the target, from the rows that have a target. */
-  static List<ColumnValues> read(MappedTable table, List<FeatureColumn> columns) {
+  /** Reads {@code columns}, of which the last is the target; see {@link MappedTable#read}. */
+  static List<ColumnValues> read(
+      MappedTable table, List<FeatureColumn> columns, boolean needsNoTarget) {
     List<ColumnValues> values = columns.stream().map(ColumnValues::new).toList();
-    table.forEachCell(columns, values);
-    return sorted(values);
-  }
-
-  /**
-   * Like {@link #read}, from all rows. Statistics over the rows that have a target would differ
-   * between two targets, and their difference would be the rows that lack one of them.
-   */
-  static List<ColumnValues> readAllRows(MappedTable table, List<FeatureColumn> columns) {
-    List<ColumnValues> values = columns.stream().map(ColumnValues::new).toList();
-    table.forEachCellOfAllRows(columns, values);
-    return sorted(values);
-  }
-
-  private static List<ColumnValues> sorted(List<ColumnValues> values) {
-    for (ColumnValues each : values) {
-      Arrays.sort(each.numbers, 0, each.size);
-    }
+    table.read(columns, values, needsNoTarget);
+    values.forEach(each -> Arrays.sort(each.numbers, 0, each.size));
     return values;
   }
 
   @Override
-  public void missing() {
-    missing++;
+  public void add(Column cells, double[] values) {
+    int[] rows = cells.rowsOfEntries();
+    for (int entry = 0; entry < rows.length; entry++) {
+      if (Double.isNaN(values[entry])) {
+        missing += rows[entry];
+        continue;
+      }
+      count += rows[entry];
+      // Categories that are first seen after so many others count as rare.
+      if (column.isCategorical()
+          && (categories.size() < TableSurvey.MAX_COUNTED
+              || categories.containsKey(cells.text(entry)))) {
+        categories.merge(cells.text(entry), (long) rows[entry], Long::sum);
+      }
+    }
+    for (char entry : cells.codes()) {
+      if (!column.isCategorical() && !Double.isNaN(values[entry])) {
+        addNumber(values[entry]);
+      }
+    }
   }
 
-  @Override
-  public void number(double value) {
+  private void addNumber(double value) {
     if (size == numbers.length) {
       numbers = Arrays.copyOf(numbers, 16 + size + size / 2);
     }
     // Adding 0 turns −0 into 0.
     numbers[size++] = value + 0.0;
     moments.add(value);
-    count++;
-  }
-
-  @Override
-  public void category(String category) {
-    if (categories.size() < MAX_COUNTED || categories.containsKey(category)) {
-      categories.merge(category, 1L, Long::sum);
-    }
-    count++;
   }
 
   FeatureColumn column() {
@@ -170,13 +160,9 @@ final class ColumnValues implements MappedTable.CellSink {
     }
     Moments ofFrequent = new Moments();
     Arrays.stream(numbers, 0, size)
-        .filter(number -> frequent.containsKey(label(number)))
+        .filter(number -> frequent.containsKey(Labels.nameOf(number)))
         .forEach(ofFrequent::add);
     return ofFrequent;
-  }
-
-  private static String label(double number) {
-    return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
   }
 
   /** Orders categories from the most frequent, and ties by name. */
@@ -190,8 +176,8 @@ final class ColumnValues implements MappedTable.CellSink {
   Map<String, Long> integerCounts() {
     Map<String, Long> counts = new HashMap<>();
     for (int i = 0; i < size; i++) {
-      counts.merge(label(numbers[i]), 1L, Long::sum);
-      if (numbers[i] != Math.rint(numbers[i]) || counts.size() > MAX_INTEGER_CLASSES) {
+      counts.merge(Labels.nameOf(numbers[i]), 1L, Long::sum);
+      if (numbers[i] != Math.rint(numbers[i]) || counts.size() > TableSurvey.GUESSED_CLASSES_MAX) {
         return Map.of();
       }
     }

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +54,8 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
     return reading(
         nameOf("train", trainFile),
         () -> {
-          try (MappedTable table = MappedTable.open(trainFile, mapping.columns())) {
+          try (MappedTable table =
+              new MappedTable(trainFile, mapping.columns(), "auto", name -> false)) {
             return table.names();
           }
         });
@@ -75,14 +77,17 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
 
   /** Returns the values of the features and, last, of the target, with inferred types. */
   List<ColumnValues> values(String target, Predicate<String> isFeature, Set<String> categorical) {
-    try (MappedTable table = MappedTable.open(trainFile, mapping.columns())) {
+    try (MappedTable table =
+        new MappedTable(trainFile, mapping.columns(), "auto", isFeature.or(target::equals))) {
       FeatureColumn targetColumn = table.inferTarget(target);
       List<FeatureColumn> columns =
           new ArrayList<>(
               table.inferFeatures(
                   name -> !name.equals(target) && isFeature.test(name), categorical));
       columns.add(targetColumn);
-      return ColumnValues.readAllRows(table, columns);
+      // Statistics over the rows that have a target would differ between two targets, and their
+      // difference would be the rows that lack one of them.
+      return ColumnValues.read(table, columns, true);
     }
   }
 
@@ -106,7 +111,8 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
           reading(
               nameOf("train", trainFile),
               () -> {
-                List<ColumnValues> values = ColumnValues.read(table, withTarget(schema.data()));
+                List<ColumnValues> values =
+                    ColumnValues.read(table, withTarget(schema.data()), false);
                 warnings.addAll(SchemaCheck.warnings(schema, table.names(), values, minRows));
                 return samples(table, schema, values.get(values.size() - 1), minRows);
               });
@@ -134,7 +140,9 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
   }
 
   private MappedTable open(Path file, AgreedSchema schema) {
-    MappedTable table = MappedTable.withHeader(file, mapping.columns());
+    Set<String> used = new HashSet<>(schema.columnNames());
+    used.add(schema.data().target().name());
+    MappedTable table = new MappedTable(file, mapping.columns(), "yes", used::contains);
     if (Collections.disjoint(table.names(), schema.columnNames())) {
       throw ShareableText.attach(
           new DataException(

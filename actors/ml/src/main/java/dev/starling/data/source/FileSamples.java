@@ -38,13 +38,9 @@ final class FileSamples {
   /** The preprocessing to apply; null to infer one. */
   private final DataSchema known;
 
-  /** Null unless the source has files per site. */
-  private final JoinedTable joined;
-
   /** Null unless the source is in LIBSVM format. */
   private final TextFile text;
 
-  /** Null if the source has files per site. */
   private final TableInput input;
 
   private final List<String> notesOnParts = new ArrayList<>();
@@ -54,13 +50,9 @@ final class FileSamples {
     this.source = source;
     this.known = known;
     requireKnownOptions(source);
-    joined =
-        isTable(source) && SiteFiles.isOfSites(source.path(), source)
-            ? SiteFiles.join(source)
-            : null;
-    if (joined != null) {
+    if (isTable(source) && SiteFiles.isOfSites(source.path(), source)) {
       text = null;
-      input = null;
+      input = SiteFiles.join(source);
     } else if (isTable(source) || SiteFiles.hasParts(source.path())) {
       input = input(source.path(), source, known);
       text =
@@ -69,7 +61,7 @@ final class FileSamples {
       text = text(source.path(), source, known);
       input = TableInput.of(text);
     }
-    table = joined == null ? new TableFile(input) : joined.table();
+    table = new TableFile(input);
   }
 
   /**
@@ -82,13 +74,7 @@ final class FileSamples {
     try (files.table) {
       return action.apply(files);
     } catch (DataException error) {
-      if (files.joined == null) {
-        throw files.input.withOwnRows(error);
-      }
-      boolean isOfJoined = error.getMessage().startsWith(source.path() + ":");
-      throw isOfJoined
-          ? new DataException(files.joined.withOwnRows(error.getMessage()), error)
-          : error;
+      throw files.input.withOwnRows(error);
     }
   }
 
@@ -160,7 +146,7 @@ final class FileSamples {
    * @param excluded columns that are not features; "" for none
    */
   SampleFile samples(List<String> notes, String... excluded) {
-    SourceSpec spec = joined == null ? source : joined.options();
+    SourceSpec spec = input instanceof JoinedTable joined ? joined.options() : source;
     for (String column : excluded) {
       spec = spec.excluding(column);
     }
@@ -172,18 +158,16 @@ final class FileSamples {
           : LibsvmSamples.like(text, known, ReadingVersion.of(spec));
     }
     SampleFile samples = known == null ? table.open(spec, notes) : table.like(spec, known);
-    if (joined != null) {
-      notes.replaceAll(joined::withOwnRows);
+    notes.replaceAll(input::withOwnRows);
+    if (input instanceof JoinedTable joined) {
       notes.addAll(0, joined.notes());
-    } else {
-      notes.replaceAll(input::withOwnRows);
     }
     return samples;
   }
 
   /** Returns the joined tables; null unless the source has files per site. */
   JoinedTable joined() {
-    return joined;
+    return input instanceof JoinedTable joined ? joined : null;
   }
 
   /** Opens a table; {@code known} is null unless it is read under an existing schema. */

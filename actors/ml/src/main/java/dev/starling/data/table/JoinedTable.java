@@ -2,41 +2,49 @@ package dev.starling.data.table;
 
 import dev.starling.change.Change;
 import dev.starling.data.DataException;
-import dev.starling.data.HeapFullException;
+import dev.starling.data.DataSchema;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.block.ColumnBuilder;
+import dev.starling.data.table.block.Selection;
+import dev.starling.data.table.block.ValueType;
 import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.LeafJson;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.text.NormalCell;
 import dev.starling.data.text.NumberText;
-import dev.starling.data.text.TextFile;
-import java.io.ByteArrayInputStream;
-import java.io.SequenceInputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.BitSet;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * Joins the files of several sites into one table in memory, so that column types, categories and
- * classes are inferred from all of them. Each file may have its own delimiter, encoding and column
- * order. Two columns are appended: the site, and whether the row is a test row. Not thread-safe.
+ * Streams the files of several sites as one table, so that column types, categories and classes are
+ * inferred from all of them. Each file may have its own delimiter, encoding and column order. Two
+ * columns are appended: the site, and whether the row is a test row. Not thread-safe.
  */
-public final class JoinedTable {
+public final class JoinedTable extends TableInput {
 
   /** The value of {@link #setColumn} in a test row. */
   public static final String TEST = "test";
@@ -45,32 +53,38 @@ public final class JoinedTable {
 
   private static final int MAX_NOTES = 5;
 
-  /** The text is kept in pieces of about this size, so that growing it never copies much. */
-  private static final int CHUNK_CHARS = 1 << 17;
-
   private final String name;
   private final SourceSpec source;
-  private final List<byte[]> texts = new ArrayList<>();
-  private final StringBuilder text = new StringBuilder();
+
+  /** Each passes on the blocks of one file. */
+  private final List<BiConsumer<Selection, Consumer<ColumnBlock>>> readers = new ArrayList<>();
+
   private final NumberText pointNumbers = new NumberText(false);
 
-  /** The origin of each row, by its line in the joined text, unless it follows the previous row. */
+  /**
+   * The origin of each row, by its line in the joined table, unless it follows the previous row.
+   */
   private final NavigableMap<Long, Origin> origins = new TreeMap<>();
 
-  private final List<String> notes = new ArrayList<>();
+  private final Set<String> notes = new LinkedHashSet<>();
 
-  private final Set<String> categorical = new HashSet<>();
-  private final Set<String> indices = new HashSet<>();
-  private long bytes;
+  private final Set<Integer> categorical = new HashSet<>();
+  private final Set<Integer> indices = new HashSet<>();
   private List<String> columns;
   private Path firstFile;
   private boolean hasHeader;
   private boolean haveOwnMissingMarks = true;
 
-  /** The last line written; line 1 is the header. */
-  private long line = 1;
+  /** The last line passed on; line 1 is the header. */
+  private long line;
 
   private record Origin(Path file, long row) {}
+
+  /**
+   * @param places where the file has each of the joined columns
+   */
+  private record SiteTable(
+      Path path, TableInput file, TableFormat format, int[] places, String site, boolean isTest) {}
 
   /**
    * @param source its options apply to every file
@@ -83,45 +97,172 @@ public final class JoinedTable {
   /** Appends the rows of one site's table. */
   public void addTable(Path path, TableInput file, String site, boolean isTest) {
     SourceSpec spec = columns == null ? source : source.with("header", hasHeader ? "yes" : "no");
-    TableOptions options = TableOptions.of(spec);
-    TableFormat format = file.format(options, null);
+    TableFormat format = file.format(TableOptions.of(spec), null);
     haveOwnMissingMarks &= format.hasOwnMissingMark();
-    int width = format.hasHeader() ? format.columns() : format.lastColumn() + 1;
-    List<String> own = IntStream.range(0, width).mapToObj(format::nameOf).toList();
+    List<String> own = IntStream.range(0, width(format)).mapToObj(format::nameOf).toList();
     if (columns == null) {
       hasHeader = format.hasHeader();
     }
     int[] places = places(path, own);
-    format.categorical().forEach(column -> categorical.add(own.get(column)));
-    format.indices().forEach(column -> indices.add(own.get(column)));
-    NumberText numbers = options.numbers(format);
-    try (Table table =
-        Table.parse(file, format, options, column -> true, block -> {}, rows -> rows)) {
-      table.notes().forEach(note -> notes.add(path + ": " + note));
-      table.forEachBlock(
-          block -> {
-            for (ColumnBlock.Irregular row : block.irregular()) {
-              if (row.cells() <= format.lastColumn() || row.cells() > format.columns()) {
-                throw misfit(path, row.line(), row.cells(), width);
-              }
-            }
-            List<Column> all = IntStream.range(0, block.width()).mapToObj(block::column).toList();
-            for (int row = 0; row < block.rows(); row++) {
-              for (Column beyond : all.subList(width, all.size())) {
-                if (beyond.codes()[row] != Column.EMPTY) {
-                  throw misfit(path, block.lines()[row], all.size(), width);
-                }
-              }
-              List<String> cells = new ArrayList<>();
-              for (int place : places) {
-                String cell = all.get(place).textInRow(row);
-                cells.add(format.decimalComma() ? withDecimalPoint(cell, numbers) : cell);
-              }
-              addRow(new Origin(path, block.lines()[row]), cells, site, isTest);
-            }
+    format.categorical().forEach(column -> categorical.add(columns.indexOf(own.get(column))));
+    format.indices().forEach(column -> indices.add(columns.indexOf(own.get(column))));
+    SiteTable table = new SiteTable(path, file, format, places, site, isTest);
+    readers.add((selection, sink) -> readTable(table, selection, sink));
+  }
+
+  /** Appends the samples of all users in a file of {@link LeafJson}. */
+  public void addLeaf(Path path, boolean isTest) {
+    haveOwnMissingMarks &= ReadingVersion.of(source).has(Change.OWN_MISSING_MARKS);
+    if (columns == null) {
+      LeafJson.forEachSample(
+          path,
+          (user, cells) -> {
+            places(
+                path, IntStream.rangeClosed(1, cells.size()).mapToObj(i -> "column " + i).toList());
+            return false;
           });
     }
-    flush();
+    readers.add((selection, sink) -> readLeaf(path, isTest, selection.numbers(), sink));
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public long expectedRows() {
+    return 0;
+  }
+
+  @Override
+  public TableFormat format(TableOptions options, DataSchema known) {
+    List<String> names =
+        Stream.concat(columns.stream().map(NormalCell::of), Stream.of(siteColumn(), setColumn()))
+            .toList();
+    List<String> warnings = new ArrayList<>();
+    if (known != null || options.reading().has(Change.UNIQUE_COLUMN_NAMES)) {
+      names = ColumnNames.unique(names, warnings);
+    }
+    TableFormat format =
+        TableFormat.declared(null, names, categorical, haveOwnMissingMarks, warnings);
+    return format.joined(indices, options.reading().has(Change.CHECKED_QUOTES));
+  }
+
+  /** Passes on all rows, whichever are selected, since the tables of sites are never sharded. */
+  @Override
+  protected long submit(
+      TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks) {
+    line = 1;
+    readers.forEach(reader -> reader.accept(selection, block -> tasks.accept(() -> block)));
+    requireSamples(line > 1);
+    return line;
+  }
+
+  private void requireSamples(boolean hasSamples) {
+    if (!hasSamples) {
+      throw new DataException(name + " has no samples; at least one client with rows is needed");
+    }
+  }
+
+  private void readTable(SiteTable own, Selection selection, Consumer<ColumnBlock> sink) {
+    BitSet used = new BitSet();
+    IntStream.range(0, columns.size())
+        .filter(selection.columns())
+        .forEach(column -> used.set(own.places[column]));
+    TableOptions options = TableOptions.of(source);
+    try (Table table =
+        Table.parse(own.file, own.format, options, used::get, block -> {}, rows -> rows)) {
+      table.notes().forEach(note -> notes.add(own.path + ": " + note));
+      table.forEachBlock(
+          block -> {
+            requireWholeRows(own.path, own.format, block);
+            List<Column> cells = new ArrayList<>();
+            for (int place : own.places) {
+              cells.add(block.column(place));
+            }
+            if (own.format.decimalComma()) {
+              UnaryOperator<String> withPoint = cell -> withDecimalPoint(cell, table.numbers());
+              cells.replaceAll(column -> column.mapped(withPoint, selection.numbers()));
+            }
+            cells.add(Column.repeating(own.site, block.rows(), selection.numbers()));
+            sink.accept(joined(own.path, block.lines(), cells, own.isTest));
+          });
+    }
+  }
+
+  private static int width(TableFormat format) {
+    return format.hasHeader() ? format.columns() : format.lastColumn() + 1;
+  }
+
+  private static void requireWholeRows(Path path, TableFormat format, ColumnBlock block) {
+    for (ColumnBlock.Irregular row : block.irregular()) {
+      if (row.cells() <= format.lastColumn() || row.cells() > format.columns()) {
+        throw misfit(path, row.line(), row.cells(), width(format));
+      }
+    }
+    List<Column> beyond =
+        IntStream.range(width(format), block.width()).mapToObj(block::column).toList();
+    for (int row = 0; row < block.rows(); row++) {
+      for (Column column : beyond) {
+        if (column.codes()[row] != Column.EMPTY) {
+          throw misfit(path, block.lines()[row], block.width(), width(format));
+        }
+      }
+    }
+  }
+
+  private void readLeaf(Path path, boolean isTest, NumberText numbers, Consumer<ColumnBlock> sink) {
+    boolean hasOwnMissingMark = ReadingVersion.of(source).has(Change.OWN_MISSING_MARKS);
+    long linesBefore = line;
+    List<List<String>> rows = new ArrayList<>();
+    Runnable flush =
+        () -> {
+          List<Column> cells =
+              IntStream.rangeClosed(0, columns.size())
+                  .mapToObj(i -> columnOf(rows, i, numbers))
+                  .toList();
+          long first = line - linesBefore + 1;
+          sink.accept(
+              joined(path, LongStream.range(first, first + rows.size()).toArray(), cells, isTest));
+          rows.clear();
+        };
+    LeafJson.forEachSample(
+        path,
+        (user, cells) -> {
+          if (cells.size() != columns.size()) {
+            throw new DataException(
+                "%s: user '%s' has a sample of %d features, but the first sample has %d"
+                    .formatted(path, user, cells.size() - 1, columns.size() - 1));
+          }
+          cells.replaceAll(cell -> hasOwnMissingMark && cell.equals("NaN") ? "" : cell);
+          cells.add(user);
+          rows.add(cells);
+          if (rows.size() == ColumnBlock.maxRows(cells.size())) {
+            flush.run();
+          }
+          return true;
+        });
+    flush.run();
+  }
+
+  private static Column columnOf(List<List<String>> rows, int position, NumberText numbers) {
+    ColumnBuilder column = new ColumnBuilder(ValueType.DECIMAL, numbers);
+    rows.forEach(row -> column.add(column.entryOf(row.get(position))));
+    return column.build();
+  }
+
+  /** Gives the rows of a file the next lines, and appends the column that marks test rows. */
+  private ColumnBlock joined(Path file, long[] rows, List<Column> cells, boolean isTest) {
+    long[] lines = new long[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      lines[i] = ++line;
+      if (i == 0 || rows[i] != rows[i - 1] + 1) {
+        origins.put(line, new Origin(file, rows[i]));
+      }
+    }
+    Column set = Column.repeating(isTest ? TEST : "train", rows.length, pointNumbers);
+    return ColumnBlock.of(lines, cells.size() + 1, i -> i < cells.size() ? cells.get(i) : set);
   }
 
   /**
@@ -131,29 +272,6 @@ public final class JoinedTable {
   private String withDecimalPoint(String cell, NumberText commaNumbers) {
     double number = commaNumbers.of(cell);
     return Double.isNaN(number) || number == pointNumbers.of(cell) ? cell : Labels.nameOf(number);
-  }
-
-  /** Appends the samples of all users in a file of {@link LeafJson}. */
-  public void addLeaf(Path path, boolean isTest) {
-    long[] sample = {0};
-    boolean hasOwnMissingMark = ReadingVersion.of(source).has(Change.OWN_MISSING_MARKS);
-    haveOwnMissingMarks &= hasOwnMissingMark;
-    LeafJson.forEachSample(
-        path,
-        (user, cells) -> {
-          if (columns == null) {
-            places(
-                path, IntStream.rangeClosed(1, cells.size()).mapToObj(i -> "column " + i).toList());
-          }
-          if (cells.size() != columns.size()) {
-            throw new DataException(
-                "%s: user '%s' has a sample of %d features, but the first sample has %d"
-                    .formatted(path, user, cells.size() - 1, columns.size() - 1));
-          }
-          cells.replaceAll(cell -> hasOwnMissingMark && cell.equals("NaN") ? "" : cell);
-          addRow(new Origin(path, ++sample[0]), cells, user, isTest);
-        });
-    flush();
   }
 
   /** Returns where a file has each column of the first file. */
@@ -189,40 +307,6 @@ public final class JoinedTable {
             .formatted(lacking, column, having));
   }
 
-  private void addRow(Origin origin, List<String> cells, String site, boolean isTest) {
-    if (!origin.equals(originOf(line + 1))) {
-      origins.put(line + 1, origin);
-    }
-    int start = text.length();
-    append(cells, site, isTest ? TEST : "train", text);
-    line += text.substring(start).lines().count();
-    if (text.length() > CHUNK_CHARS) {
-      flush();
-    }
-  }
-
-  private static void append(List<String> cells, String site, String set, StringBuilder to) {
-    for (String cell : cells) {
-      boolean isPlain = cell.chars().allMatch(c -> c > ' ' && ",;|\"#".indexOf(c) < 0);
-      to.append(isPlain ? cell : quoted(cell)).append(',');
-    }
-    to.append(quoted(site)).append(',').append(quoted(set)).append('\n');
-  }
-
-  private static String quoted(String cell) {
-    return '"' + cell.replace("\"", "\"\"") + '"';
-  }
-
-  private void flush() {
-    byte[] chunk = text.toString().getBytes(StandardCharsets.UTF_8);
-    bytes += chunk.length;
-    HeapFullException.require(
-        bytes,
-        () -> "%s, of which %,d rows have been joined so far, already".formatted(name, line - 1));
-    texts.add(chunk);
-    text.setLength(0);
-  }
-
   private Origin originOf(long joinedLine) {
     Map.Entry<Long, Origin> before = origins.floorEntry(joinedLine);
     return before == null
@@ -233,36 +317,13 @@ public final class JoinedTable {
 
   /** Returns the name of the column of sites: {@code site}, unless the files have such a column. */
   public String siteColumn() {
+    requireSamples(columns != null);
     return columns.contains("site") ? "site (of the file)" : "site";
   }
 
   /** Returns the name of the column that marks test rows. */
   public String setColumn() {
     return "set (of the file)";
-  }
-
-  /**
-   * Returns the joined table.
-   *
-   * @throws DataException if no file had a row
-   */
-  public TableFile table() {
-    if (origins.isEmpty()) {
-      throw new DataException(name + " has no samples; at least one client with rows is needed");
-    }
-    StringBuilder header = new StringBuilder();
-    append(columns, siteColumn(), setColumn(), header);
-    List<byte[]> all = new ArrayList<>(texts);
-    all.add(0, header.toString().getBytes(StandardCharsets.UTF_8));
-    TextFile joined =
-        TextFile.of(
-            name,
-            () ->
-                new SequenceInputStream(
-                    Collections.enumeration(all.stream().map(ByteArrayInputStream::new).toList())),
-            "UTF-8");
-    return new TableFile(
-        TableInput.of(joined), format -> format.joined(categorical, indices, haveOwnMissingMarks));
   }
 
   /** Adds a note on the choice of files. */
@@ -272,14 +333,14 @@ public final class JoinedTable {
 
   /** Returns the first notes on how the files were read, such as the rows that were dropped. */
   public List<String> notes() {
-    List<String> first = new ArrayList<>(notes.subList(0, Math.min(notes.size(), MAX_NOTES)));
+    List<String> first = new ArrayList<>(notes.stream().limit(MAX_NOTES).toList());
     if (notes.size() > MAX_NOTES) {
       first.add("and %,d more notes on the clients' files".formatted(notes.size() - MAX_NOTES));
     }
     return first;
   }
 
-  /** Returns the options with which {@link #table} must be read. */
+  /** Returns the options with which this table must be read. */
   public SourceSpec options() {
     return source
         .with("header", "yes")
@@ -288,7 +349,7 @@ public final class JoinedTable {
         .excluding(setColumn());
   }
 
-  /** Replaces the joined table's row numbers in a message by the rows of the sites' files. */
+  @Override
   public String withOwnRows(String message) {
     return ROW.matcher(message)
         .replaceAll(

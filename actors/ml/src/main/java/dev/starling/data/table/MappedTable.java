@@ -26,13 +26,16 @@ import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A table with a header, seen through {@link ColumnMapping}s. Columns are matched by name only, and
@@ -47,17 +50,25 @@ public final class MappedTable implements AutoCloseable {
   private final TableSurvey survey;
   private final NumberText numbers;
 
-  /** Receives the cells of one column. */
-  public interface CellSink {
-    void missing();
-
-    /** Receives a number, or a time in seconds since 1970. */
-    void number(double value);
-
-    void category(String category);
+  /** Receives one column of each block. */
+  public interface ColumnSink {
+    /**
+     * @param values for each entry NaN if it is missing, and else any number or time that it holds
+     */
+    void add(Column cells, double[] values);
   }
 
-  private MappedTable(Path path, Map<String, ColumnMapping> mappings, String header) {
+  /**
+   * Reads a table.
+   *
+   * @param mappings by agreed column name
+   * @param header "yes", or "auto" if the first row must look like a header, so that no cell is
+   *     taken for a name
+   * @param isUsed tests an agreed name; the other columns may be left empty
+   * @throws DataException if the file is not such a table, or lacks a column that is mapped
+   */
+  public MappedTable(
+      Path path, Map<String, ColumnMapping> mappings, String header, Predicate<String> isUsed) {
     TableInput file = TableInput.of(path, TextFile::of);
     TableOptions options =
         TableOptions.of(
@@ -71,47 +82,25 @@ public final class MappedTable implements AutoCloseable {
     numbers = options.numbers(own);
     // A sink keeps each number as a double, and then sorts a copy.
     int floatsPerRow = 4 * own.columns();
-    table =
-        mapped(
-            Table.parse(
-                file, own, options, column -> true, block -> {}, rows -> rows * floatsPerRow),
-            mappings);
-    format = table.format();
-    survey = table.survey(options, ABSENT);
-    TableLimits.requireSamples(file.name(), survey.column(0).rows(), floatsPerRow);
-  }
-
-  /**
-   * Opens a table whose first row must look like a header, so that no cell is taken for a name.
-   *
-   * @param mappings by agreed column name
-   * @throws DataException if the file is not such a table, or lacks a column that is mapped
-   */
-  public static MappedTable open(Path path, Map<String, ColumnMapping> mappings) {
-    return new MappedTable(path, mappings, "auto");
-  }
-
-  /** Like {@link #open}, but takes the first row as the header whatever it looks like. */
-  public static MappedTable withHeader(Path path, Map<String, ColumnMapping> mappings) {
-    return new MappedTable(path, mappings, "yes");
-  }
-
-  private Table mapped(Table own, Map<String, ColumnMapping> mappings) {
-    List<String> names = new ArrayList<>(own.format().names());
+    List<String> names = new ArrayList<>(own.names());
     // An agreed name refers to the mapped column, even if the table has a column of that name.
     names.replaceAll(name -> mappings.containsKey(name) ? "" : name);
     Map<Integer, ColumnMapping> byPosition = new HashMap<>();
     mappings.forEach(
         (name, mapping) -> {
-          int position = positionOf(mapping.from(), own);
+          int position = positionOf(mapping.from(), file.name(), own);
           names.set(position, name);
           byPosition.put(position, mapping);
         });
-    return own.mapped(
-        names,
-        block ->
-            block.withColumns(
-                position -> mapped(block.column(position), byPosition.get(position))));
+    IntPredicate used = column -> isUsed.test(names.get(column));
+    UnaryOperator<ColumnBlock> translation =
+        block -> block.withColumns(i -> mapped(block.column(i), byPosition.get(i)));
+    table =
+        Table.parse(file, own, options, used, block -> {}, rows -> rows * floatsPerRow)
+            .mapped(names, translation);
+    format = table.format();
+    survey = table.survey(options, ABSENT);
+    TableLimits.requireSamples(file.name(), survey.column(0).rows(), floatsPerRow);
   }
 
   private Column mapped(Column cells, ColumnMapping mapping) {
@@ -120,17 +109,14 @@ public final class MappedTable implements AutoCloseable {
         : cells.mapped(cell -> mapping.apply(cell, numbers, format.decimalComma()), numbers);
   }
 
-  private static int positionOf(String name, Table own) {
-    int position = own.format().names().indexOf(name);
+  private static int positionOf(String name, String file, TableFormat own) {
+    int position = own.names().indexOf(name);
     if (position == ABSENT) {
       throw ShareableText.attach(
           new DataException(
               "%s has no column '%s'%s, which the mapping names; %s"
                   .formatted(
-                      own.name(),
-                      name,
-                      NearestName.question(name, own.format().names()),
-                      own.format().namesNear(name))),
+                      file, name, NearestName.question(name, own.names()), own.namesNear(name))),
           "the site's mapping names a column that the table lacks");
     }
     return position;
@@ -242,23 +228,14 @@ public final class MappedTable implements AutoCloseable {
   }
 
   /**
-   * Passes the cells of each row that has a target to the sink of their column.
+   * Passes the cells of each column to its sink.
    *
    * @param columns the target is the last
-   * @param sinks one per column
+   * @param needsNoTarget whether to include the rows without a target
    * @throws DataException if a cell does not have its column's type
    */
-  public void forEachCell(List<FeatureColumn> columns, List<? extends CellSink> sinks) {
-    forEachCell(columns, sinks, false);
-  }
-
-  /** Like {@link #forEachCell}, and includes the rows without a target. */
-  public void forEachCellOfAllRows(List<FeatureColumn> columns, List<? extends CellSink> sinks) {
-    forEachCell(columns, sinks, true);
-  }
-
-  private void forEachCell(
-      List<FeatureColumn> columns, List<? extends CellSink> sinks, boolean needsNoTarget) {
+  public void read(
+      List<FeatureColumn> columns, List<? extends ColumnSink> sinks, boolean needsNoTarget) {
     targetPosition(columns.get(columns.size() - 1).name());
     List<ColumnEncoder> encoders = encoders(columns);
     ColumnEncoder target = encoders.get(encoders.size() - 1);
@@ -270,11 +247,12 @@ public final class MappedTable implements AutoCloseable {
           SampleBlock samples =
               ColumnEncoder.encode(table.name(), encoders, block, new double[block.rows()]);
           for (int i = 0; i < encoders.size(); i++) {
-            pass(
-                encoders.get(i),
-                block.column(encoders.get(i).column()),
-                samples.column(i).entries(),
-                sinks.get(i));
+            ColumnEncoder encoder = encoders.get(i);
+            Column cells = block.column(encoder.column());
+            double[] values = samples.column(i).entries();
+            Arrays.setAll(
+                values, entry -> isMissing(encoder, cells, entry) ? Double.NaN : values[entry]);
+            sinks.get(i).add(cells, values);
           }
         });
   }
@@ -282,18 +260,6 @@ public final class MappedTable implements AutoCloseable {
   private boolean isMissing(ColumnEncoder encoder, Column cells, int entry) {
     boolean isLiteral = format.hasOwnMissingMark() && encoder.categories() != null;
     return isLiteral ? entry == Column.EMPTY : encoder.isMissing(cells, entry);
-  }
-
-  private void pass(ColumnEncoder encoder, Column cells, double[] values, CellSink sink) {
-    for (char entry : cells.codes()) {
-      if (isMissing(encoder, cells, entry)) {
-        sink.missing();
-      } else if (encoder.categories() != null) {
-        sink.category(cells.text(entry));
-      } else {
-        sink.number(values[entry]);
-      }
-    }
   }
 
   private List<ColumnEncoder> encoders(List<FeatureColumn> columns) {

@@ -59,8 +59,8 @@ record Table(
       Consumer<ColumnBlock> observer,
       LongUnaryOperator minValues) {
     BlockStore store = new BlockStore(Runtime.getRuntime().maxMemory() / HEAP_PARTS);
-    Selection selection = file.allRows(columns, options.numbers(format));
     TotalRows totals = new TotalRows(format, options);
+    Selection selection = file.allRows(columns.or(totals::needs), options.numbers(format));
     long expectedRows = file.expectedRows();
     long[] rows = {0};
     try {

@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,21 +38,12 @@ public final class TableFile implements AutoCloseable {
   }
 
   private final TableInput file;
-  private final UnaryOperator<TableFormat> declarations;
 
   /** Null until the text is parsed. */
   private Table table;
 
   public TableFile(TableInput file) {
-    this(file, format -> format);
-  }
-
-  /**
-   * @param declarations adds what is known of the format apart from the text
-   */
-  TableFile(TableInput file, UnaryOperator<TableFormat> declarations) {
     this.file = file;
-    this.declarations = declarations;
   }
 
   /**
@@ -64,8 +54,7 @@ public final class TableFile implements AutoCloseable {
    */
   public SampleFile open(SourceSpec spec, List<String> notes) {
     TableOptions options = TableOptions.of(spec);
-    TableFormat format =
-        table == null ? declarations.apply(file.format(options, null)) : table.format();
+    TableFormat format = table == null ? file.format(options, null) : table.format();
     requireColumns(format);
     int target = TableColumns.target(format, options, file.name());
     TableSurvey survey = survey(format, spec, target);
@@ -189,8 +178,7 @@ public final class TableFile implements AutoCloseable {
    */
   public SampleFile like(SourceSpec spec, DataSchema schema) {
     TableOptions options = TableOptions.of(spec);
-    TableFormat format =
-        table == null ? declarations.apply(file.format(options, schema)) : table.format();
+    TableFormat format = table == null ? file.format(options, schema) : table.format();
     ColumnMatch match = ColumnMatch.of(file.name(), format, options, schema);
     int target = match.requireTarget(file.name(), format, schema);
     if (table == null) {

@@ -58,6 +58,15 @@ public final class Column {
     return values.length;
   }
 
+  /** Returns the number of rows that have each entry. */
+  public int[] rowsOfEntries() {
+    int[] rows = new int[entries()];
+    for (char entry : codes) {
+      rows[entry]++;
+    }
+    return rows;
+  }
+
   public boolean isText(int entry) {
     return texts[entry] != null;
   }

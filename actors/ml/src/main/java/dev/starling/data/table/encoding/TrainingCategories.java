@@ -34,10 +34,7 @@ public final class TrainingCategories {
 
   public void add(ColumnBlock block) {
     Column cells = block.column(encoder.column());
-    int[] rows = new int[cells.entries()];
-    for (char entry : cells.codes()) {
-      rows[entry]++;
-    }
+    int[] rows = cells.rowsOfEntries();
     for (int entry = 0; entry < rows.length; entry++) {
       if (encoder.isMissing(cells, entry)) {
         hasMissingValues |= rows[entry] > 0;

@@ -31,17 +31,16 @@ public final class UnknownCategories {
       return;
     }
     Column cells = block.column(column.column());
-    double[] indices =
-        cells.perEntry(entry -> column.isMissing(cells, entry) ? 0 : column.value(cells, entry));
-    for (char entry : cells.codes()) {
-      if (indices[entry] < 0) {
-        add(cells.text(entry));
+    int[] counts = cells.rowsOfEntries();
+    for (int entry = 0; entry < counts.length; entry++) {
+      if (!column.isMissing(cells, entry) && column.value(cells, entry) < 0) {
+        rows += counts[entry];
+        name(cells.text(entry));
       }
     }
   }
 
-  private void add(String category) {
-    rows++;
+  private void name(String category) {
     if (named.size() < MAX_LISTED) {
       named.add(category);
     } else {

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -49,8 +49,11 @@ public final class LeafJson {
     }
   }
 
-  /** Passes each sample's user and cells to {@code sink}: the features, then the label. */
-  public static void forEachSample(Path file, BiConsumer<String, List<String>> sink) {
+  /**
+   * Passes each sample's user and cells to {@code sink} until it returns false: the features, then
+   * the label.
+   */
+  public static void forEachSample(Path file, BiPredicate<String, List<String>> sink) {
     boolean hasUsers = false;
     try (InputStream in = DataFile.open(file);
         JsonParser parser = JsonLines.JSON.createParser(in)) {
@@ -61,7 +64,9 @@ public final class LeafJson {
           while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String user = parser.currentName();
             parser.nextToken();
-            new User(file, user, parser).passTo(sink);
+            if (!new User(file, user, parser).passTo(sink)) {
+              return;
+            }
             hasUsers = true;
           }
         } else {
@@ -123,7 +128,7 @@ public final class LeafJson {
 
     private void keep(List<String> list, String text) {
       bytes += BYTES_PER_TEXT + text.length();
-      // The joined table takes as much again.
+      // The samples take as much again.
       HeapFullException.require(
           2 * bytes, () -> "%s: the start of user '%s' already".formatted(file, name));
       list.add(text);
@@ -169,12 +174,15 @@ public final class LeafJson {
               .formatted(file, sample + 1, name));
     }
 
-    void passTo(BiConsumer<String, List<String>> sink) {
+    boolean passTo(BiPredicate<String, List<String>> sink) {
       for (int sample = 0; sample < labels.size(); sample++) {
         List<String> cells = new ArrayList<>(List.of(features.get(sample).split(",", -1)));
         cells.add(labels.get(sample));
-        sink.accept(name, cells);
+        if (!sink.test(name, cells)) {
+          return false;
+        }
       }
+      return true;
     }
   }
 }

@@ -153,7 +153,8 @@ public final class PartTable extends TableInput {
   }
 
   @Override
-  long submit(TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks) {
+  protected long submit(
+      TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks) {
     long lines = 0;
     for (int slice = selection.fromSlice(); slice < selection.toSlice(); slice++) {
       if (isNumberedApart) {

@@ -10,13 +10,12 @@ import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * The syntax and layout of a table.
  *
- * @param syntax null unless the table is one text
+ * @param syntax null unless the table is one text, or is treated as one
  * @param skippedRows number of title rows before the header, or before the first sample if there is
  *     no header
  * @param columns number of columns, at least 1
@@ -78,16 +77,13 @@ public record TableFormat(
     return TableFormatBuilder.builder(this).names(newNames).build();
   }
 
-  /** Returns the format of several sites' joined tables, with what the joined files declare. */
-  public TableFormat joined(
-      Set<String> categoricalNames, Set<String> indexNames, boolean haveOwnMissingMarks) {
-    Set<Integer> declared =
-        categoricalNames.stream().map(names::indexOf).collect(Collectors.toSet());
+  /**
+   * Returns the format of several sites' joined tables, which may have totals as a CSV file may.
+   */
+  public TableFormat joined(Set<Integer> rowIndices, boolean mayHaveTotals) {
     return TableFormatBuilder.builder(this)
-        .headerLine(0)
-        .categorical(declared)
-        .indices(indexNames.stream().map(names::indexOf).collect(Collectors.toSet()))
-        .hasOwnMissingMark(haveOwnMissingMarks)
+        .syntax(mayHaveTotals ? new CheckedQuotes(Separator.COMMA) : null)
+        .indices(rowIndices)
         .build();
   }
 

@@ -79,7 +79,7 @@ public abstract class TableInput {
   public abstract TableFormat format(TableOptions options, DataSchema known);
 
   /** Submits a task for each block of rows below the header, and returns the last line. */
-  abstract long submit(
+  protected abstract long submit(
       TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks);
 
   /** Returns whether rows must be passed on as soon as they arrive. */
@@ -173,7 +173,8 @@ public abstract class TableInput {
     }
 
     @Override
-    long submit(TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks) {
+    protected long submit(
+        TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks) {
       return new TextBlocks(all, format, selection, tasks).submit(isStream());
     }
 
@@ -233,7 +234,8 @@ public abstract class TableInput {
     }
 
     @Override
-    long submit(TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks) {
+    protected long submit(
+        TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks) {
       file.read(selection, block -> tasks.accept(() -> block));
       return file.rows();
     }

@@ -73,6 +73,11 @@ public final class TotalRows {
     group = new Sums(values.length);
   }
 
+  /** Returns whether a column must be decoded, because it may hold the label of a total. */
+  public boolean needs(int column) {
+    return dropsTotals && column < LABEL_COLUMNS;
+  }
+
   /** Returns the lines of the totals, and adds notes on the dropped rows. */
   public Set<Long> lines(List<String> notes) {
     if (!headers.isEmpty()) {
