@@ -58,6 +58,9 @@ public final class TableFile implements AutoCloseable {
     requireColumns(format);
     int target = TableColumns.target(format, options, file.name());
     TableSurvey survey = survey(format, spec, target);
+    if (survey.restartUndercounted()) {
+      table.forEachBlock(survey::add);
+    }
     TableSamples samples = infer(table, survey, spec, notes);
     noteMissingValues(
         table, survey, samples.encoders(), survey.column(target).rows() - samples.size(), notes);

@@ -7,6 +7,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.parquet.ParquetFiles;
 import dev.starling.data.sample.PredictionInput;
+import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteTables;
 import dev.starling.data.table.block.ColumnBlock;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -113,6 +115,26 @@ class ParquetTablesTest {
     try (InputStream in = Files.newInputStream(file)) {
       assertThat(features(PredictionInputs.open("-", in, run.schema()))).hasSize(60);
     }
+  }
+
+  @Test
+  void shouldNotDecodeTheUnusedColumnsOfClientsAndSites() throws IOException {
+    Path file =
+        ParquetFiles.write(
+            folder.resolve("north/train.parquet"),
+            FIELDS + "optional binary remark (STRING);",
+            "{}",
+            ROWS.stream().map(row -> row + ",intact").toList());
+    String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
+    Files.writeString(file, bytes.replace("intact", "broken"), StandardCharsets.ISO_8859_1);
+    SiteTables site = SiteTables.in(file.getParent(), SiteMapping.NONE);
+
+    assertThatThrownBy(() -> DataSources.open(folder + "?target=kind", 1))
+        .hasMessageContaining("damaged");
+    DataSchema schema = DataSources.open(folder + "?without=remark", 1).schema();
+    assertThat(DataSources.like(folder.toString(), schema).size()).isEqualTo(60);
+    assertThat(site.read(AgreedSchema.of(schema)).train().size()).isEqualTo(60);
+    assertThat(site.statistics("kind", "size"::equals, Set.of(), 1).rows()).isEqualTo(60);
   }
 
   @Test

@@ -336,4 +336,28 @@ class TableFileTest {
     assertThat(read(text.toString(), "?embed=yes").notes())
         .contains("categorical columns are embedded; categories: 1,201 in column 'shop'");
   }
+
+  @Test
+  void shouldCountTheNumericCodesBeforeTheFirstCodeWithALetter() {
+    StringBuilder text = new StringBuilder("code,a,y\n");
+    for (int i = 0; i < 1000; i++) {
+      text.append("%s,%d,%d%n".formatted(i < 800 ? "" + (100 + i % 200) : "V" + i, i % 7, i % 2));
+    }
+
+    ReadSamples read = read(text.toString(), "");
+
+    assertThat(read.names()).containsExactly("code", "a");
+    assertThat(read.notes())
+        .contains(
+            "column 'code' keeps its 200 most frequent categories; 200 rarer ones are pooled in one feature");
+  }
+
+  @Test
+  void shouldSayHowManyColumnsANoteLeavesOut() {
+    String text = ("a,".repeat(12) + "0\n" + "b,".repeat(12) + "1\n").repeat(3);
+
+    assertThat(read(text, "").notes()).anyMatch(note -> note.endsWith("in 2 more columns"));
+    assertThat(read(text, "?without=1").notes())
+        .anyMatch(note -> note.endsWith("in 1 more column"));
+  }
 }

@@ -298,7 +298,9 @@ public final class TableColumns {
                         .formatted(count.applyAsLong(encoder), format.describe(encoder.column())))
             .collect(Collectors.joining(", "));
     int more = columns.size() - MAX_LISTED;
-    return more > 0 ? "%s, and others in %,d more".formatted(first, more) : first;
+    return more > 0
+        ? "%s, and others in %,d more column%s".formatted(first, more, more == 1 ? "" : "s")
+        : first;
   }
 
   private void requireSome() {

@@ -32,6 +32,7 @@ public final class ColumnSurvey {
   private final TimeColumnGuess times;
   private final CategoryIndex texts;
   private final int maxFew;
+  private boolean countsAll;
   private long rows;
   private long missingValues;
   private long missingInTraining;
@@ -58,6 +59,7 @@ public final class ColumnSurvey {
     times = new TimeColumnGuess(reading);
     texts = new CategoryIndex(maxCounted);
     this.maxFew = maxFew;
+    countsAll = maxFew == TableSurvey.MAX_COUNTED;
   }
 
   /**
@@ -222,9 +224,27 @@ public final class ColumnSurvey {
 
   /** Returns false once the column has many values, unless they may become categories. */
   private boolean isCounted() {
-    return !hasManyValues()
-        || maxFew == TableSurvey.MAX_COUNTED
-        || (texts.maxSize() > maxFew && !firstText.isEmpty() && times.isGivenUp());
+    return countsAll || !hasManyValues() || mayBeCategorical();
+  }
+
+  private boolean mayBeCategorical() {
+    return texts.maxSize() > maxFew && !firstText.isEmpty() && times.isGivenUp();
+  }
+
+  /**
+   * Returns whether categories went uncounted while the column seemed numeric, as 250 and 401
+   * before V57.
+   */
+  boolean isUndercounted() {
+    boolean isFull = texts.size() == texts.maxSize() || texts.chars() > MAX_COUNTED_CHARS;
+    return mayBeCategorical() && texts.hasOverflowed() && !isFull && !hasStrayText();
+  }
+
+  /** Returns an empty survey that counts every value from the first row on. */
+  ColumnSurvey restarted() {
+    ColumnSurvey empty = new ColumnSurvey(maxFew, texts.maxSize(), hasMarkers, reading);
+    empty.countsAll = true;
+    return empty;
   }
 
   public boolean hasManyValues() {

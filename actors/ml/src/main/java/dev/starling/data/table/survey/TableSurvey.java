@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Per-column statistics from a first pass over a table. */
 public final class TableSurvey {
@@ -50,6 +51,10 @@ public final class TableSurvey {
   private final TableOptions options;
   private final int target;
   private final List<ColumnSurvey> columns = new ArrayList<>();
+
+  /** The columns to which blocks are added. */
+  private int[] surveyed;
+
   private int shortestRow = Integer.MAX_VALUE;
   private long shortestLine;
 
@@ -65,6 +70,7 @@ public final class TableSurvey {
     this.format = format;
     this.options = options;
     this.target = target;
+    surveyed = IntStream.range(0, format.columns()).toArray();
     List<Integer> without = format.columnsOf(options.without(), file);
     List<Integer> categorical = format.columnsOf(options.categorical(), file);
     List<Integer> kept = format.columnsOf(options.keep(), file);
@@ -92,7 +98,8 @@ public final class TableSurvey {
   public void add(ColumnBlock block, byte[] isTraining) {
     requireHeap();
     Parallel.forEach(
-        columns.size(), i -> column(i).add(block.column(i), block.lines(), isTraining));
+        surveyed.length,
+        i -> column(surveyed[i]).add(block.column(surveyed[i]), block.lines(), isTraining));
     for (ColumnBlock.Irregular row : block.irregular()) {
       if (row.cells() < shortestRow) {
         shortestRow = row.cells();
@@ -102,6 +109,21 @@ public final class TableSurvey {
         firstLongRow = misfit(row.line(), row.cells(), row.endsQuoted());
       }
     }
+  }
+
+  /**
+   * Empties the columns whose many values proved to be categories too late to be counted. Counting
+   * every number in advance would slow all other tables.
+   *
+   * @return whether there are any; all blocks must then be added again, which affects only these
+   *     columns
+   */
+  public boolean restartUndercounted() {
+    surveyed = ColumnBlock.indices(columns.size(), i -> column(i).isUndercounted());
+    for (int i : surveyed) {
+      columns.set(i, column(i).restarted());
+    }
+    return surveyed.length > 0;
   }
 
   /** Checks the memory for distinct values, of which the first rows add most. */
