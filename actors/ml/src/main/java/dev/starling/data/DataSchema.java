@@ -67,21 +67,6 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
     return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget));
   }
 
-  /**
-   * Returns a copy with the given imputation values, indexed by feature. Those of categorical
-   * columns are ignored.
-   */
-  public DataSchema imputed(double[] imputedValues) {
-    List<FeatureColumn> imputed = new ArrayList<>();
-    int at = 0;
-    for (FeatureColumn column : columns) {
-      double imputedValue = column.isCategorical() ? 0 : imputedValues[at];
-      imputed.add(column.withImputedValue(imputedValue));
-      at += column.features();
-    }
-    return new DataSchema(imputed, target);
-  }
-
   /** Returns the number of model inputs, after one-hot encoding. */
   public int features() {
     return columns instanceof NumberedColumns

@@ -6,20 +6,14 @@ import java.util.Arrays;
  * A float32 matrix in compressed sparse row (CSR) format, 8 bytes per stored entry. The entries of
  * row r are those from {@code start(r)} to before {@code start(r + 1)}, in ascending column order.
  * Immutable.
+ *
+ * <p>Takes ownership of the arrays, which are SciPy's {@code indptr}, {@code indices} and {@code
+ * data}.
+ *
+ * @param width number of columns
  */
-public final class SparseRows {
-  private final int width;
-  private final int[] starts;
-  private final int[] columns;
-  private final float[] values;
-
-  /**
-   * Takes ownership of the arrays, which are SciPy's {@code indptr}, {@code indices} and {@code
-   * data}.
-   *
-   * @param width number of columns
-   */
-  public SparseRows(int width, int[] starts, int[] columns, float[] values) {
+public record SparseRows(int width, int[] starts, int[] columns, float[] values) {
+  public SparseRows {
     if (starts[0] != 0
         || starts[starts.length - 1] != columns.length
         || columns.length != values.length) {
@@ -27,18 +21,10 @@ public final class SparseRows {
           "the rows span the entries %d to %d, but there are %d columns and %d values"
               .formatted(starts[0], starts[starts.length - 1], columns.length, values.length));
     }
-    this.width = width;
-    this.starts = starts;
-    this.columns = columns;
-    this.values = values;
   }
 
   public int rows() {
     return starts.length - 1;
-  }
-
-  public int width() {
-    return width;
   }
 
   /** Returns the number of stored entries. */

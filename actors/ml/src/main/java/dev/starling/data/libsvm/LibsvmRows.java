@@ -1,17 +1,24 @@
 package dev.starling.data.libsvm;
 
 import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
 import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Inference input from a LIBSVM file. The format requires a label on every line. */
 public final class LibsvmRows implements PredictionInput {
+  private static final int MAX_BLOCK_ROWS = 256;
+  private static final int MAX_BLOCK_VALUES = 1 << 22;
+
   private final TextFile file;
   private final DataSchema schema;
   private final NumberText numbers = new NumberText(false);
@@ -19,7 +26,6 @@ public final class LibsvmRows implements PredictionInput {
   /** The scaled features of a line without entries. */
   private final float[] absent;
 
-  private final float[] features;
   private final int first;
   private final boolean takesWeights;
 
@@ -33,7 +39,6 @@ public final class LibsvmRows implements PredictionInput {
     for (int i = 0; i < absent.length; i++) {
       absent[i] = scales.get(i).apply(0);
     }
-    features = new float[absent.length];
   }
 
   @Override
@@ -48,34 +53,48 @@ public final class LibsvmRows implements PredictionInput {
 
   @Override
   public void forEachBlock(Consumer<Block> sink) {
-    RowBlocks blocks = new RowBlocks(sink);
+    int maxRows = Math.max(1, Math.min(MAX_BLOCK_ROWS, MAX_BLOCK_VALUES / absent.length));
+    float[][] features = {new float[maxRows * absent.length]};
+    List<Cell> labels = new ArrayList<>();
     LibsvmLine.forEach(
         file,
         takesWeights,
-        (line, number) -> blocks.add(List.of(label(line)), features(line, number)));
-    blocks.flush();
+        (line, number) -> {
+          store(line, number, features[0], labels.size() * absent.length);
+          labels.add(new Cell(line.label(), !Double.isNaN(numbers.of(line.label()))));
+          if (labels.size() == maxRows) {
+            sink.accept(block(features[0], labels));
+            features[0] = new float[features[0].length];
+            labels.clear();
+          }
+        });
+    if (!labels.isEmpty()) {
+      sink.accept(block(features[0], labels));
+    }
   }
 
-  private Cell label(LibsvmLine line) {
-    return new Cell(line.label(), !Double.isNaN(numbers.of(line.label())));
+  private Block block(float[] features, List<Cell> labels) {
+    int rows = labels.size();
+    return new Block(
+        new DataSet("the input", RowLayout.plain(absent.length), 0, features, new float[rows]),
+        List.of(new Cells(List.copyOf(labels), IntStream.range(0, rows).toArray())));
   }
 
   /**
-   * Returns the dense, scaled features. Indices unknown to the model are ignored, and absent
+   * Writes the dense, scaled features. Indices unknown to the model are ignored, and absent
    * features are 0.
    */
-  private float[] features(LibsvmLine line, long number) {
-    System.arraycopy(absent, 0, features, 0, absent.length);
+  private void store(LibsvmLine line, long number, float[] features, int offset) {
+    System.arraycopy(absent, 0, features, offset, absent.length);
     for (int i = 0; i < line.size(); i++) {
       int at = line.index(i) - first;
-      if (at >= 0 && at < features.length) {
+      if (at >= 0 && at < absent.length) {
         FeatureColumn column = schema.columns().get(at);
-        features[at] = column.scales().get(0).apply(line.value(i));
-        if (!Float.isFinite(features[at])) {
+        features[offset + at] = column.scales().get(0).apply(line.value(i));
+        if (!Float.isFinite(features[offset + at])) {
           throw CompactRows.outOfRange(file.name(), number, column, line.value(i));
         }
       }
     }
-    return features;
   }
 }

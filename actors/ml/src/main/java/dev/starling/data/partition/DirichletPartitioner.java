@@ -3,6 +3,7 @@ package dev.starling.data.partition;
 import dev.starling.data.DataSet;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
+import org.apache.commons.lang3.ArrayUtils;
 
 /**
  * Non-IID partitioning with label skew: each class is divided among the learners in proportions
@@ -14,14 +15,8 @@ import java.util.Arrays;
  * <p>Our extension: regression targets are first binned into {@value #TARGET_GROUPS} quantiles,
  * which act as classes.
  */
-final class DirichletPartitioner implements Partitioner.Strategy {
+record DirichletPartitioner(double alpha) implements Partitioner.Strategy {
   private static final int TARGET_GROUPS = 10;
-
-  private final double alpha;
-
-  DirichletPartitioner(double alpha) {
-    this.alpha = alpha;
-  }
 
   @Override
   public int[][] assign(DataSet train, int learners, RandomStream random) {
@@ -34,7 +29,7 @@ final class DirichletPartitioner implements Partitioner.Strategy {
       int[] members = Arrays.copyOfRange(rows, from, to);
       int[][] cut = DirichletShares.cut(members, learners, alpha, random);
       for (int learner = 0; learner < learners; learner++) {
-        assigned[learner] = RowOrder.joined(assigned[learner], cut[learner]);
+        assigned[learner] = ArrayUtils.addAll(assigned[learner], cut[learner]);
       }
       from = to;
     }

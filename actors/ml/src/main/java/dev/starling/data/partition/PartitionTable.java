@@ -5,6 +5,7 @@ import dev.starling.data.Scale;
 import dev.starling.data.Target;
 import dev.starling.data.text.TextCell;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.Locale;
 
 /**
@@ -110,19 +111,14 @@ final class PartitionTable {
   }
 
   private void addTargets(int learner) {
-    float min = Float.POSITIVE_INFINITY;
-    float max = Float.NEGATIVE_INFINITY;
-    double sum = 0;
-    for (int row : partitions.rows(learner)) {
-      float value = train.target(row);
-      min = Math.min(min, value);
-      max = Math.max(max, value);
-      sum += value;
-    }
+    DoubleSummaryStatistics targets =
+        Arrays.stream(partitions.rows(learner)).mapToDouble(train::target).summaryStatistics();
     Scale scale = target.scale();
     add(
         " %10.4g %10.4g %10.4g",
-        scale.undo(min), scale.undo(sum / partitions.size(learner)), scale.undo(max));
+        scale.undo(targets.getMin()),
+        scale.undo(targets.getAverage()),
+        scale.undo(targets.getMax()));
   }
 
   private void addClassesHeld(int learner) {

@@ -1,6 +1,8 @@
 package dev.starling.data.partition;
 
+import dev.starling.data.DataSet;
 import dev.starling.data.NearestName;
+import dev.starling.random.RandomStream;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -52,12 +54,12 @@ public final class Partitioners {
     String kind = colon < 0 ? spec : spec.substring(0, colon);
     String argument = colon < 0 ? "" : spec.substring(colon + 1);
     return switch (kind) {
-      case "iid" -> new Partitioner(bare(spec, argument), new IidPartitioner());
-      case "sorted" -> new Partitioner(bare(spec, argument), ShardPartitioner.inOrder());
-      case "ranges" -> new Partitioner(bare(spec, argument), new RangePartitioner());
+      case "iid" -> new Partitioner(bare(spec, argument), Partitioners::iid);
+      case "sorted" -> new Partitioner(bare(spec, argument), new ShardPartitioner(1, false));
+      case "ranges" -> new Partitioner(bare(spec, argument), Partitioners::ranges);
       case "dirichlet" -> new Partitioner(spec, new DirichletPartitioner(alpha(spec, argument)));
-      case "quantity" -> new Partitioner(spec, new QuantitySkewPartitioner(alpha(spec, argument)));
-      case "shards" -> new Partitioner(spec, ShardPartitioner.shuffled(shards(spec, argument)));
+      case "quantity" -> new Partitioner(spec, quantitySkew(alpha(spec, argument)));
+      case "shards" -> new Partitioner(spec, new ShardPartitioner(shards(spec, argument), true));
       case "copies" -> copies(spec, argument);
       case "sites" -> Partitioner.bySite(bare(spec, argument));
       case "by" -> {
@@ -82,6 +84,19 @@ public final class Partitioners {
   /** Returns the column of {@code by:COLUMN}; "" for any other split. */
   public static String siteColumn(String spec) {
     return spec.startsWith("by:") ? spec.substring("by:".length()).strip() : "";
+  }
+
+  private static int[][] iid(DataSet train, int learners, RandomStream random) {
+    return RowOrder.pieces(RowOrder.shuffled(train.size(), random), learners);
+  }
+
+  private static int[][] ranges(DataSet train, int learners, RandomStream unused) {
+    return RowOrder.pieces(RowOrder.byFirstFeature(train), learners);
+  }
+
+  private static Partitioner.Strategy quantitySkew(double alpha) {
+    return (train, learners, random) ->
+        DirichletShares.cut(RowOrder.shuffled(train.size(), random), learners, alpha, random);
   }
 
   private static Partitioner copies(String spec, String argument) {

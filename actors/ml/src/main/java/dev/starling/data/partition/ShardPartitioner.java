@@ -3,32 +3,17 @@ package dev.starling.data.partition;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.random.RandomStream;
-import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.apache.commons.lang3.ArrayUtils;
 
 /**
  * Label shards (McMahan et al., "Communication-efficient learning of deep networks from
  * decentralized data", 2017, §3): the samples are sorted by target and split into n·K shards of
  * equal size, and each learner gets K shards, at random or in order.
+ *
+ * @param shuffled false gives the first learner the smallest targets
  */
-final class ShardPartitioner implements Partitioner.Strategy {
-  private final int shards;
-  private final boolean shuffled;
-
-  private ShardPartitioner(int shards, boolean shuffled) {
-    this.shards = shards;
-    this.shuffled = shuffled;
-  }
-
-  /** Assigns {@code shards} random shards to each learner. */
-  static ShardPartitioner shuffled(int shards) {
-    return new ShardPartitioner(shards, true);
-  }
-
-  /** Assigns one shard per learner in order, so the first learner gets the smallest targets. */
-  static ShardPartitioner inOrder() {
-    return new ShardPartitioner(1, false);
-  }
-
+record ShardPartitioner(int shards, boolean shuffled) implements Partitioner.Strategy {
   @Override
   public int[][] assign(DataSet train, int learners, RandomStream random) {
     if ((long) learners * shards > train.size()) {
@@ -36,18 +21,15 @@ final class ShardPartitioner implements Partitioner.Strategy {
           "%s learners with %s shards each need %s samples; %s has %s"
               .formatted(learners, shards, (long) learners * shards, train.name(), train.size()));
     }
-    int pieces = learners * shards;
-    int[] rows = RowOrder.byTarget(train, random);
-    int[] order = new int[pieces];
-    Arrays.setAll(order, i -> i);
+    int[][] pieces = RowOrder.pieces(RowOrder.byTarget(train, random), learners * shards);
+    int[] order = IntStream.range(0, pieces.length).toArray();
     if (shuffled) {
       random.shuffle(order);
     }
     int[][] assigned = new int[learners][0];
-    for (int i = 0; i < pieces; i++) {
+    for (int i = 0; i < order.length; i++) {
       int learner = i / shards;
-      assigned[learner] =
-          RowOrder.joined(assigned[learner], RowOrder.piece(rows, order[i], pieces));
+      assigned[learner] = ArrayUtils.addAll(assigned[learner], pieces[order[i]]);
     }
     return assigned;
   }

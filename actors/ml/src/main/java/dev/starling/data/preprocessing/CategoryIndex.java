@@ -7,17 +7,18 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.agrona.collections.Object2IntHashMap;
 
 /**
- * An open-addressing hash table that numbers distinct categories from 0 in order of first
- * occurrence. Used by one thread while it grows.
+ * Counts and numbers distinct categories from 0 in order of first occurrence. Used by one thread
+ * while it grows.
  */
 public final class CategoryIndex {
   private static final int NOWHERE = -1;
 
   private final int maxSize;
   private final List<String> categories = new ArrayList<>();
-  private int[] slots = new int[8];
+  private final Object2IntHashMap<String> indices = new Object2IntHashMap<>(NOWHERE);
   private long[] counts = new long[4];
   private long[] lines = new long[4];
   private long[] trainingCounts = new long[4];
@@ -29,7 +30,6 @@ public final class CategoryIndex {
    */
   public CategoryIndex(int maxSize) {
     this.maxSize = maxSize;
-    Arrays.fill(slots, NOWHERE);
   }
 
   public static CategoryIndex of(List<String> categories) {
@@ -48,11 +48,10 @@ public final class CategoryIndex {
    * no room.
    */
   public int intern(String category, long line) {
-    int slot = slotOf(category);
-    int index = slots[slot];
+    int index = indices.getValue(category);
     if (index == NOWHERE && size() < maxSize) {
       index = size();
-      slots[slot] = index;
+      indices.put(category, index);
       categories.add(category);
       chars += category.length();
       grow(index);
@@ -76,7 +75,7 @@ public final class CategoryIndex {
 
   /** Returns the index of a category, or −1 if it is absent. */
   public int find(String category) {
-    return slots[slotOf(category)];
+    return indices.getValue(category);
   }
 
   /** Returns whether there were more distinct categories than the maximum. */
@@ -125,23 +124,6 @@ public final class CategoryIndex {
       trainingCounts = Arrays.copyOf(trainingCounts, 2 * index);
       lines = Arrays.copyOf(lines, 2 * index);
     }
-    if (2 * categories.size() > slots.length) {
-      slots = new int[2 * slots.length];
-      Arrays.fill(slots, NOWHERE);
-      for (int i = 0; i < categories.size(); i++) {
-        slots[slotOf(categories.get(i))] = i;
-      }
-    }
-  }
-
-  private int slotOf(String category) {
-    // Similar names have consecutive hash codes, which would form long runs of slots.
-    int hash = category.hashCode() * 0x9E3779B9;
-    int slot = (hash ^ (hash >>> 15)) & (slots.length - 1);
-    while (slots[slot] != NOWHERE && !categories.get(slots[slot]).equals(category)) {
-      slot = (slot + 1) & (slots.length - 1);
-    }
-    return slot;
   }
 
   public void write(DataOutput out) throws IOException {

@@ -6,10 +6,10 @@ import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
+import java.util.List;
 
 /** Imputes missing values in numeric columns with the column's median. */
 public final class MedianImputer {
@@ -19,48 +19,37 @@ public final class MedianImputer {
   /** Allowed rounding error of a median, in standard deviations. */
   private static final double MEDIAN_TOLERANCE = 1e-6;
 
-  private final float[][] parts;
-  private final int[] sizes;
-  private final IntPredicate isFitted;
+  private MedianImputer() {}
 
   /**
-   * @param parts scaled, row-major features of each split; NaN for a missing value
-   * @param sizes number of rows in each split
-   * @param isFitted selects the splits on which the medians are fitted
+   * Returns {@code schema} with the medians, in the columns' units, as imputation values.
+   *
+   * @param sets the scaled, compact rows on which the medians are fitted; NaN for a missing value
    */
-  public MedianImputer(float[][] parts, int[] sizes, IntPredicate isFitted) {
-    this.parts = parts;
-    this.sizes = sizes;
-    this.isFitted = isFitted;
-  }
-
-  /** Returns {@code schema} with the medians as imputation values. */
-  public DataSchema fit(DataSchema schema, RowLayout layout) {
-    return schema.imputed(medians(schema, layout));
-  }
-
-  /** Returns each feature's median over the selected splits, in the column's original unit. */
-  private double[] medians(DataSchema schema, RowLayout layout) {
-    double[] medians = new double[schema.features()];
+  public static DataSchema fit(DataSchema schema, List<float[]> sets) {
+    RowLayout layout = RowLayout.compact(schema);
+    List<FeatureColumn> columns = new ArrayList<>();
     int at = 0;
     for (FeatureColumn column : schema.columns()) {
-      if (!column.isCategorical()) {
-        medians[at] =
-            unscaleAndRound(column.scales().get(0), median(layout.valueOf(at), layout.values()));
-      }
+      double median =
+          column.isCategorical()
+              ? 0
+              : unscaleAndRound(
+                  column.scales().get(0), median(sets, layout.valueOf(at), layout.values()));
+      columns.add(column.withImputedValue(median));
       at += column.features();
     }
-    return medians;
+    return new DataSchema(columns, schema.target());
   }
 
-  private float median(int feature, int width) {
-    int rows = IntStream.range(0, sizes.length).filter(isFitted).map(i -> sizes[i]).sum();
+  private static float median(List<float[]> sets, int position, int width) {
+    int rows = sets.stream().mapToInt(set -> set.length / width).sum();
     int stride = 1 + rows / MEDIAN_ROWS;
-    float[] values = new float[rows / stride + sizes.length];
+    float[] values = new float[rows / stride + sets.size()];
     int count = 0;
-    for (int part = 0; part < sizes.length; part++) {
-      for (int row = 0; isFitted.test(part) && row < sizes[part]; row += stride) {
-        float value = parts[part][row * width + feature];
+    for (float[] set : sets) {
+      for (int row = 0; row < set.length / width; row += stride) {
+        float value = set[row * width + position];
         if (!Float.isNaN(value)) {
           values[count++] = value;
         }

@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /**
  * Finds the numeric columns whose standard deviation is set by outliers or a heavy tail, so that
@@ -131,8 +132,8 @@ public final class RobustScaling {
     private final int column;
     private final AsinhTransform asinh;
     private final Moments transformed = new Moments();
-    private final Correlation before = new Correlation();
-    private final Correlation after = new Correlation();
+    private final SimpleRegression before = new SimpleRegression();
+    private final SimpleRegression after = new SimpleRegression();
 
     Candidate(int column, AsinhTransform asinh) {
       this.column = column;
@@ -146,46 +147,20 @@ public final class RobustScaling {
         double value = compressed[values.codes()[row]];
         if (!Double.isNaN(value)) {
           transformed.add(value);
-          before.add(values.get(row), block.targets()[row]);
-          after.add(value, block.targets()[row]);
+          before.addData(values.get(row), block.targets()[row]);
+          after.addData(value, block.targets()[row]);
         }
       }
     }
 
     /** Returns whether the extreme values are signal: the target grows in proportion to them. */
     boolean isLinearInTarget() {
-      return before.squared() > after.squared() + MAX_R2_LOSS;
+      return before.getRSquare() > after.getRSquare() + MAX_R2_LOSS;
     }
 
     Scale scale() {
       Scale standard = transformed.scale();
       return new Scale(standard.mean(), standard.deviation(), asinh);
-    }
-  }
-
-  /** Pearson's correlation, updated online as in {@link Moments}. */
-  private static final class Correlation {
-    private long count;
-    private double meanX;
-    private double meanY;
-    private double squaresX;
-    private double squaresY;
-    private double products;
-
-    void add(double x, double y) {
-      count++;
-      double dx = x - meanX;
-      double dy = y - meanY;
-      meanX += dx / count;
-      meanY += dy / count;
-      squaresX += dx * (x - meanX);
-      squaresY += dy * (y - meanY);
-      products += dx * (y - meanY);
-    }
-
-    /** Returns NaN if x or y is constant. */
-    double squared() {
-      return products / squaresX * (products / squaresY);
     }
   }
 }

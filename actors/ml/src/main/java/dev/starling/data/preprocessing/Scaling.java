@@ -10,7 +10,6 @@ import dev.starling.data.SourceSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Standardizes data so that the default learning rates work: every feature is scaled to mean 0 and
@@ -42,20 +41,20 @@ public final class Scaling {
   private final double targetMean;
   private final double targetFactor;
 
-  private Scaling(DataSet train) {
-    features = train.features();
+  private Scaling(DataSet... fitted) {
+    features = fitted[0].features();
     means = new double[features];
     factors = new double[features];
     double deviation = Math.min(LARGEST_DEVIATION, 1 / Math.sqrt(features));
     for (int feature = 0; feature < features; feature++) {
-      Column column = Column.ofFeature(train, feature);
+      int index = feature;
+      Scale column = measure(fitted, (set, row) -> set.feature(row, index));
       means[feature] = column.mean();
-      factors[feature] = column.isConstant() ? 0 : deviation / column.deviation();
+      factors[feature] = column.deviation() == 0 ? 0 : deviation / column.deviation();
     }
-    Column targets = Column.ofTargets(train);
-    boolean regression = train.classes() == 0;
-    targetMean = regression ? targets.mean() : 0;
-    targetFactor = regression && !targets.isConstant() ? 1 / targets.deviation() : 1;
+    Scale targets = fitted[0].classes() == 0 ? measure(fitted, DataSet::target) : Scale.NONE;
+    targetMean = targets.mean();
+    targetFactor = targets.deviation() == 0 ? 1 : 1 / targets.deviation();
   }
 
   /**
@@ -63,27 +62,18 @@ public final class Scaling {
    * regression.
    */
   public static DataSplit apply(SourceSpec spec, DataSplit data) {
-    return fit(spec, data.train()).map(scaling -> scaling.scaled(data)).orElse(data);
+    return isEnabled(spec, data.train().classes() == 0)
+        ? new Scaling(data.train()).scaled(data)
+        : data;
   }
 
   /**
    * Like {@link #apply}, for evaluation-only data: fits on the validation and test sets together.
    */
   public static DataSplit applyToEvaluationSets(SourceSpec spec, DataSplit data) {
-    return fit(spec, together(data.validation(), data.test()))
-        .map(scaling -> scaling.scaled(data))
-        .orElse(data);
-  }
-
-  private static DataSet together(DataSet first, DataSet second) {
-    int split = first.featureArray().length;
-    float[] features = Arrays.copyOf(first.featureArray(), split + second.featureArray().length);
-    System.arraycopy(second.featureArray(), 0, features, split, features.length - split);
-    float[] targets = new float[first.size() + second.size()];
-    for (int row = 0; row < targets.length; row++) {
-      targets[row] = row < first.size() ? first.target(row) : second.target(row - first.size());
-    }
-    return new DataSet(first.name(), first.features(), first.classes(), features, targets);
+    return isEnabled(spec, data.test().classes() == 0)
+        ? new Scaling(data.validation(), data.test()).scaled(data)
+        : data;
   }
 
   private DataSplit scaled(DataSplit data) {
@@ -97,13 +87,6 @@ public final class Scaling {
         scaled(data.test()),
         data.schema().scaled(scales, new Scale(targetMean, 1 / targetFactor)),
         data.notes());
-  }
-
-  /** Fits a scaling on {@code reference}; returns empty if {@code spec} disables scaling. */
-  static Optional<Scaling> fit(SourceSpec spec, DataSet reference) {
-    return isEnabled(spec, reference.classes() == 0)
-        ? Optional.of(new Scaling(reference))
-        : Optional.empty();
   }
 
   /**
@@ -147,38 +130,30 @@ public final class Scaling {
         .withWeights(part.weights());
   }
 
-  /** Mean and standard deviation of one column. */
-  private record Column(double mean, double deviation) {
+  /**
+   * Takes two passes, because stored runs depend on a rounding that {@link Moments} does not have.
+   */
+  private static Scale measure(DataSet[] sets, Cells cells) {
+    double mean = mean(sets, cells);
+    double deviation =
+        Math.sqrt(
+            mean(
+                sets,
+                (set, row) -> (cells.value(set, row) - mean) * (cells.value(set, row) - mean)));
+    return new Scale(mean, deviation <= ROUNDING * Math.abs(mean) ? 0 : deviation);
+  }
 
-    static Column ofFeature(DataSet data, int feature) {
-      float[] array = data.featureArray();
-      return of(data.size(), row -> array[row * data.features() + feature]);
-    }
-
-    static Column ofTargets(DataSet data) {
-      return of(data.size(), data::target);
-    }
-
-    private static Column of(int rows, Cells cells) {
-      double sum = 0;
-      for (int row = 0; row < rows; row++) {
-        sum += cells.value(row);
+  private static double mean(DataSet[] sets, Cells cells) {
+    double sum = 0;
+    for (DataSet set : sets) {
+      for (int row = 0; row < set.size(); row++) {
+        sum += cells.value(set, row);
       }
-      double mean = sum / rows;
-      double squares = 0;
-      for (int row = 0; row < rows; row++) {
-        double difference = cells.value(row) - mean;
-        squares += difference * difference;
-      }
-      return new Column(mean, Math.sqrt(squares / rows));
     }
-
-    boolean isConstant() {
-      return deviation <= ROUNDING * Math.abs(mean);
-    }
+    return sum / Arrays.stream(sets).mapToInt(DataSet::size).sum();
   }
 
   private interface Cells {
-    float value(int row);
+    double value(DataSet set, int row);
   }
 }

@@ -1,9 +1,9 @@
 package dev.starling.data.sample;
 
 import dev.starling.data.DataException;
-import dev.starling.data.DataSet;
 import dev.starling.random.RandomStream;
-import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Random hold-out splits, reproducible from a seed. The default is 70 % training, 10 % validation
@@ -29,48 +29,17 @@ public final class HoldOut {
     }
     int testEnd = tests ? share(size, TEST_SHARE) : 0;
     int validationEnd = testEnd + (validates ? share(size, VALIDATION_SHARE) : 0);
-    return marked(size, seed, new int[] {testEnd, validationEnd}, 2, 1, 0);
+    return marked(size, seed, rank -> rank < testEnd ? 2 : rank < validationEnd ? 1 : 0);
   }
 
   /**
    * Assigns each of {@code size} evaluation-only samples to a set: 0 for validation, 1 for test.
    */
-  static byte[] evaluationParts(String name, int size, long seed) {
+  public static byte[] evaluationParts(String name, int size, long seed) {
     if (size < 2) {
       throw new DataException(name + " has 1 sample; at least 2 are needed to validate and test");
     }
-    return marked(size, seed, new int[] {share(size, EVALUATION_VALIDATION_SHARE)}, 0, 1);
-  }
-
-  /**
-   * Shuffles the samples and gives {@code marks[i]} to those before {@code ends[i]}, and the last
-   * mark to the rest.
-   */
-  private static byte[] marked(int size, long seed, int[] ends, int... marks) {
-    int[] order = shuffled(size, seed);
-    byte[] parts = new byte[size];
-    int mark = 0;
-    for (int i = 0; i < size; i++) {
-      while (mark < ends.length && i >= ends[mark]) {
-        mark++;
-      }
-      parts[order[i]] = (byte) marks[mark];
-    }
-    return parts;
-  }
-
-  /** Splits {@code all} into a validation set (one third) and a test set. */
-  public static DataSet[] validationAndTest(DataSet all, long seed) {
-    if (all.size() < 2) {
-      throw new DataException(
-          all.name() + " has 1 sample; at least 2 are needed to validate and test");
-    }
-    int[] order = shuffled(all.size(), seed);
-    int validationEnd = share(all.size(), EVALUATION_VALIDATION_SHARE);
-    return new DataSet[] {
-      all.subset(all.name() + " validation", ascending(order, 0, validationEnd)),
-      all.subset(all.name() + " test", ascending(order, validationEnd, order.length))
-    };
+    return marked(size, seed, rank -> rank < share(size, EVALUATION_VALIDATION_SHARE) ? 0 : 1);
   }
 
   /** Splits {@code size} rows and returns the training rows, then the validation rows. */
@@ -79,25 +48,27 @@ public final class HoldOut {
       throw new DataException(
           name + " has 1 training sample; at least 2 are needed to train and validate");
     }
-    int[] order = shuffled(size, seed);
-    int validationEnd = share(size, VALIDATION_SHARE);
-    return new int[][] {ascending(order, validationEnd, size), ascending(order, 0, validationEnd)};
+    byte[] parts = parts(name, size, seed, true, false);
+    return new int[][] {rowsOf(0, parts), rowsOf(1, parts)};
   }
 
-  private static int[] shuffled(int size, long seed) {
-    int[] rows = new int[size];
-    Arrays.setAll(rows, i -> i);
-    RandomStream.named(seed, "split", 0).shuffle(rows);
-    return rows;
+  /** Returns the rows of one set in ascending order. */
+  public static int[] rowsOf(int part, byte[] partOf) {
+    return IntStream.range(0, partOf.length).filter(row -> partOf[row] == part).toArray();
+  }
+
+  /** Shuffles the samples, and gives each the set of its rank. */
+  private static byte[] marked(int size, long seed, IntUnaryOperator setOfRank) {
+    int[] order = IntStream.range(0, size).toArray();
+    RandomStream.named(seed, "split", 0).shuffle(order);
+    byte[] parts = new byte[size];
+    for (int rank = 0; rank < size; rank++) {
+      parts[order[rank]] = (byte) setOfRank.applyAsInt(rank);
+    }
+    return parts;
   }
 
   static int share(int size, double share) {
     return (int) Math.max(1, Math.round(size * share));
-  }
-
-  private static int[] ascending(int[] order, int from, int to) {
-    int[] rows = Arrays.copyOfRange(order, from, to);
-    Arrays.sort(rows);
-    return rows;
   }
 }

@@ -37,7 +37,6 @@ import java.util.stream.Stream;
  */
 public final class SampleReader {
   private final SampleFile file;
-  private final boolean isScaled;
 
   /** Index of each sample's split. */
   private final byte[] partOf;
@@ -57,12 +56,10 @@ public final class SampleReader {
   /** Selects all splits for fitting. */
   private static final int ALL = -1;
 
-  private SampleReader(
-      SampleFile file, byte[] partOf, int parts, int fittedPart, boolean isScaled) {
+  private SampleReader(SampleFile file, byte[] partOf, int parts, int fittedPart) {
     this.file = file;
     this.partOf = partOf;
     this.fittedPart = fittedPart;
-    this.isScaled = isScaled;
     sizes = new int[parts];
     for (byte part : partOf) {
       sizes[part]++;
@@ -93,8 +90,9 @@ public final class SampleReader {
       OtherPart test,
       List<String> notes) {
 
-    SampleReader reader = new SampleReader(file, partOf, 3, 0, isScaled);
-    return reader.parts(reader.read(reader.measured()), validation, test, notes);
+    SampleReader reader = new SampleReader(file, partOf, 3, 0);
+    return reader.parts(
+        reader.fitAndFill(isScaled, UnaryOperator.identity()), validation, test, notes);
   }
 
   /**
@@ -104,8 +102,7 @@ public final class SampleReader {
    */
   public static DataSchema fit(
       SampleFile sample, boolean isScaled, UnaryOperator<DataSchema> exact) {
-    SampleReader reader = new SampleReader(sample, new byte[sample.size()], 1, ALL, isScaled);
-    return reader.read(reader.measured(exact));
+    return new SampleReader(sample, new byte[sample.size()], 1, ALL).fitAndFill(isScaled, exact);
   }
 
   private DataSplit parts(
@@ -137,47 +134,33 @@ public final class SampleReader {
   }
 
   /**
-   * Splits evaluation-only samples into validation and test sets, fitting the scales on all of
-   * them.
-   */
-  public static DataSplit evaluationSets(
-      SampleFile file, long seed, boolean isScaled, List<String> notes) {
-    byte[] partOf = HoldOut.evaluationParts(file.name(), file.size(), seed);
-    SampleReader reader = new SampleReader(file, partOf, 2, ALL, isScaled);
-    DataSchema schema = reader.read(reader.measured());
-    DataSet validation = reader.part(0, " validation", schema);
-    return new DataSplit(
-        validation,
-        validation,
-        reader.part(1, " test", schema),
-        schema,
-        withScalingNotes(notes, schema));
-  }
-
-  /**
    * Splits the samples as {@link #split} does, but encodes them with the existing {@code schema}.
    */
   public static DataSplit splitLike(
       SampleFile file, byte[] partOf, DataSchema schema, OtherPart validation, OtherPart test) {
 
-    return like(file, partOf, 3, schema).parts(schema, validation, test, List.of());
-  }
-
-  private static SampleReader like(SampleFile file, byte[] partOf, int parts, DataSchema schema) {
-    SampleReader reader = new SampleReader(file, partOf, parts, ALL, true);
-    reader.fill(schema);
-    return reader;
+    return new SampleReader(file, partOf, 3, ALL)
+        .fill(schema)
+        .parts(schema, validation, test, List.of());
   }
 
   /**
-   * Splits the samples as {@link #evaluationSets} does, but encodes them with the existing {@code
-   * schema}.
+   * Splits evaluation-only samples into validation and test sets.
+   *
+   * @param known the preprocessing to apply; null to fit one on all samples
    */
-  public static DataSplit evaluationSetsLike(SampleFile file, long seed, DataSchema schema) {
-    byte[] partOf = HoldOut.evaluationParts(file.name(), file.size(), seed);
-    SampleReader reader = like(file, partOf, 2, schema);
+  public static DataSplit evaluationSets(
+      SampleFile file, long seed, DataSchema known, boolean isScaled, List<String> notes) {
+    SampleReader reader =
+        new SampleReader(file, HoldOut.evaluationParts(file.name(), file.size(), seed), 2, ALL);
+    DataSchema schema =
+        known == null ? reader.fitAndFill(isScaled, UnaryOperator.identity()) : known;
+    if (known != null) {
+      reader.fill(known);
+    }
     DataSet validation = reader.part(0, " validation", schema);
-    return new DataSplit(validation, validation, reader.part(1, " test", schema), schema);
+    List<String> all = known == null ? withScalingNotes(notes, schema) : List.of();
+    return new DataSplit(validation, validation, reader.part(1, " test", schema), schema, all);
   }
 
   /** Reads all samples, encoded according to {@code schema}. */
@@ -187,27 +170,19 @@ public final class SampleReader {
           new DataException(file.name() + " contains no sample with a target"),
           "no row has a target; at least one is needed");
     }
-    SampleReader reader = like(file, new byte[file.size()], 1, schema);
+    SampleReader reader = new SampleReader(file, new byte[file.size()], 1, ALL).fill(schema);
     return reader.weighted(reader.part(0, "", schema));
   }
 
   private DataSet part(int part, String suffix, DataSchema schema) {
+    String name = file.name() + suffix;
+    int classes = schema.target().classes().size();
     if (sparse != null) {
-      return new DataSet(
-          file.name() + suffix,
-          schema.target().classes().size(),
-          sparseFeatures[part],
-          targets[part]);
+      return new DataSet(name, classes, sparseFeatures[part], targets[part]);
     }
     RowLayout layout = RowLayout.compact(schema);
     BitSet missing = MedianImputer.impute(features[part], schema, layout);
-    return new DataSet(
-            file.name() + suffix,
-            layout,
-            schema.target().classes().size(),
-            features[part],
-            targets[part])
-        .withMissing(missing);
+    return new DataSet(name, layout, classes, features[part], targets[part]).withMissing(missing);
   }
 
   private boolean isFitted(int part) {
@@ -215,15 +190,8 @@ public final class SampleReader {
   }
 
   /** Returns the schema with fitted scales. */
-  private DataSchema measured() {
-    return measured(UnaryOperator.identity());
-  }
-
   private DataSchema measured(UnaryOperator<DataSchema> exact) {
     DataSchema plain = file.schema();
-    if (!isScaled) {
-      return plain;
-    }
     if (sparse != null) {
       return sparse.measured(plain, this::isFitted);
     }
@@ -261,19 +229,20 @@ public final class SampleReader {
     return plain.rescaled(scales, plain.target().isNumber() ? ofTargets.scale() : Scale.NONE);
   }
 
-  private DataSchema read(DataSchema measured) {
-    fill(measured);
-    if (sparse != null) {
-      return measured;
-    }
-    return new MedianImputer(features, sizes, this::isFitted)
-        .fit(measured, RowLayout.compact(measured));
+  /** Fits the scales, stores the scaled rows, and then fits the medians on those. */
+  private DataSchema fitAndFill(boolean isScaled, UnaryOperator<DataSchema> exact) {
+    DataSchema scaled = isScaled ? measured(exact) : file.schema();
+    fill(scaled);
+    return sparse != null
+        ? scaled
+        : MedianImputer.fit(
+            scaled, fittedPart == ALL ? List.of(features) : List.of(features[fittedPart]));
   }
 
-  private void fill(DataSchema schema) {
+  private SampleReader fill(DataSchema schema) {
     if (sparse != null) {
       sparseFeatures = sparse.read(schema, sizes, targets);
-      return;
+      return this;
     }
     CompactRows rows = new CompactRows(schema);
     int width = rows.layout().values();
@@ -286,6 +255,7 @@ public final class SampleReader {
                 row -> true,
                 block -> tasks.accept(() -> Map.entry(rows.store(block), block.targets()))),
         block -> append(block.getKey(), block.getValue(), width, schema.target().scale(), next));
+    return this;
   }
 
   /**

@@ -16,22 +16,11 @@ import java.util.function.IntPredicate;
 /**
  * The passes of {@link SampleReader} for sparse files. Time and memory grow with the number of
  * non-zero values, not with rows × features. Used by one thread.
+ *
+ * @param partOf index of each sample's split
  */
-final class SparseReader {
+record SparseReader(String name, SparseSamples samples, byte[] partOf) {
   private static final int MAX_ENTRIES = Integer.MAX_VALUE - 8;
-
-  private final String name;
-  private final SparseSamples samples;
-  private final byte[] partOf;
-
-  /**
-   * @param partOf index of each sample's split
-   */
-  SparseReader(String name, SparseSamples samples, byte[] partOf) {
-    this.name = name;
-    this.samples = samples;
-    this.partOf = partOf;
-  }
 
   /**
    * Returns {@code plain} with {@link MaxAbsScaling} and a standardized regression target.

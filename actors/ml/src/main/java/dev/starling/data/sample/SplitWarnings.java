@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /**
  * Finds reasons why the scores on a split may mislead: a class that a set lacks, near duplicates, a
@@ -156,7 +157,9 @@ public final class SplitWarnings {
 
   private static boolean leaks(double[] values, double[] targets, boolean isCategory, int classes) {
     if (classes == 0) {
-      return !isCategory && 1 - squaredCorrelation(values, targets) <= LEAK_ERROR_SHARE;
+      SimpleRegression line = new SimpleRegression();
+      IntStream.range(0, values.length).forEach(i -> line.addData(values[i], targets[i]));
+      return !isCategory && 1 - line.getRSquare() <= LEAK_ERROR_SHARE;
     }
     Map<Double, Map<Double, Integer>> counts = new TreeMap<>();
     Map<Double, Integer> totals = new HashMap<>();
@@ -182,20 +185,5 @@ public final class SplitWarnings {
     errors += isCategory ? 0 : Math.max(0, intervals - totals.size());
     int constantErrors = values.length - Collections.max(totals.values());
     return constantErrors >= MIN_GROUPS && errors <= LEAK_ERROR_SHARE * constantErrors;
-  }
-
-  /** Returns Pearson's r²; NaN if either side is constant. */
-  private static double squaredCorrelation(double[] x, double[] y) {
-    double meanX = Arrays.stream(x).average().orElseThrow();
-    double meanY = Arrays.stream(y).average().orElseThrow();
-    double xy = 0;
-    double xx = 0;
-    double yy = 0;
-    for (int i = 0; i < x.length; i++) {
-      xy += (x[i] - meanX) * (y[i] - meanY);
-      xx += (x[i] - meanX) * (x[i] - meanX);
-      yy += (y[i] - meanY) * (y[i] - meanY);
-    }
-    return xy * xy / (xx * yy);
   }
 }

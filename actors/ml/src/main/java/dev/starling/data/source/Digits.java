@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Loads the embedded handwritten digits, scaling pixel counts of 0 to 16 to features in [0, 1]. The
@@ -26,14 +25,10 @@ final class Digits {
     DataSet all = read();
     byte[] partOf = HoldOut.parts(NAME, all.size(), seed, true, true);
     return new DataSplit(
-        all.subset(NAME + " train", rowsOf(0, partOf)),
-        all.subset(NAME + " validation", rowsOf(1, partOf)),
-        all.subset(NAME + " test", rowsOf(2, partOf)),
+        all.subset(NAME + " train", HoldOut.rowsOf(0, partOf)),
+        all.subset(NAME + " validation", HoldOut.rowsOf(1, partOf)),
+        all.subset(NAME + " test", HoldOut.rowsOf(2, partOf)),
         IdxFolder.pixels(PIXELS, BRIGHTEST, CLASSES));
-  }
-
-  private static int[] rowsOf(int part, byte[] partOf) {
-    return IntStream.range(0, partOf.length).filter(row -> partOf[row] == part).toArray();
   }
 
   /** Each line has the pixel counts of one image and then its class, separated by commas. */

@@ -99,7 +99,9 @@ final class FileSamples {
     DataSchema schema = known == null ? declared(source) : known;
     if (schema != null) {
       return read(
-          source, schema, files -> SampleReader.evaluationSetsLike(files.samples(), seed, schema));
+          source,
+          schema,
+          files -> SampleReader.evaluationSets(files.samples(), seed, schema, true, List.of()));
     }
     requireOneFile(source);
     List<String> notes = new ArrayList<>();
@@ -108,7 +110,8 @@ final class FileSamples {
         read(
             source,
             null,
-            files -> SampleReader.evaluationSets(files.samples(notes), seed, isScaled, notes));
+            files ->
+                SampleReader.evaluationSets(files.samples(notes), seed, null, isScaled, notes));
     return isFirstReading(source) ? Scaling.applyToEvaluationSets(source, data) : data;
   }
 

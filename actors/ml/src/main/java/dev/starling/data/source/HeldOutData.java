@@ -90,11 +90,12 @@ public final class HeldOutData {
             IdxFolder.TEST_IMAGES,
             IdxFolder.TEST_LABELS,
             source.whole("classes", 0, 2));
-    DataSet[] cut = HoldOut.validationAndTest(all, seed);
+    byte[] partOf = HoldOut.evaluationParts(all.name(), all.size(), seed);
+    DataSet validation = all.subset(all.name() + " validation", HoldOut.rowsOf(0, partOf));
     return new DataSplit(
-        cut[0],
-        cut[0],
-        cut[1],
+        validation,
+        validation,
+        all.subset(all.name() + " test", HoldOut.rowsOf(1, partOf)),
         IdxFolder.pixels(all.features(), IdxFolder.BRIGHTEST, all.classes()));
   }
 
@@ -116,21 +117,7 @@ public final class HeldOutData {
     return parts.notes();
   }
 
-  /** Returns the source name that the user gave. */
-  String name() {
-    return source.text();
-  }
-
   SourceSpec source() {
     return source;
-  }
-
-  int features() {
-    return test().features();
-  }
-
-  /** Number of classes; 0 for regression. */
-  int classes() {
-    return test().classes();
   }
 }

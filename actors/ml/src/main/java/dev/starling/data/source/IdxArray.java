@@ -2,39 +2,31 @@ package dev.starling.data.source;
 
 import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
-import java.io.EOFException;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 
 /**
  * An array of unsigned bytes as the MNIST family stores it (IDX format, Y. LeCun, "The MNIST
  * database of handwritten digits"): a magic number 0x0000080d, where d is the number of dimensions,
  * d sizes as big-endian 32-bit integers, then the bytes in row-major order.
  */
-final class IdxArray {
+record IdxArray(int[] sizes, byte[] values) {
   static final int LABEL_DIMENSIONS = 1;
   static final int IMAGE_DIMENSIONS = 3;
-  private static final int UNSIGNED_BYTE = 0x0800;
+  static final int UNSIGNED_BYTE = 0x0800;
 
   /** Heap bytes per value: one in this array, four as float32, and one allowed for the test set. */
   private static final int BYTES_PER_VALUE = 6;
 
-  private final int[] sizes;
-  private final byte[] values;
-
-  IdxArray(int[] sizes, byte[] values) {
-    this.sizes = sizes;
-    this.values = values;
-  }
-
   /** Reads {@code in} to its end; {@code name} is used in error messages. */
   static IdxArray read(InputStream in, String name, int dimensions) throws IOException {
-    requireMagic(name, dimensions, readInt(in));
+    DataInputStream header = new DataInputStream(in);
+    requireMagic(name, dimensions, header.readInt());
     int[] sizes = new int[dimensions];
     long bytes = 1;
     for (int i = 0; i < dimensions; i++) {
-      sizes[i] = readInt(in);
+      sizes[i] = header.readInt();
       if (sizes[i] < 1) {
         throw new DataException(name + " is empty: its size " + (i + 1) + " is " + sizes[i]);
       }
@@ -77,11 +69,6 @@ final class IdxArray {
     return sizes[0];
   }
 
-  /** Size along dimension {@code index}. */
-  int size(int index) {
-    return sizes[index];
-  }
-
   /** Returns the number of values per item, the product of the other dimensions. */
   int itemLength() {
     return values.length / sizes[0];
@@ -103,16 +90,6 @@ final class IdxArray {
     }
   }
 
-  /** Returns the array in uncompressed IDX format. */
-  byte[] toBytes() {
-    ByteBuffer buffer = ByteBuffer.allocate(Integer.BYTES * (1 + sizes.length) + values.length);
-    buffer.putInt(UNSIGNED_BYTE | sizes.length);
-    for (int size : sizes) {
-      buffer.putInt(size);
-    }
-    return buffer.put(values).array();
-  }
-
   private static void requireMagic(String name, int dimensions, int magic) {
     int wanted = UNSIGNED_BYTE | dimensions;
     if (magic != wanted) {
@@ -121,13 +98,5 @@ final class IdxArray {
               "%s has the wrong magic number 0x%08X; IDX files of %s begin with 0x%08X",
               name, magic, dimensions == LABEL_DIMENSIONS ? "labels" : "images", wanted));
     }
-  }
-
-  private static int readInt(InputStream in) throws IOException {
-    byte[] bytes = in.readNBytes(Integer.BYTES);
-    if (bytes.length < Integer.BYTES) {
-      throw new EOFException("within the header");
-    }
-    return ByteBuffer.wrap(bytes).getInt();
   }
 }

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Reads the four IDX files of an MNIST-style data set. Pixels are scaled to [0, 1]. The test set is
@@ -78,8 +78,7 @@ final class IdxFolder {
     requireLabels(name + "/" + TRAIN_LABELS, trainImages, trainLabels, known);
     requireLabels(name + "/" + TEST_LABELS, testImages, testLabels, known);
     int[][] rows = HoldOut.trainAndValidationRows(name, trainImages.count(), seed);
-    int[] testRows = new int[testImages.count()];
-    Arrays.setAll(testRows, i -> i);
+    int[] testRows = IntStream.range(0, testImages.count()).toArray();
     try {
       return new DataSplit(
           dataSet(name + " train", trainImages, trainLabels, rows[0], known),
@@ -108,9 +107,7 @@ final class IdxFolder {
     IdxArray labels = array(opener, name, labelsName, IdxArray.LABEL_DIMENSIONS);
     int known = classes > 0 ? classes : classesOf(name + "/" + labelsName, labels);
     requireLabels(name + "/" + labelsName, images, labels, known);
-    int[] all = new int[images.count()];
-    Arrays.setAll(all, row -> row);
-    return dataSet(name, images, labels, all, known);
+    return dataSet(name, images, labels, IntStream.range(0, images.count()).toArray(), known);
   }
 
   /** Reads one of the four files; {@code name} identifies the data set in error messages. */

@@ -147,7 +147,8 @@ public final class OwnData {
   private static DataSet readAs(Path set, HeldOutData run) {
     if (Files.isDirectory(set) && !SiteFiles.hasParts(set)) {
       requireClasses(set, run);
-      return IdxFolder.readPair(set, IdxFolder.TRAIN_IMAGES, IdxFolder.TRAIN_LABELS, run.classes());
+      return IdxFolder.readPair(
+          set, IdxFolder.TRAIN_IMAGES, IdxFolder.TRAIN_LABELS, run.test().classes());
     }
     return FileSamples.like(specOf(set, run), schemaOf(run));
   }
@@ -164,11 +165,11 @@ public final class OwnData {
   }
 
   private static void requireClasses(Path set, HeldOutData run) {
-    if (run.classes() == 0) {
+    if (run.test().classes() == 0) {
       throw ShareableText.attach(
           new DataException(
               "%s contains images with class labels, but the run's data (%s) have a regression target"
-                  .formatted(set, run.name())),
+                  .formatted(set, run.source().text())),
           "the data are images with class labels, but the run is a regression");
     }
   }
@@ -182,14 +183,15 @@ public final class OwnData {
   }
 
   private static DataSet requireAlike(DataSet own, HeldOutData run) {
-    if (own.features() != run.features()) {
+    if (own.features() != run.test().features()) {
       throw ShareableText.attach(
           new DataException(
               "%s has %s features, but the run's data (%s) have %s"
-                  .formatted(own.name(), own.features(), run.name(), run.features())),
+                  .formatted(
+                      own.name(), own.features(), run.source().text(), run.test().features())),
           "the data have %d features, but the run needs %d",
           own.features(),
-          run.features());
+          run.test().features());
     }
     return own;
   }

@@ -40,11 +40,13 @@ final class SyntheticData {
 
   private final SourceSpec spec;
   private final int samples;
+  private final double noise;
   private final RandomStream random;
 
   private SyntheticData(SourceSpec spec, long seed) {
     this.spec = spec;
     this.samples = spec.whole("samples", DEFAULT_SAMPLES, 1);
+    this.noise = spec.number("noise", spec.argument().equals("two-means") ? 0 : DEFAULT_NOISE, 0);
     this.random = RandomStream.named(seed, "synthetic", 0);
   }
 
@@ -59,7 +61,7 @@ final class SyntheticData {
     SyntheticData data = new SyntheticData(spec, seed);
     return switch (name) {
       case "linear" -> Scaling.apply(spec, data.linear());
-      case "sine" -> data.sine();
+      case "sine" -> data.split(data::sine);
       case "teacher" -> data.teacher();
       default -> data.twoMeans();
     };
@@ -75,7 +77,6 @@ final class SyntheticData {
 
   private DataSplit linear() {
     int features = spec.whole("features", DEFAULT_FEATURES, 1);
-    double noise = spec.number("noise", DEFAULT_NOISE, 0);
     double[] slopes = new double[features];
     double squares = 0;
     for (int i = 0; i < features; i++) {
@@ -85,10 +86,10 @@ final class SyntheticData {
     for (int i = 0; i < features; i++) {
       slopes[i] /= Math.sqrt(squares);
     }
-    return split((name, size) -> linear(name, size, slopes, noise));
+    return split((name, size) -> linear(name, size, slopes));
   }
 
-  private DataSet linear(String name, int size, double[] slopes, double noise) {
+  private DataSet linear(String name, int size, double[] slopes) {
     int features = slopes.length;
     float[] x = new float[Math.multiplyExact(size, features)];
     float[] y = new float[size];
@@ -103,12 +104,7 @@ final class SyntheticData {
     return new DataSet(name, features, 0, x, y);
   }
 
-  private DataSplit sine() {
-    double noise = spec.number("noise", DEFAULT_NOISE, 0);
-    return split((name, size) -> sine(name, size, noise));
-  }
-
-  private DataSet sine(String name, int size, double noise) {
+  private DataSet sine(String name, int size) {
     float[] x = new float[size];
     float[] y = new float[size];
     for (int row = 0; row < size; row++) {
@@ -123,11 +119,10 @@ final class SyntheticData {
       throw new DataException(
           "data '" + spec.text() + "': samples must be even, so that the two halves are equal");
     }
-    double noise = spec.number("noise", 0, 0);
-    return split((name, size) -> twoMeans(name, size, noise));
+    return split(this::twoMeans);
   }
 
-  private DataSet twoMeans(String name, int size, double noise) {
+  private DataSet twoMeans(String name, int size) {
     float[] y = new float[size];
     for (int row = 0; row < size; row++) {
       y[row] = (float) ((row < size / 2 ? -1 : 1) + noise * random.nextGaussian());
@@ -136,16 +131,13 @@ final class SyntheticData {
   }
 
   private DataSplit teacher() {
-    double noise = spec.number("noise", DEFAULT_NOISE, 0);
+
     TeacherNetwork teacher = new TeacherNetwork(random);
-    return split((name, size) -> teacher.draw(name, size, noise), MAX_TEACHER_HELD_OUT);
+    return split((name, size) -> teacher.draw(name, size, noise));
   }
 
   private DataSplit split(Generator generator) {
-    return split(generator, Integer.MAX_VALUE);
-  }
-
-  private DataSplit split(Generator generator, int maxHeldOut) {
+    int maxHeldOut = spec.argument().equals("teacher") ? MAX_TEACHER_HELD_OUT : Integer.MAX_VALUE;
     // An even size keeps two-means balanced in every set.
     int held = Math.min(maxHeldOut, 2 * (int) ((samples + 7L) / 8));
     String name = spec.argument();

@@ -96,7 +96,7 @@ public final class TableFile implements AutoCloseable {
                 !format.hasOwnMissingMark())
             .of(survey.column(target).texts());
     List<ColumnEncoder> encoders =
-        TableColumns.features(file.name(), format, survey, options, target, notes);
+        new TableColumns(file.name(), format, survey, options, target, notes).features();
     DataSchema schema =
         TableSamples.unscaled(encoders, Target.ofClasses(format.nameOf(target), labels.classes()));
     return new TableSamples(table, encoders, target, labels, schema);

@@ -9,8 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.mozilla.universalchardet.UniversalDetector;
@@ -159,38 +157,21 @@ final class Encodings {
 
   /** Validates UTF-8 incrementally, chunk by chunk. */
   private static final class Utf8Check {
-    private final CharsetDecoder decoder =
-        StandardCharsets.UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT);
-    private final CharBuffer ignored = CharBuffer.allocate(CHUNK_BYTES);
+    private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    private final CharBuffer ignored = CharBuffer.allocate(CHUNK_BYTES + 4);
     private final ByteBuffer waiting = ByteBuffer.allocate(CHUNK_BYTES + 4);
     private boolean valid = true;
 
     void add(byte[] chunk, int count) {
       if (valid) {
         waiting.put(chunk, 0, count).flip();
-        valid = !decode(false).isError();
+        valid = !decoder.decode(waiting, ignored.clear(), false).isError();
         waiting.compact();
       }
     }
 
     boolean end() {
-      if (valid) {
-        waiting.flip();
-        valid = !decode(true).isError();
-      }
-      return valid;
-    }
-
-    private CoderResult decode(boolean isLast) {
-      CoderResult result;
-      do {
-        ignored.clear();
-        result = decoder.decode(waiting, ignored, isLast);
-      } while (result.isOverflow());
-      return result;
+      return valid && !decoder.decode(waiting.flip(), ignored.clear(), true).isError();
     }
   }
 }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * Parses numbers in common notations: {@code -1.5e3} and {@code 1,234.5}, and with a decimal comma
  * {@code 1,5} and {@code 1.234,5}. Immutable.
  */
-public final class NumberText {
+public record NumberText(boolean hasDecimalComma, boolean hasAnyMinus) {
   /** Missing-value markers in any column. */
   private static final Set<String> MISSING_MARKERS =
       Set.of("?", "na", "n/a", "#n/a", "#na", "<na>", "nan", "-nan", "null", "#n/a n/a", "#null!");
@@ -37,28 +37,16 @@ public final class NumberText {
   private static final Pattern GROUPED_BY_COMMA = grouped(",", "\\.");
   private static final Pattern GROUPED_BY_POINT = grouped("\\.", ",");
 
-  private final boolean decimalComma;
-  private final boolean hasAnyMinus;
-
   /**
-   * @param decimalComma whether {@code 1,5} is one and a half
+   * @param hasDecimalComma whether {@code 1,5} is one and a half
    */
-  public NumberText(boolean decimalComma) {
-    this(decimalComma, false);
-  }
-
-  private NumberText(boolean decimalComma, boolean hasAnyMinus) {
-    this.decimalComma = decimalComma;
-    this.hasAnyMinus = hasAnyMinus;
+  public NumberText(boolean hasDecimalComma) {
+    this(hasDecimalComma, false);
   }
 
   /** Returns a parser that also reads −5 with a typographic minus or dash, (5), 5- and -$5. */
-  public static NumberText withAnyMinus(boolean decimalComma) {
-    return new NumberText(decimalComma, true);
-  }
-
-  public boolean hasDecimalComma() {
-    return decimalComma;
+  public static NumberText withAnyMinus(boolean hasDecimalComma) {
+    return new NumberText(hasDecimalComma, true);
   }
 
   /** Returns the markers that {@link #isMissing} accepts in any case, in lower case and sorted. */
@@ -154,7 +142,7 @@ public final class NumberText {
       return Double.NaN;
     }
     // With decimal commas, the point in 1.234 is a thousands separator.
-    boolean mayBeGrouped = decimalComma && to - from > 4;
+    boolean mayBeGrouped = hasDecimalComma && to - from > 4;
     return !mayBeGrouped && isPlain(text, from, to)
         ? parsed(text, from, to)
         : grouped(text, from, to);
@@ -172,10 +160,10 @@ public final class NumberText {
   private double grouped(char[] text, int from, int to) {
     char[] scratch = new char[to - from];
     boolean isGrouped =
-        (decimalComma ? GROUPED_BY_POINT : GROUPED_BY_COMMA)
+        (hasDecimalComma ? GROUPED_BY_POINT : GROUPED_BY_COMMA)
             .matcher(new String(text, from, to - from))
             .matches();
-    char decimal = decimalComma ? ',' : '.';
+    char decimal = hasDecimalComma ? ',' : '.';
     int length = 0;
     for (int i = from; i < to; i++) {
       char c = text[i];

@@ -6,20 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.util.Arrays;
+import org.apache.commons.lang3.ArrayUtils;
 
 /** A single-pass stream whose head is buffered so that it can be inspected first. */
-public final class StreamStart {
+public record StreamStart(byte[] start, boolean isWhole, InputStream rest) {
   private static final int HEAD_BYTES = 1 << 18;
-
-  private final byte[] start;
-  private final boolean isWhole;
-  private final InputStream rest;
-
-  private StreamStart(byte[] start, boolean isWhole, InputStream rest) {
-    this.start = start;
-    this.isWhole = isWhole;
-    this.rest = rest;
-  }
 
   /** Blocks until the head buffer is full and holds two lines, or the stream ends. */
   public static StreamStart of(String name, InputStream in) throws IOException {
@@ -52,10 +43,7 @@ public final class StreamStart {
   }
 
   private int lastLineEnd() {
-    int end = start.length;
-    while (end > 0 && start[end - 1] != '\n') {
-      end--;
-    }
+    int end = ArrayUtils.lastIndexOf(start, (byte) '\n') + 1;
     // In UTF-16 the newline's second byte may follow.
     boolean isHalf = end > 0 && end < start.length && start[end] == 0;
     return end == 0 ? start.length : isHalf ? end + 1 : end;

@@ -12,7 +12,6 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -21,24 +20,15 @@ import java.util.Optional;
 /**
  * A user-supplied text file in any encoding, optionally compressed, that can be read repeatedly. A
  * leading byte order mark is skipped. Immutable.
+ *
+ * @param name the name that the user gave
+ * @param certain false if the charset is a guess
+ * @param scannedLines the number of lines that detecting the encoding has read; possibly 0
  */
-public final class TextFile {
+public record TextFile(
+    String name, Opener opener, Charset charset, boolean certain, long scannedLines) {
   private static final int MARK = '\uFEFF';
   private static final int BUFFER_CHARS = 1 << 16;
-
-  private final String name;
-  private final Opener opener;
-  private final Charset charset;
-  private final boolean certain;
-  private final long lines;
-
-  private TextFile(String name, Opener opener, Charset charset, boolean certain, long lines) {
-    this.name = name;
-    this.opener = opener;
-    this.charset = charset;
-    this.certain = certain;
-    this.lines = lines;
-  }
 
   /** Opens a new stream of the decompressed bytes. */
   public interface Opener {
@@ -126,16 +116,6 @@ public final class TextFile {
     }
   }
 
-  /** Returns the name that the user gave. */
-  public String name() {
-    return name;
-  }
-
-  /** Returns the number of lines that detecting the encoding has read; possibly 0. */
-  public long scannedLines() {
-    return lines;
-  }
-
   /**
    * Returns a note on the guessed encoding and the option that overrides it; empty if the encoding
    * is certain.
@@ -157,13 +137,11 @@ public final class TextFile {
     Reader plain =
         new InputStreamReader(
             // Detecting the encoding has checked the length of the lines that it counted.
-            lines > 1 && charset.equals(StandardCharsets.UTF_8)
+            scannedLines > 1 && charset.equals(StandardCharsets.UTF_8)
                 ? opener.open()
                 : limited(name, opener),
-            charset
-                .newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT));
+            // Unlike a charset, a decoder reports invalid bytes.
+            charset.newDecoder());
     BufferedReader reader = new BufferedReader(plain, BUFFER_CHARS);
     try {
       reader.mark(1);

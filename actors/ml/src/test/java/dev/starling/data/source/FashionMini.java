@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPOutputStream;
@@ -40,7 +41,7 @@ public final class FashionMini {
         }) {
       try (OutputStream out =
           new GZIPOutputStream(Files.newOutputStream(target.resolve(fileName + ".gz")))) {
-        out.write(make(source, fileName).toBytes());
+        out.write(toBytes(make(source, fileName)));
       }
     }
   }
@@ -67,8 +68,8 @@ public final class FashionMini {
    * is dropped.
    */
   static IdxArray pooled(IdxArray images, int count) {
-    int rows = images.size(1) / 2;
-    int columns = images.size(2) / 2;
+    int rows = images.sizes()[1] / 2;
+    int columns = images.sizes()[2] / 2;
     byte[] pooled = new byte[count * rows * columns];
     int next = 0;
     for (int image = 0; image < count; image++) {
@@ -82,7 +83,7 @@ public final class FashionMini {
   }
 
   private static int mean(IdxArray images, int image, int row, int column) {
-    int width = images.size(2);
+    int width = images.sizes()[2];
     int corner = row * width + column;
     int sum =
         images.value(image, corner)
@@ -98,5 +99,16 @@ public final class FashionMini {
       first[i] = (byte) labels.value(i, 0);
     }
     return new IdxArray(new int[] {count}, first);
+  }
+
+  /** Returns the array in uncompressed IDX format. */
+  static byte[] toBytes(IdxArray array) {
+    ByteBuffer buffer =
+        ByteBuffer.allocate(Integer.BYTES * (1 + array.sizes().length) + array.values().length);
+    buffer.putInt(IdxArray.UNSIGNED_BYTE | array.sizes().length);
+    for (int size : array.sizes()) {
+      buffer.putInt(size);
+    }
+    return buffer.put(array.values()).array();
   }
 }

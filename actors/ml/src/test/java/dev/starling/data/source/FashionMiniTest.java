@@ -28,7 +28,8 @@ class FashionMiniTest {
   void shouldBeWhatItsProgramMakesOutOfTheOriginal(String fileName) throws IOException {
     assumeThat(ORIGINAL).as("needs dataset-fashion-mnist").isDirectory();
 
-    assertThat(FashionMini.make(ORIGINAL, fileName).toBytes()).isEqualTo(embedded(fileName));
+    assertThat(FashionMini.toBytes(FashionMini.make(ORIGINAL, fileName)))
+        .isEqualTo(embedded(fileName));
   }
 
   // The first ten labels of Fashion-MNIST's training set, which its tutorials show: ankle boot,
@@ -48,7 +49,7 @@ class FashionMiniTest {
     IdxArray image = new IdxArray(new int[] {1, 4, 4}, pixels);
 
     // Means 0.25, 254.5, 0.5 and 0.75; halves go up.
-    assertThat(FashionMini.pooled(image, 1).toBytes())
+    assertThat(FashionMini.toBytes(FashionMini.pooled(image, 1)))
         .endsWith(0, 0, 0, 2, 0, 0, 0, 2, 0, 255, 1, 1);
   }
 

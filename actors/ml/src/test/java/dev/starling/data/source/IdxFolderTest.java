@@ -178,7 +178,7 @@ class IdxFolderTest {
   }
 
   private void write(String fileName, IdxArray array) throws IOException {
-    Files.write(folder.resolve(fileName), array.toBytes());
+    Files.write(folder.resolve(fileName), FashionMini.toBytes(array));
   }
 
   private static byte[] bytes(int... values) {

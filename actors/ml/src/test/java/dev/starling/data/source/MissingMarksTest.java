@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
-import dev.starling.data.table.encoding.SampleEncoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,8 +49,8 @@ class MissingMarksTest {
       assertThat(data.train().size()).isEqualTo(source.equals(file) ? 21 : 42);
       assertThat(DataFingerprint.of(DataSources.like(source.toString(), 1, null, schema), true))
           .isEqualTo(DataFingerprint.of(data, true));
-      assertThat(SampleEncoder.encode(schema, Map.of("from", "NA"))).endsWith(0, 1, 0);
-      assertThat(SampleEncoder.encode(schema, Map.of("from", "n/a"))).endsWith(0, 0, 1);
+      assertThat(ReadSamples.encode(schema, Map.of("from", "NA"))).endsWith(0, 1, 0);
+      assertThat(ReadSamples.encode(schema, Map.of("from", "n/a"))).endsWith(0, 0, 1);
     }
   }
 

@@ -11,6 +11,7 @@ import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.table.TableFile;
+import dev.starling.data.table.encoding.SampleEncoder;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.TextFile;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -100,5 +102,10 @@ public record ReadSamples(
                             .map(cells -> cells.values().get(cells.codes()[row]))
                             .toList(),
                         block.rows().subset(new int[] {row}).featureArray()));
+  }
+
+  /** Returns the expanded features of one sample. */
+  public static float[] encode(DataSchema schema, Map<String, ?> cells) {
+    return new SampleEncoder(schema).row(cells).featureArray();
   }
 }

@@ -8,7 +8,6 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DateOrder;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.source.ReadSamples;
-import dev.starling.data.table.encoding.SampleEncoder;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -97,7 +96,7 @@ class ColumnTypesTest {
     assertThat(column(data).categories()).hasSize(130).allMatch(name -> name.startsWith("town"));
     assertThat(data.features().get(0)[130]).isZero();
     assertThat(data.features().get(525)[130]).isEqualTo(1);
-    assertThat(SampleEncoder.encode(data.schema(), Map.of("x", "never seen"))[130]).isEqualTo(1);
+    assertThat(ReadSamples.encode(data.schema(), Map.of("x", "never seen"))[130]).isEqualTo(1);
   }
 
   @Test
@@ -169,13 +168,13 @@ class ColumnTypesTest {
     DataSchema codes = read(40, row -> row % 4 == 0 ? "" : row % 4, "?categorical=x").schema();
     DataSchema times = read(40, NEW_YEAR::plusDays, "").schema();
 
-    assertThat(SampleEncoder.encode(codes, Map.of("x", 2.0f))).startsWith(0, 1, 0, 0);
-    assertThat(SampleEncoder.encode(codes, Map.of("x", " 2\t"))).startsWith(0, 1, 0, 0);
-    assertThat(SampleEncoder.encode(codes, Map.of("x", "N/A"))).startsWith(0, 0, 0, 1);
-    assertThat(SampleEncoder.encode(codes, Map.of("x", Double.NaN))).startsWith(0, 0, 0, 1);
-    assertThat(SampleEncoder.encode(times, Map.of("x", LocalDateTime.of(2024, 1, 1, 0, 0))))
-        .containsExactly(SampleEncoder.encode(times, Map.of("x", NEW_YEAR_SECONDS)));
-    assertThatThrownBy(() -> SampleEncoder.encode(times, Map.of("x", "soon")))
+    assertThat(ReadSamples.encode(codes, Map.of("x", 2.0f))).startsWith(0, 1, 0, 0);
+    assertThat(ReadSamples.encode(codes, Map.of("x", " 2\t"))).startsWith(0, 1, 0, 0);
+    assertThat(ReadSamples.encode(codes, Map.of("x", "N/A"))).startsWith(0, 0, 0, 1);
+    assertThat(ReadSamples.encode(codes, Map.of("x", Double.NaN))).startsWith(0, 0, 0, 1);
+    assertThat(ReadSamples.encode(times, Map.of("x", LocalDateTime.of(2024, 1, 1, 0, 0))))
+        .containsExactly(ReadSamples.encode(times, Map.of("x", NEW_YEAR_SECONDS)));
+    assertThatThrownBy(() -> ReadSamples.encode(times, Map.of("x", "soon")))
         .hasMessage("column x holds dates, but was given 'soon'");
   }
 
@@ -187,12 +186,12 @@ class ColumnTypesTest {
     Map.<Number, String>of(7, "7.0", 1067.0, "01067", 0.1f, "0.10", 9007199254740993L, names[3])
         .forEach(
             (number, name) ->
-                assertThat(SampleEncoder.encode(codes, Map.of("x", number)))
+                assertThat(ReadSamples.encode(codes, Map.of("x", number)))
                     .as(name)
                     .contains(1)
-                    .containsExactly(SampleEncoder.encode(codes, Map.of("x", name))));
-    assertThat(SampleEncoder.encode(codes, Map.of("x", 9))).startsWith(0, 0, 0, 0, 0, 0);
-    assertThatThrownBy(() -> SampleEncoder.encode(codes, Map.of("x", 8)))
+                    .containsExactly(ReadSamples.encode(codes, Map.of("x", name))));
+    assertThat(ReadSamples.encode(codes, Map.of("x", 9))).startsWith(0, 0, 0, 0, 0, 0);
+    assertThatThrownBy(() -> ReadSamples.encode(codes, Map.of("x", 8)))
         .hasMessage("column x has several categories that equal 8: pass one of 08, 8.0 as text");
   }
 

@@ -123,7 +123,7 @@ class PreprocessingPropertyTest {
         }
         assertThat(asInPredict.get(row).featureArray())
             .as("seed %d, %s", seed, cells)
-            .containsExactly(SampleEncoder.encode(model.data(), cells))
+            .containsExactly(new SampleEncoder(model.data()).row(cells).featureArray())
             .containsExactly(
                 Arrays.copyOfRange(asInTraining.featureArray(), row * width, (row + 1) * width));
         predictor.take(asInPredict.get(row));

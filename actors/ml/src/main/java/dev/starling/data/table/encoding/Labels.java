@@ -15,41 +15,21 @@ import java.util.function.IntToLongFunction;
 /**
  * Label encoder: parses cells of the target column into class indices or regression targets.
  * Immutable.
+ *
+ * @param column the target column's name in messages
+ * @param classes the class labels; empty for regression
+ * @param texts every spelling of a label
+ * @param classOf the class index of each spelling
  */
-public final class Labels {
+public record Labels(
+    String file,
+    String column,
+    List<String> classes,
+    CategoryIndex texts,
+    int[] classOf,
+    NumberText numbers) {
   /** Class index of a missing label. */
   public static final int NONE = -1;
-
-  private final String file;
-  private final String column;
-  private final List<String> classes;
-  private final NumberText numbers;
-
-  /** Every spelling of a label; {@link #classOf} maps each to its class. */
-  private final CategoryIndex texts;
-
-  private final int[] classOf;
-
-  /**
-   * @param column the target column's name in messages
-   * @param classes the class labels; empty for regression
-   * @param texts the spellings of the labels
-   * @param classOf the class index of each spelling
-   */
-  public Labels(
-      String file,
-      String column,
-      List<String> classes,
-      CategoryIndex texts,
-      int[] classOf,
-      NumberText numbers) {
-    this.file = file;
-    this.column = column;
-    this.classes = List.copyOf(classes);
-    this.texts = texts;
-    this.classOf = classOf;
-    this.numbers = numbers;
-  }
 
   public static Labels ofNumbers(String file, String column, NumberText numbers) {
     return new Labels(file, column, List.of(), new CategoryIndex(0), new int[0], numbers);
@@ -61,10 +41,6 @@ public final class Labels {
     int[] classOf = new int[classes.size()];
     Arrays.setAll(classOf, i -> i);
     return new Labels(file, column, classes, CategoryIndex.of(classes), classOf, numbers);
-  }
-
-  public List<String> classes() {
-    return classes;
   }
 
   /**

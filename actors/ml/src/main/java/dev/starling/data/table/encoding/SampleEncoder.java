@@ -48,11 +48,6 @@ public final class SampleEncoder {
     return rows.unlabelled(SOURCE, sample, new long[] {1});
   }
 
-  /** Returns the expanded features of {@link #row}. */
-  public static float[] encode(DataSchema schema, Map<String, ?> cells) {
-    return new SampleEncoder(schema).row(cells).featureArray();
-  }
-
   private double value(int index, Map<String, ?> cells) {
     FeatureColumn column = schema.columns().get(index);
     Object cell = cells.get(column.name());

@@ -45,7 +45,10 @@ public final class TableColumns {
   private final List<String> highCardinality = new ArrayList<>();
   private final List<String> notes;
 
-  private TableColumns(
+  /**
+   * @param notes receives notes on the preprocessing
+   */
+  public TableColumns(
       String file,
       TableFormat format,
       TableSurvey survey,
@@ -89,26 +92,18 @@ public final class TableColumns {
   /**
    * Returns the encoders of the feature columns.
    *
-   * @param notes receives notes on the preprocessing
    * @throws DataException if no feature remains
    */
-  public static List<ColumnEncoder> features(
-      String file,
-      TableFormat format,
-      TableSurvey survey,
-      TableOptions options,
-      int target,
-      List<String> notes) {
-    TableColumns columns = new TableColumns(file, format, survey, options, target, notes);
+  public List<ColumnEncoder> features() {
     for (int column = 0; column < format.columns(); column++) {
-      if (column != target && !columns.without.contains(column)) {
-        columns.add(column);
+      if (column != target && !without.contains(column)) {
+        add(column);
       }
     }
-    columns.dropRowIndices();
-    columns.requireSome();
-    categoriesNote(columns.format, options, columns.encoders).ifPresent(notes::add);
-    return columns.encoders;
+    dropRowIndices();
+    requireSome();
+    categoriesNote(format, options, encoders).ifPresent(notes::add);
+    return encoders;
   }
 
   private void add(int column) {
