@@ -25,8 +25,10 @@ def parallelize(model: Gpt, kind: str) -> nn.Module:
         return nn.parallel.DistributedDataParallel(model)
     import torch.distributed.fsdp
     fsdp: Any = torch.distributed.fsdp
+    from torch.distributed.device_mesh import init_device_mesh
+    mesh = init_device_mesh("cpu", (dist.get_world_size(),))  # The default mesh would take a GPU if there is one.
     for module in (*model.layers, model):
-        fsdp.fully_shard(module)
+        fsdp.fully_shard(module, mesh=mesh)
     return model
 
 

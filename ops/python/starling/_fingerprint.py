@@ -12,7 +12,8 @@ MAX_NUMBERS = 2 * MAX_TENSORS
 
 def of_gradients(optimizer: Any) -> int:
     gradients: list[Any] = [getattr(each, "grad", None) for group in optimizer.param_groups for each in group["params"]]
-    # The norm of a subclass, such as a shard, may need other processes.
+    # The norm of a subclass may need other processes, so a DTensor counts with this rank's shard.
+    gradients = [getattr(each, "_local_tensor", each) for each in gradients]
     dense = [each for each in gradients if type(each).__name__ == "Tensor" and not each.is_sparse and each.numel()]
     sizes = (each.detach().abs() for each in dense[-MAX_TENSORS:])
     return _of_numbers(float(number) for each in sizes for number in (each.mean(), each.max()))

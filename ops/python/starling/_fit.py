@@ -70,10 +70,13 @@ class Fit:
         self._finished_step: int | None = None
         self._claims: dict[str, int] = {}
 
-    def step_to_skip_to(self, own_step: int, total_steps: float) -> int | None:
-        """Returns the group's step, if the trainer must skip to it. One step is left, so that it ends as usual."""
-        step = int(min(self.member.progress(), total_steps - 1)) if self.member._has_overtaken_state() else 0
-        if step <= own_step:
+    def step_to_skip_to(self, own_step: int, total_steps: float, member_steps: float = 1) -> int | None:
+        """Returns the group's step, if the trainer must skip to it. One step is left, so that it ends as usual.
+
+        One step of the trainer is `member_steps` of the member.
+        """
+        step = int(min(self.member.progress() / member_steps, total_steps - 1))
+        if step <= own_step or not self.member._has_overtaken_state():
             return None
         LOG.info("starling: the trainer skips from step %d to the group's step %d", own_step, step)
         return step

@@ -129,6 +129,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         Parameters with `requires_grad` at `join` are mixed, and so are `running_mean` and `running_var`. The
             optimizer's state stays local, but copies of the weights in it receive the same moves. Such copies are
             recognized by their values: float32 master weights, Lookahead's slow weights, or the initial weights.
+            The iterate of a schedule-free optimizer is one too. Call such an optimizer's `eval()` before `finish`.
         Frozen parameters, as with LoRA, must be equal on all members, which `join` checks by a hash. After unfreezing
             layers, leave and join a new group.
         Other buffers are copied exactly whenever a member takes a peer's model, and stay local in between. Their
@@ -165,15 +166,18 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
             in-place operations on most of the parameters, and none on their `.data`.
         A warning tells if weights that were loaded after `join` are averaged away, replaced, or overwritten by the
             next step. It follows the first and the last trained tensor after `load_state_dict` and `paused`.
-        A warning tells if `join` replaces weights that come with `state` or a trained optimizer, or that have all been
-            overwritten since the model was built, as by `load_state_dict`.
+        A warning tells if `join` replaces weights that come with `state` or a trained optimizer, or that seem to have
+            been loaded: all tensors or some biases were overwritten, or a normalization layer has been trained.
+        A warning names optimizer state that resembles the weights, but is too far from them to count as a copy.
 
     Divergence:
         A model has diverged if it holds NaN or infinity, or if its own steps have made it jump. A jump is a change of
             over ten times the recent ones that also exceeds twice the size of the weights, or a quarter of it per step
             twice in a row. Jumps are noticed after the group's first 32 steps.
         A diverged model is not sent. The member takes a healthy member's model, and zeroes its gradients and the
-            moments of PyTorch's optimizers. If it diverges again at once, it waits twice as many steps each time.
+            optimizer's moments. Other optimizer state begins anew if it holds NaN or infinity. If the member diverges
+            again at once, it waits twice as many steps each time.
+        A step raises `StarlingError` if the optimizer has spoiled three healthy models in a row with finite gradients.
         Weights are never taken for a jump if `load_state_dict` has loaded them, or if they change inside `paused`.
             A member keeps weights that have jumped if no other member is healthy.
 

@@ -7,16 +7,37 @@ from typing import Any
 from ._fit import Fit, quiet_schedulers, warn_of_schedule
 
 
-def skip_to_group(trainer: Any, module: Any, fit: Fit) -> None:
-    """Call at the start of the first batch, which becomes the first batch of the group's step."""
+class PendingSkip:
+    """Skips once it is known how many steps a batch makes. Under manual optimization, only training shows that."""
+
+    def __init__(self, trainer: Any, fit: Fit) -> None:
+        self._fit, self._first_global_step, self._batches = fit, trainer.global_step, 0
+
+    def on_batch_start(self, trainer: Any, module: Any) -> bool:
+        """Returns whether the trainer is now at the group's step."""
+        if module.automatic_optimization:
+            _skip(trainer, module, self._fit, trainer.global_step, 1, 1)
+        elif self._batches and (steps := self._fit.member.stats()["steps"]):
+            _skip(trainer, module, self._fit, trainer.fit_loop.epoch_loop.total_batch_idx, steps / self._batches,
+                  (trainer.global_step - self._first_global_step) / self._batches)
+        else:
+            self._batches += 1
+            return False
+        return True
+
+
+def _skip(trainer: Any, module: Any, fit: Fit, own_step: int, member_steps: float, global_steps: float) -> None:
+    """Makes the batch that is starting the first batch of the group's step.
+
+    A step here is a batch, or several accumulated ones. It adds `member_steps` to the member's count, and
+    `global_steps` to Lightning's, which includes the steps of all optimizers.
+    """
     batches, accumulated = trainer.num_training_batches, trainer.accumulate_grad_batches
     epoch_steps = math.ceil(batches / accumulated) if math.isfinite(batches) else math.inf
-    # Lightning counts the step of each optimizer, and the group one step for a round of them.
-    optimizers = max(1, len(trainer.optimizers))
-    total_steps = min(math.ceil(trainer.max_steps / optimizers) if trainer.max_steps >= 0 else math.inf,
+    has_max_steps = trainer.max_steps >= 0 and global_steps > 0
+    total_steps = min(math.ceil(trainer.max_steps / global_steps) if has_max_steps else math.inf,
                       trainer.max_epochs * epoch_steps if trainer.max_epochs > 0 else math.inf)
-    own_step = trainer.global_step // optimizers
-    if (group_step := fit.step_to_skip_to(own_step, total_steps)) is None:
+    if (group_step := fit.step_to_skip_to(own_step, total_steps, member_steps)) is None:
         return
     configs = [each for each in trainer.lr_scheduler_configs if module.automatic_optimization
                and not each.reduce_on_plateau and (each.interval == "step" or math.isfinite(batches))]
@@ -29,7 +50,7 @@ def skip_to_group(trainer: Any, module: Any, fit: Fit) -> None:
         for step in range(own_step, group_step):
             epoch, index = int(step // epoch_steps), int(step % epoch_steps)
             ends_epoch = index + 1 == epoch_steps
-            _set_steps(trainer, module, (step + 1) * optimizers)
+            _set_steps(trainer, module, round((step + 1) * global_steps))
             for config in configs:
                 count = min((index + 1) * accumulated, batches) if config.interval == "step" else epoch + 1
                 if (config.interval == "step" or ends_epoch) and count % config.frequency == 0:

@@ -86,7 +86,8 @@ class Member:
             self._first_progress = self.progress()
             self._intervals = Intervals(self._first_progress)
             self._log_join(age)
-            self._notices = Notices(self._group, self.size, options.get("staleness_target"))
+            self._notices = Notices(self._group, self.size, options.get("staleness_target"),
+                                    options.get("pushes_per_step"))
             self._cleanup = cleanup.pop_all()
 
     def _start(self, file: IO[bytes], layout: Mapping[str, Any], command: list[str], progress: int,
@@ -118,7 +119,7 @@ class Member:
 
     def _watch(self, model: Any, optimizers: Sequence[Any], check_jumps: bool) -> None:
         self._observer.review()
-        self._optimizers = optimizers
+        self._optimizers, self._resets = optimizers, Resets(optimizers)
         watch_loads(model, self._before_load, self._note_load, self._cleanup)
         if not check_jumps:
             self._words[header.LOADS] = -1
@@ -144,8 +145,9 @@ class Member:
     def _log_join(self, age: int) -> None:
         joined, size = self._supervisor.joined, self.size
         donor = joined.get("donor") or "a peer"
+        taken = f"and took the model of {donor}" + " in place of its own, different one" * self._was_replaced
         LOG.info("starling: joined the group '%s' at %s as rank %d of %d, %s", self._group, self.address, self.rank,
-                 size, f"and took the model of {donor}" if joined.get("adopted") else "with its own model")
+                 size, taken if joined.get("adopted") else "with its own model")
         if age and self._was_replaced:
             LOG.warning("starling: the loaded weights, trained for %d steps, were replaced by the group's model from "
                         "%s, which has been trained at least as long. This is expected when a job restarts. If these "
@@ -160,7 +162,8 @@ class Member:
         if self._notices:
             self._notices.on_position(self.rank, self.size)
             self._notices.on_twins(self._words[header.TWINS])
-            self._notices.on_staleness(self._doubles[header.STALENESS_STEPS], self._steps, time.monotonic())
+            self._notices.on_staleness(self._doubles[header.STALENESS_STEPS], self._steps,
+                                       self._words[header.INTEGER_STATS["pushes_sent"]], time.monotonic())
             if self.size != self._record.status.size:
                 self._record.update(size=self.size)
             if self._record.status.has_finished and self._last_finish[0] != self._steps:
@@ -182,7 +185,7 @@ class Member:
         """Drops all references to the file and the model, but keeps a copy of the header for `stats`."""
         MEMBERS.discard(self)
         self._queues, self._parameters, self._observer = None, None, Observer()
-        self._optimizers = []
+        self._optimizers, self._resets = [], Resets()
         self._set_header(self._header.copy())
 
     def _disown(self) -> None:
@@ -434,6 +437,7 @@ class Member:
         self._record.update(has_finished=models > 0)
         if models > 1:
             LOG.info("starling: the model is now the mean of %d members' models", models)
+            self._observer.after_mean()
         return models
 
     def leave(self) -> None:
@@ -472,7 +476,7 @@ class Member:
             self._recover_from_reset(optimizer)
 
     def _recover_from_reset(self, optimizer: int | None) -> None:
-        if self._resets.before_step(self._words[header.RESETS], self._optimizers, optimizer):
+        if self._resets.before_step(self._words[header.RESETS], optimizer):
             LOG.warning("starling: the model of this member, %s, had diverged, and was replaced by a healthy member's "
                         "at its step %d. The optimizer's moments begin anew. If the weights were changed on purpose, "
                         "change them inside gossip.paused()", self.address, self._steps)
@@ -488,6 +492,7 @@ class Member:
             self._words[header.STEPS] = self._steps = self._steps + 1
         if self._queues:
             self._queues.end_step()
+        self._resets.after_step()
         self._observer.after_step(optimizer, optimizer_steps)
         self._hook_seconds += time.perf_counter() - start
 

@@ -37,6 +37,10 @@ def _layers(given: Any) -> Iterator[list[Any]]:
         yield layers
 
 
+def parameters_of(optimizer: Any) -> list[Any]:
+    return [each for group in optimizer.param_groups for each in group["params"]]
+
+
 def steps_in_state(optimizer: Any) -> int:
     """Returns the steps that the optimizer's state counts, or 1 for a state without a count, such as momentum."""
     states = [state for state in getattr(optimizer, "state", {}).values() if isinstance(state, dict) and state]

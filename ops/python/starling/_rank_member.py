@@ -74,7 +74,7 @@ class RankMember(Member):
         return result
 
     def _watch(self, model: Any, optimizers: Sequence[Any], check_jumps: bool) -> None:
-        self._optimizers = optimizers
+        self._optimizers, self._resets = optimizers, Resets(optimizers)
         if self._member:
             self._member._watch(model, optimizers, check_jumps)
         else:
@@ -82,7 +82,7 @@ class RankMember(Member):
 
     def _disconnect(self) -> None:
         MEMBERS.discard(self)
-        self._has_left, self._observer, self._optimizers = True, Observer(), []
+        self._has_left, self._observer, self._optimizers, self._resets = True, Observer(), [], Resets()
         self._shared.close()
 
     def _disown(self) -> None:
@@ -205,7 +205,7 @@ class RankMember(Member):
         resets = self._shared.together("a step", mix)
         if is_following:
             self._shared.apply_due_moves(optimizer)
-            self._resets.before_step(resets, self._optimizers, optimizer)
+            self._resets.before_step(resets, optimizer)
 
     def _after_step(self, counts: bool, optimizer: Any, optimizer_steps: int) -> None:
         if self._has_left:

@@ -25,6 +25,9 @@ class Observer:
     def after_step(self, optimizer: Any, steps: int) -> None:
         """Runs after each step. `steps` counts those of this optimizer, which is None for `Member.step`."""
 
+    def after_mean(self) -> None:
+        """Runs when `finish` has set the weights to the mean of several models."""
+
     def conclude(self, steps: int) -> None:
         """Runs when the member finishes or leaves after so many steps."""
 

@@ -8,6 +8,7 @@ import torch
 from torch import Tensor, nn
 
 from ._log import LOG, listed
+from ._optimizers import parameters_of
 from ._torch_selection import Selection, entries, named_modules
 
 # A parameter, such as a rarely chosen expert, may go without a gradient for a while.
@@ -37,7 +38,7 @@ class Audit:
                      for each in module._parameters.values() if each is not None]
         signature += [len(module._modules.items()) for module in self._modules]
         for optimizer in self._optimizers:
-            signature += map(id, _parameters_of(optimizer))
+            signature += map(id, parameters_of(optimizer))
         previous, self._signatures[id(stepping)] = self._signatures.get(id(stepping)), signature
         return signature != previous
 
@@ -79,7 +80,7 @@ class Audit:
 
     def lacks_optimizers(self) -> bool:
         """Returns whether `join` was given optimizers, but none for some shared parameter."""
-        optimized = {id(each) for optimizer in self._optimizers for each in _parameters_of(optimizer)}
+        optimized = {id(each) for optimizer in self._optimizers for each in parameters_of(optimizer)}
         return bool(self._optimizers) and not optimized.issuperset(self._shared)
 
     def note_gradients(self, optimizer: Any, steps: int) -> None:
@@ -90,7 +91,7 @@ class Audit:
                 self.report_unused([optimizer])
 
     def report_unused(self, optimizers: Sequence[Any]) -> None:
-        unused = [self._unused.pop(id(each)) for optimizer in optimizers for each in _parameters_of(optimizer)
+        unused = [self._unused.pop(id(each)) for optimizer in optimizers for each in parameters_of(optimizer)
                   if id(each) in self._unused]
         self._warn("are shared but never trained, because no step has seen a gradient for them: if they are unused, "
                    "freeze them before join", (entry.name for entry in unused if entry.tensor.requires_grad))
@@ -124,7 +125,7 @@ class Audit:
 
         A tensor without an optimizer, such as a running mean, belongs to those of the nearest module that has some.
         """
-        members = [{id(each) for each in _parameters_of(optimizer)} for optimizer in self._optimizers]
+        members = [{id(each) for each in parameters_of(optimizer)} for optimizer in self._optimizers]
         modules = dict(named_modules(self._selection.model))
 
         def of(tensors: Iterable[Tensor]) -> frozenset[int]:
@@ -145,7 +146,3 @@ class Audit:
         if new := [name for name in names if (reason, name) not in self._reported]:
             self._reported.update((reason, name) for name in new)
             LOG.warning("starling: the parameters %s %s", listed(new), reason)
-
-
-def _parameters_of(optimizer: Any) -> list[Tensor]:
-    return [each for group in optimizer.param_groups for each in group["params"]]

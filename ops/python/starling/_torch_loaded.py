@@ -1,4 +1,8 @@
-"""Tells weights that were loaded or trained before `join` from freshly initialized ones."""
+"""Tells weights that were loaded or trained before `join` from freshly initialized ones.
+
+A tensor's version counts its in-place writes, of which the constructor of a layer makes one. A script's own
+initialization makes a second one, but leaves biases and gains constant.
+"""
 from __future__ import annotations
 
 from typing import Sequence
@@ -7,12 +11,30 @@ from ._torch_selection import Entry
 
 
 def look_loaded(trained: Sequence[Entry]) -> bool:
-    """Returns whether all tensors were overwritten after their construction, and not by an initialization.
+    """Returns whether the model, or a part such as its backbone, holds values that no initialization would give it."""
+    return any(map(_is_loaded_vector, trained)) or (
+        any(_writes(entry) > 1 for entry in trained) and all(map(_is_overwritten, trained))
+        and not any(map(_is_initial_constant, trained)))
 
-    A tensor's version counts its in-place writes, of which the constructor of a layer makes one. A script's own
-    initialization makes a second one, but leaves some bias at 0 or some gain at 1.
-    """
-    versions = [0 if entry.tensor.is_inference() else entry.tensor._version for entry in trained]
-    return (max(versions, default=0) > 1
-            and all(version > hasattr(entry.module, "reset_parameters") for version, entry in zip(versions, trained))
-            and not any((entry.memory == value).all() for entry in trained for value in (0, 1)))
+
+def _is_loaded_vector(entry: Entry) -> bool:
+    """A normalization layer begins constant, so it shows also a load that replaces tensors or writes to `.data`."""
+    if type(entry.module).__name__.rstrip("123d").endswith("Norm"):
+        # DCGAN draws the gains at random, but not the biases.
+        tells = entry.key == ("weight" if getattr(entry.module, "bias", None) is None else "bias")
+    else:
+        tells = entry.key == "bias" and _writes(entry) > 1
+    return tells and entry.memory.numel() > 1 and bool(entry.memory.min() < entry.memory.max())
+
+
+def _writes(entry: Entry) -> int:
+    return 0 if entry.tensor.is_inference() else entry.tensor._version
+
+
+def _is_overwritten(entry: Entry) -> bool:
+    return _writes(entry) > hasattr(entry.module, "reset_parameters")
+
+
+def _is_initial_constant(entry: Entry) -> bool:
+    """Any tensor may begin at 0, but only a gain begins at 1."""
+    return bool((entry.memory == 0).all() or entry.memory.ndim <= 1 and (entry.memory == 1).all())

@@ -48,10 +48,13 @@ class TorchObserver(Observer):
     def after_step(self, optimizer: Any, steps: int) -> None:
         self._audit.note_gradients(optimizer, steps)
         if steps & (steps - 1) == 0:  # An optimizer creates its state in its first steps: look at 1, 2, 4 and so on.
-            self._parameters.state_copies.review(is_first_step=steps == 1)
+            self._parameters.state_copies.review(steps)
         if steps == 1 or steps % AUDIT_PERIOD_STEPS == 0:
             self._audit.check_ddp()
             self.review(optimizer)
+
+    def after_mean(self) -> None:
+        self._parameters.state_copies.report_training_mode()
 
     def conclude(self, steps: int) -> None:
         reshard(self._model)

@@ -30,7 +30,7 @@ class TorchParameters:
         """`optimizers` are searched for copies of the weights, and include the wrappers of optimizers."""
         self._selection = selection
         self.state_copies = StateCopies(selection.trained, optimizers)
-        self.state_copies.review()
+        self.state_copies.review(steps=0)
         self._mixed = [*selection.trained, *selection.statistics]
         self._copied = [CopiedTensor(entry) for entry in selection.copied]
         self._has_joined = False
@@ -116,6 +116,7 @@ class TorchParameters:
 
     def complete_join(self) -> None:
         self._has_joined = True
+        self.state_copies.note_start()
         replaced = list(dict.fromkeys(self._replaced))
         self._report_buffers(replaced)
         if frozen := [entry.name for entry in replaced if entry.parameter is not None]:

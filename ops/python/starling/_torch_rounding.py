@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import functools
+import math
 from typing import Sequence
 
 import torch
@@ -41,6 +42,8 @@ class StochasticAdder:
         self.turn = (self.turn + 1) % TURNS
         _copy_all(self._parts, pieces)
         self._sums.add_(move.to(first.device))
+        # The NaN of CUDA has all low bits set, and adding to them would carry into the sign and leave a zero.
+        self._sums.nan_to_num_(math.nan, math.inf, -math.inf)
         self._rows.add_(self._thresholds[self.turn:self.turn + ROW_VALUES]).bitwise_and_(self._mask)
         _copy_all(pieces, self._parts)
 

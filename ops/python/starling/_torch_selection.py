@@ -153,7 +153,8 @@ def type_name(tensor: Tensor) -> str:
 
 def digest(tensor: Any) -> str:
     """Returns a hash of the values. For a DTensor, all ranks must call it together."""
-    tensor = plain(tensor.full_tensor() if is_dtensor(tensor) else tensor)
+    # An offloaded shard lies on the CPU, from where NCCL cannot gather it.
+    tensor = plain(tensor.to(tensor.device_mesh.device_type).full_tensor() if is_dtensor(tensor) else tensor)
     content = bytearray(tensor.numel() * tensor.element_size())
     torch.frombuffer(content, dtype=tensor.dtype).copy_(tensor.detach().reshape(-1))
     return hashlib.sha256(content).hexdigest()[:16]

@@ -4,12 +4,13 @@ from __future__ import annotations
 import dataclasses
 import itertools
 from collections import defaultdict
-from typing import Any, Iterator, Mapping, Sequence
+from typing import Any, Iterator, Mapping, NamedTuple, Sequence
 
 import torch
 from torch import Tensor
 
 from ._divergence import MOMENTS
+from ._log import LOG
 from ._torch_selection import Entry
 from ._torch_vector import TorchVector
 from ._torch_wrappers import plain
@@ -20,9 +21,20 @@ ROUNDING = 2 ** -7
 # A copy may lag behind the weights by this share of their deviation. With fewer values, chance could be as close.
 MAX_LAG = 0.25
 MIN_VALUES = 8
+# Unrelated state is at least a whole deviation away from the weights, once a velocity has forgotten the start.
+RESEMBLANCE = 0.75
+SETTLED_STEPS = 256
 
 # An optimizer's index, its attribute, and the key within a parameter's state.
 Kind = tuple[int, str, Any]
+
+
+class Gap(NamedTuple):
+    """Squared norms: of the state minus the weights, of the weights minus their means, and of a copy's largest lag."""
+
+    distance: float
+    deviation: float
+    tolerance: float
 
 
 class StateCopies:
@@ -38,16 +50,47 @@ class StateCopies:
         self._optimizers = optimizers
         self._kinds: set[Kind] = set()
         self._confirmed: set[Kind] = set()
+        self._squared_starts: list[float] = []
+        self._warnings: set[str] = set()
         self._identities: list[int] = []
         # Each vector covers consecutive tensors. The flag marks copies that are more precise than the weights.
         self._vectors: list[tuple[TorchVector, bool]] = []
 
-    def review(self, is_first_step: bool = False) -> None:
-        """Looks for further copies. One step from zero, a velocity equals the weights too, so that needs a recheck."""
-        self._kinds = {kind for kind, copies in self._candidates().items()
-                       if kind in self._confirmed or self._are_close(copies)}
-        if not is_first_step:
-            self._confirmed |= self._kinds
+    def note_start(self) -> None:
+        """Notes the size of the weights before the first step."""
+        self._squared_starts = [_squared_norm(entry.memory) for entry in self._entries] if self._optimizers else []
+
+    def review(self, steps: int) -> None:
+        """Looks for further copies after so many steps of an optimizer."""
+        self._kinds = set(self._confirmed)
+        for kind, copies in self._candidates().items():
+            if kind in self._confirmed:
+                continue
+            gap = self._gap(copies)
+            if kind[2] == "z" and _is_schedule_free(self._optimizers[kind[0]]):
+                self._confirmed.add(kind)
+            elif gap.distance < gap.tolerance:
+                # After one step, a velocity differs from the weights by their start, which may be near zero.
+                may_be_velocity = steps == 1 and sum(self._squared_starts[index] for index in copies) <= gap.tolerance
+                (self._kinds if may_be_velocity else self._confirmed).add(kind)
+            elif steps >= SETTLED_STEPS and gap.distance < RESEMBLANCE ** 2 * gap.deviation:
+                self._warn(f"'{kind[2] or kind[1]}' in the optimizer's state resembles the weights, but is too far "
+                           f"from them to be mixed as a copy. If {type(self._optimizers[kind[0]]).__name__} computes "
+                           "weights from it, the members' models drift apart: join with a new optimizer")
+        self._kinds |= self._confirmed
+
+    def report_training_mode(self) -> None:
+        """Warns of an optimizer whose `eval` would make the members' equal weights differ again."""
+        for optimizer in filter(_is_schedule_free, self._optimizers):
+            if getattr(optimizer, "train_mode", optimizer.param_groups[0].get("train_mode", True)):
+                self._warn(f"{type(optimizer).__name__} is schedule-free: its eval() computes the model from a second "
+                           "sequence of weights in the optimizer's state, which finish() does not average. Call "
+                           "optimizer.eval() before finish(), or the members end with different and worse models")
+
+    def _warn(self, text: str) -> None:
+        if text not in self._warnings:
+            self._warnings.add(text)
+            LOG.warning("starling: %s", text)
 
     def refresh(self, weights: TorchVector) -> None:
         """Looks the copies up again, because an optimizer may replace or drop its state at any step."""
@@ -98,15 +141,24 @@ class StateCopies:
                     found[number, attribute, key][index] = copy.view(weights.shape)
         return found
 
-    def _are_close(self, copies: Mapping[int, Tensor]) -> bool:
-        squared_distance = squared_tolerance = 0.0
+    def _gap(self, copies: Mapping[int, Tensor]) -> Gap:
+        distance = size = deviation = 0.0
         for index, copy in copies.items():
             weights = self._entries[index].memory.detach().float()
-            squared_distance += float((copy.to(weights) - weights).square().sum())
-            squared_tolerance += ROUNDING ** 2 * float(weights.square().sum())
+            distance += _squared_norm(copy.to(weights) - weights)
+            size += _squared_norm(weights)
             if weights.numel() >= MIN_VALUES:
-                squared_tolerance += MAX_LAG ** 2 * float((weights - weights.mean()).square().sum())
-        return squared_distance < squared_tolerance
+                deviation += _squared_norm(weights - weights.mean())
+        return Gap(distance, deviation, ROUNDING ** 2 * size + MAX_LAG ** 2 * deviation)
+
+
+def _squared_norm(tensor: Tensor) -> float:
+    return float(tensor.detach().float().square().sum())
+
+
+def _is_schedule_free(optimizer: Any) -> bool:
+    """The iterate z of Defazio et al. (2024) strays far from the weights, so its values do not show what it is."""
+    return hasattr(optimizer, "eval") and any(key == "z" for _, key, _, _ in _values_by_parameter(optimizer))
 
 
 def _is_dense_float(value: Any) -> bool:

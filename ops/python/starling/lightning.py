@@ -14,7 +14,8 @@ import torch
 
 from ._fit import Fit, check_options, require_single_process, warn_of_shared_gpu
 from ._job_record import FOLDER_VARIABLE
-from ._lightning_skip import skip_to_group
+from ._lightning_skip import PendingSkip
+from ._log import LOG
 from ._member import Member
 
 __all__ = ["GossipCallback"]
@@ -83,7 +84,7 @@ class GossipCallback(_Callback):
         self._fit: Fit | None = None
         self._state: dict[str, Any] = {}
         self._pause = contextlib.ExitStack()
-        self._is_first_batch = False
+        self._skip: PendingSkip | None = None
         self._requested_folders: dict[str, str] = {}
 
     def state_dict(self) -> dict[str, Any]:
@@ -99,6 +100,10 @@ class GossipCallback(_Callback):
                                "plugins=LightningEnvironment(), and start the script once for each")
         if trainer.strategy.root_device.type == "cuda":
             warn_of_shared_gpu(trainer.strategy.root_device.index, torch.cuda.device_count())
+        if trainer.loggers and (rank := _PACKAGES[0].utilities.rank_zero_only.rank):
+            LOG.warning("starling: this member's loggers write nothing, because Lightning has read the rank %d from "
+                        "RANK or Slurm's variables. To log on every member, leave out --first-rank, or set "
+                        "lightning.pytorch.utilities.rank_zero_only.rank = 0 before the loggers are created", rank)
         # The consensus must follow other callbacks' changes to the weights, and precede the checkpoints.
         checkpoint = _callback_classes("Checkpoint")
         trainer.callbacks = sorted(trainer.callbacks, key=lambda each: (isinstance(each, checkpoint), each is self))
@@ -107,7 +112,7 @@ class GossipCallback(_Callback):
         """Joins. This is the first hook after Lightning has restored the optimizers."""
         state = self._state if trainer.global_step else None
         fit = self._fit = Fit(pl_module, list(trainer.optimizers), state or None, self._finish_timeout, self._options)
-        self.member, self._is_first_batch = fit.member, True
+        self.member, self._skip = fit.member, PendingSkip(trainer, fit)
         for checkpoint in _model_checkpoints(trainer):
             self._claim_folder(fit, checkpoint)
         # Lightning does not call on_train_epoch_start for an epoch that it resumes.
@@ -132,9 +137,8 @@ class GossipCallback(_Callback):
 
     def on_train_batch_start(self, trainer: Any, pl_module: Any, batch: Any, batch_idx: int) -> None:
         """Skips ahead. Before the first batch, Lightning would still reset or restore its counters."""
-        if self._fit and self._is_first_batch:
-            self._is_first_batch = False
-            skip_to_group(trainer, pl_module, self._fit)
+        if self._skip and self._skip.on_batch_start(trainer, pl_module):
+            self._skip = None
 
     def on_train_batch_end(self, trainer: Any, pl_module: Any, outputs: Any, batch: Any, batch_idx: int) -> None:
         if not self._fit:
@@ -186,7 +190,7 @@ class GossipCallback(_Callback):
         if self._fit:
             with self._fit.cleanup:
                 self._pause.close()
-                self._state, self._fit = self.state_dict(), None
+                self._state, self._fit, self._skip = self.state_dict(), None, None
 
 
 def _is_last_batch(trainer: Any) -> bool:

@@ -9,7 +9,10 @@ from support import until, warnings_in
 from torch import nn
 
 from starling import _shared_file as header
+from starling._exclusion import Exclusion
+from starling._torch_loaded import look_loaded
 from starling._torch_sample import TorchSample
+from starling._torch_selection import Selection
 
 SEED = 65
 
@@ -281,3 +284,64 @@ def test_loaded_weights_without_a_state_are_reported_if_join_replaces_them(fake,
     prepare(model)
     fake(model, donor=np.ones(272))
     assert ("seem to have been loaded, and were replaced" in warnings_in(caplog)) == is_loaded
+
+
+def load_random(module):
+    module.load_state_dict({name: torch.randn_like(each) for name, each in module.state_dict().items()})
+
+
+@pytest.mark.parametrize("prepare, is_loaded", [
+    (lambda model: load_random(model[0]), True),
+    (lambda model: [each.data.normal_() for each in model.parameters()], True),
+    (lambda model: model[2:].load_state_dict({"2.weight": torch.ones(1, 4)}) and model[:2].requires_grad_(False), True),
+    (lambda model: nn.init.normal_(model[1].weight, 1, 0.02), False),
+    (lambda model: (nn.init.xavier_uniform_(model[0].weight), nn.init.constant_(model[0].bias, 0.01)), False),
+    (lambda model: model.append(nn.Transformer(4, 1, 1, 1, 4, batch_first=True)).append(nn.LSTM(2, 2)), False)])
+@pytest.mark.filterwarnings("ignore:enable_nested_tensor")
+def test_a_load_is_told_from_an_initialization_also_if_it_is_partial_or_untracked(prepare, is_loaded):
+    model = nn.Sequential(nn.Linear(4, 4), nn.LayerNorm(4), nn.Linear(4, 1, bias=False))
+    prepare(model)
+    assert look_loaded(Selection(model, True, Exclusion(())).trained) == is_loaded
+
+
+def with_second_sequence(key, lag):
+    model = nn.ParameterList([torch.randn(64)])
+    optimizer = torch.optim.SGD(model.parameters(), 0)
+    return model, optimizer, lambda: optimizer.state[model[0]].setdefault(key, model[0].data + lag * torch.randn(64))
+
+
+def test_a_second_sequence_that_strays_after_its_first_step_receives_the_moves(fake):
+    model, optimizer, sequence = with_second_sequence("iterate", 0)
+    _, node = fake(model, optimizer)
+    for _ in range(4):
+        sequence()
+        step(model, optimizer)
+        before = sequence().add_(torch.randn(64)).clone()
+    node.add(0, np.ones(64))
+    step(model, optimizer)
+    assert torch.equal(sequence(), before + 1)
+
+
+@pytest.mark.parametrize("lag, warnings", [(0.5, 1), (2, 0)])
+def test_loaded_state_that_resembles_the_weights_but_is_no_copy_is_named_once(fake, caplog, lag, warnings):
+    model, optimizer, sequence = with_second_sequence("iterate", lag)
+    sequence()
+    fake(model, optimizer)
+    for _ in range(512):
+        step(model, optimizer)
+    assert warnings_in(caplog).count("'iterate' in the optimizer's state resembles the weights") == warnings
+
+
+@pytest.mark.parametrize("is_training", [True, False])
+def test_a_loaded_schedule_free_optimizer_is_mixed_and_must_finish_in_evaluation_mode(fake, caplog, is_training):
+    model, optimizer, sequence = with_second_sequence("z", 2)
+    optimizer.eval, before = lambda: optimizer.param_groups[0].update(train_mode=False), sequence().clone()
+    member, node = fake(model, optimizer)
+    node.add(0, np.ones(64))
+    step(model, optimizer)
+    assert torch.equal(sequence(), before + 1)
+    if not is_training:
+        optimizer.eval()
+    node.words[header.FINISHED], node.words[header.CONSENSUS_SIZE] = 1, 2
+    member.finish()
+    assert ("Call optimizer.eval() before finish()" in warnings_in(caplog)) == is_training

@@ -114,15 +114,24 @@ def test_a_staleness_far_above_the_target_is_reported_once_while_the_member_trai
         caplog, staleness, target, steps_per_second, warnings):
     notices = Notices("g", 2, target)
     for now in range(60):
-        notices.on_staleness(staleness, now * steps_per_second, now)
+        notices.on_staleness(staleness, now * steps_per_second, 0, now)
     assert caplog.text.count("lacks 18 steps of a peer on average, although staleness_target is 2") == warnings
     assert len(caplog.messages) == warnings
+
+
+@pytest.mark.parametrize("limit, rate, cause", [
+    (0.06, 0.06, "pushes_per_step=0.06 limits"), (1, 0.06, "The link"), (None, 2, "The link")])
+def test_the_staleness_warning_names_the_limit_of_the_rate_only_if_it_is_reached(caplog, limit, rate, cause):
+    notices = Notices("g", 2, None, limit)
+    for now in range(20):
+        notices.on_staleness(18, 50 * now, int(50 * now * rate), now)
+    assert cause in caplog.text
 
 
 def test_the_staleness_just_after_a_join_raises_no_alarm(caplog):
     notices = Notices("g", 2, None)
     for now in range(60):
-        notices.on_staleness(2 + 1000 * 0.1 ** now, now * 5, now)
+        notices.on_staleness(2 + 1000 * 0.1 ** now, now * 5, 0, now)
     assert caplog.messages == []
 
 

@@ -20,6 +20,7 @@ from torch import nn
 
 import starling
 from starling import _shared_file as header
+from starling._fingerprint import of_gradients
 from starling._rank_member import RankMember
 
 SEED = 4
@@ -204,6 +205,18 @@ if HAS_FSDP2:
                 return model(torch.ones(4)).tolist()
 
         assert on_ranks([2], work) == [[4] * 4] * 2
+
+    def test_sharded_gradients_have_a_fingerprint_that_follows_the_batch(on_ranks):
+        def work(*_):
+            model, fingerprints = fully_shard(nn.Linear(4, 4)), []
+            for value in (1.0, 1.0, 2.0):
+                model.zero_grad()
+                model(torch.full((2, 4), value)).sum().backward()
+                fingerprints.append(of_gradients(torch.optim.SGD(model.parameters())))
+            return fingerprints
+
+        first, same, other = on_ranks([2], work)[0]
+        assert 0 != first == same != other
 
 
 @pytest.mark.parametrize("mistake, messages", [

@@ -17,6 +17,7 @@ from torch import nn
 from starling import StarlingError
 from starling import _shared_file as header
 from starling._job_record import JobFolder, MemberRecord, Status
+from starling._torch_rounding import StochasticAdder
 
 
 def replace_with_ones(node):
@@ -47,6 +48,73 @@ def test_after_a_reset_no_gradient_of_the_diverged_weights_reaches_the_model(fak
     backward()
     optimizer.step()
     assert 0 < model.weight.min() and model.weight.max() < 1
+
+
+class Smoothed(torch.optim.Optimizer):
+    """Keeps a mean of the gradients under a key of its own, or in its parameter group."""
+
+    def __init__(self, parameters, place):
+        super().__init__(parameters, {})
+        self.place, (self.weight,) = place, self.param_groups[0]["params"]
+        if place == "eager":
+            self.state[self.weight]["mean"] = torch.zeros_like(self.weight)
+
+    def step(self):
+        state = self.param_groups[0] if self.place == "group" else self.state[self.weight]
+        if self.place != "eager":
+            state.setdefault("mean", torch.zeros_like(self.weight))
+        self.weight.data -= 0.01 * state["mean"].lerp_(self.weight.grad, 0.5)
+
+
+def sharded(parameters):
+    """Has its moments where ZeroRedundancyOptimizer does."""
+    class Sharded(torch.optim.Optimizer):
+        def step(self):
+            self.optim.step()
+    optimizer = Sharded(parameters, {})
+    optimizer.optim = torch.optim.Adam(optimizer.param_groups[0]["params"])
+    return optimizer
+
+
+def step_with(optimizer, gradient):
+    weight, = optimizer.param_groups[0]["params"]
+    weight.grad = torch.full_like(weight, gradient)
+    optimizer.step()
+
+
+@pytest.mark.parametrize("create", [
+    sharded, lambda parameters: Smoothed(parameters, "lazy"), lambda parameters: Smoothed(parameters, "eager"),
+    *(getattr(torch.optim, name) for name in ("ASGD", "Rprop", "NAdam", "Adafactor", "Muon")
+      if hasattr(torch.optim, name))])
+def test_one_reset_repairs_an_optimizer_wherever_its_state_keeps_the_nan(fake, create):
+    model = nn.Linear(2, 2, bias=False)
+    optimizer = create(model.parameters())
+    _, node = fake(model, optimizer)
+    for gradient in (1, math.nan):
+        step_with(optimizer, gradient)
+    replace_with_ones(node)
+    for _ in range(3):
+        step_with(optimizer, 1)
+    assert 0.9 < model.weight.min() and model.weight.max() < 1
+
+
+def test_a_member_whose_optimizer_cannot_be_repaired_stops_with_the_reason(fake):
+    model = nn.Linear(2, 2, bias=False)
+    optimizer = Smoothed(model.parameters(), "group")
+    _, node = fake(model, optimizer)
+    for gradient in (math.nan, 1, 1):
+        step_with(optimizer, gradient)
+        replace_with_ones(node)
+    with pytest.raises(StarlingError, match="cannot recover .* step of Smoothed a parameter held NaN"):
+        step_with(optimizer, 1)
+
+
+@pytest.mark.parametrize("dtype", [torch.bfloat16, torch.float16])
+@pytest.mark.parametrize("bits", [0x7FFFFFFF, -1])
+def test_rounding_to_16_bits_keeps_a_nan_with_any_bits(dtype, bits):
+    weights = torch.ones(64, dtype=dtype)
+    StochasticAdder().add([weights], [64], torch.full((64,), bits, dtype=torch.int32).view(torch.float32))
+    assert weights.isnan().all()
 
 
 @pytest.mark.parametrize("diverged", [math.nan, math.inf, 1e30])

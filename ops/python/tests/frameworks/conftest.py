@@ -32,6 +32,7 @@ class FakeMember:
         optimizer = optimizer[0] if isinstance(optimizer, list) else optimizer.optimizer
         self.had_optimizer_state = bool(optimizer.state)
         self.steps, self.group_step = group_step or (state["progress"] if state else 0), group_step
+        self.first_step = self.steps
         self.finishes, self.losses, self.is_paused, self.has_left = [], [], False, False
         optimizer.register_step_post_hook(self._count)
 
@@ -49,7 +50,7 @@ class FakeMember:
 
     def stats(self):
         return {"size": self.size, "progress": self.steps, "staleness_steps": 1.5, "bytes_sent": 100 * self.steps,
-                "bytes_received": 90 * self.steps}
+                "bytes_received": 90 * self.steps, "steps": self.steps - self.first_step}
 
     def report_loss(self, loss):
         self.losses.append(float(loss))

@@ -180,6 +180,29 @@ def test_a_restarted_member_continues_at_the_groups_step_epoch_and_rate(
     assert restarted.validated_consensus[-1] == peer.validated_consensus[-1]
 
 
+@pytest.mark.parametrize("length", [{"max_epochs": 3}, {"max_steps": 24 * 6}])
+def test_a_late_member_skips_by_batches_if_a_batch_makes_several_steps(place, length):
+    class Gan(Module):
+        def configure_optimizers(self):
+            return [torch.optim.SGD([each], 0.001) for each in self.parameters()]
+
+        def training_step(self, batch, index):
+            self.manual_backward(super().training_step(batch, index))
+            critic, generator = self.optimizers()
+            for optimizer in [critic] * 5 + [generator]:
+                optimizer.step()
+    module, place["group_step"] = Gan(), 10 * 5
+    module.automatic_optimization = False
+    assert fit(module=module, **length)[1].finishes == [24 * 5] and len(module.batches) == 14
+
+
+@pytest.mark.parametrize("rank", [0, 1])
+def test_a_member_whose_rank_silences_the_loggers_says_so(monkeypatch, tmp_path, caplog, rank):
+    monkeypatch.setattr(pl.utilities.rank_zero_only, "rank", rank)
+    fit(logger=CSVLogger(tmp_path, "", ""), log_every_n_steps=1, max_steps=2)
+    assert ("loggers write nothing" in caplog.text) == bool(rank) != (tmp_path / "metrics.csv").exists()
+
+
 def test_a_member_that_joins_after_the_last_step_makes_one_and_finishes(place):
     place["group_step"] = 30
     module, member = fit(module=Scheduled(), max_epochs=2)
