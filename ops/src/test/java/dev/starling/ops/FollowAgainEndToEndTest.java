@@ -53,7 +53,7 @@ class FollowAgainEndToEndTest {
     Path out = folder.resolve("run");
     try (ClusterNode node = start();
         ClusterClient client = clientOf(node)) {
-      kill(submit(node, out), out);
+      assertThat(kill(submit(node, out), out, "HUP")).isEqualTo(ExitCode.INTERRUPTED.number());
       List<MetricsRow> before = RunDirectory.ofStopped(out).readMetrics();
 
       CompletableFuture<Capture> following = CompletableFuture.supplyAsync(() -> resume(node, out));
@@ -75,7 +75,7 @@ class FollowAgainEndToEndTest {
     Path out = folder.resolve("run");
     try (ClusterNode node = start();
         ClusterClient client = clientOf(node)) {
-      kill(submit(node, out), out);
+      kill(submit(node, out), out, "KILL");
       assertThat(Capture.of("train", "--resume", out.toString()).err())
           .contains("it was submitted to a cluster: reattach with --cluster HOST");
       client.endRun("");
@@ -84,17 +84,20 @@ class FollowAgainEndToEndTest {
       Capture fetched = resume(node, out);
       assertThat(fetched.exit()).as(fetched.err()).isEqualTo(ExitCode.OK);
       assertThat(fetched.err()).contains(" has ended: downloading its results");
+      assertThat(fetched.out())
+          .containsPattern("total time +[0-9]")
+          .contains("--resume needs a run with --set checkpoint.dir");
+      await("the release of the results", () -> client.status().waiting().isEmpty());
       requireResults(out);
 
       RunDirectory other = RunDirectory.create(folder.resolve("other"));
       other.write(other.config(), Files.readString(out.resolve("config.conf")));
-      new ResumeNote("some-run", Versions.starling(), 0, "", Optional.empty()).write(other);
+      new ResumeNote("some-run", Versions.starling(), 0, "", Optional.empty(), false).write(other);
       Capture refused = resume(node, other.root());
       assertThat(refused.exit()).isEqualTo(ExitCode.USAGE);
       assertThat(refused.err().strip())
           .isEqualTo(
-              "starling: run some-run is neither the current nor the most recent run"
-                  + " of this cluster, and it saved no checkpoints (checkpoint.dir)");
+              "starling: run some-run is not in progress, this cluster does not have its results, and it saved no checkpoints (checkpoint.dir)");
     }
   }
 
@@ -104,7 +107,7 @@ class FollowAgainEndToEndTest {
         RunConfig.load(Optional.empty(), List.of("data.source=digits", "checkpoint.dir=saved"));
     RunDirectory out = RunDirectory.create(folder.resolve("run"));
     out.write(out.config(), config.render());
-    new ResumeNote("refused", Versions.starling(), 0, "", Optional.empty()).write(out);
+    new ResumeNote("refused", Versions.starling(), 0, "", Optional.empty(), false).write(out);
     try (ClusterNode node = start();
         ClusterClient client = clientOf(node)) {
       BlockingQueue<RunEvent> events = new LinkedBlockingQueue<>();
@@ -146,6 +149,8 @@ class FollowAgainEndToEndTest {
 
   private Process submit(ClusterNode node, Path out) throws IOException {
     List<String> command = StarlingJvm.command("-Xmx256m");
+    // A JVM that inherits an ignored SIGHUP, as under nohup, installs no handler.
+    command.addAll(0, List.of("env", "--default-signal=HUP"));
     command.add("train");
     command.addAll(List.of("--cluster", node.address(), "--cluster-name", cluster));
     command.addAll(
@@ -159,11 +164,13 @@ class FollowAgainEndToEndTest {
         .start();
   }
 
-  /** Kills the process once the curves have begun. */
-  private static void kill(Process process, Path out) throws Exception {
+  /** Signals the process once the curves have begun, and returns its exit code. */
+  private static int kill(Process process, Path out, String signal) throws Exception {
     try {
       await(out.resolveSibling("log").toString(), () -> !process.isAlive() || rows(out) >= 2);
       assertThat(process.isAlive()).as(Files.readString(out.resolveSibling("log"))).isTrue();
+      new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid()).start().waitFor();
+      return process.onExit().get(TIMEOUT_SECONDS, TimeUnit.SECONDS).exitValue();
     } finally {
       process.destroyForcibly().waitFor();
     }

@@ -86,6 +86,43 @@ class SeparateDisksTest {
         .isGreaterThan(0.9);
   }
 
+  @Test
+  void shouldSendAShardedTableAlsoToALaterNodeAndAfterResuming() throws Exception {
+    String address = startNode("a", "--full-errors");
+    String train = "train --cluster " + address;
+    Path parts = Files.createDirectories(folder.resolve("client/parts"));
+    Files.copy(folder.resolve("a/data/t.csv"), parts.resolve("part-00000.csv"));
+    Files.copy(folder.resolve("a/data/t.csv"), parts.resolve("part-00001.csv"));
+    String job =
+        " --data %sparts --set data.sharded=on --learners 2 --update-rate 20 --seconds 3600 --out run --set output.report=false --set checkpoint.dir=%ssaved"
+            .formatted(OWN, OWN);
+    requireExit(start("client", train + job), ExitCode.DATA);
+    assertThat(log("client")).contains("--send-data");
+
+    Process first = start("client", train + job + " --send-data");
+    await("client", first, () -> log("a").contains("clocks start"));
+    first.destroyForcibly().waitFor();
+    startNode("b", "--join " + address);
+    await("a", processes.get(0), () -> log("a").contains(" begins"));
+    requireExit(start("client", "stop --cluster " + address), ExitCode.OK);
+    requireExit(start("client", train + " --resume run"), ExitCode.OK);
+    assertThat(log("client")).contains("continue    starling train --resume run --cluster");
+    assertThat(log("b")).doesNotContain("cannot read a table");
+
+    move("a/cache", "deleted-a");
+    move("b/cache", "deleted-b");
+    Process resumed = start("client", train + " --resume run");
+    await("client", resumed, () -> log("a").split("clocks start", -1).length > 2);
+    resumed.destroy();
+    requireExit(resumed, ExitCode.INTERRUPTED);
+    assertThat(
+            RunDirectory.open(folder.resolve("client/run"))
+                .readSummary()
+                .resumed()
+                .fromCheckpoint())
+        .isEqualTo(2);
+  }
+
   private String startNode(String name, String options) throws Exception {
     Path data = Files.createDirectories(folder.resolve(name).resolve("data"));
     Files.writeString(

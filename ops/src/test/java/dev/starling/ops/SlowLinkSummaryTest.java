@@ -24,7 +24,8 @@ class SlowLinkSummaryTest {
     String text = simulate(SLOW + " --set output.report=true");
 
     assertThat(text)
-        .containsPattern("staleness +[0-9.]+ SGD steps, set by the link; [0-9.]+ updates of")
+        .containsPattern("staleness +[0-9.]+ SGD steps, set by the link; [0-9.]+ gossip periods of")
+        .contains("a machine that pauses looks like a slow link")
         .containsPattern("the link's bandwidth .* set the staleness")
         .contains("--max-staleness STEPS")
         .doesNotContain("learners waited", "adapted");

@@ -10,6 +10,6 @@ public final class MissingDataException extends DataException {
     super(file + " does not exist");
     ShareableText.attach(
         this,
-        "the file does not exist on this node: copy it there (a node started with --data DIR also looks for data files in DIR)");
+        "the file does not exist on this node: submit with --send-data, or copy it there (a node started with --data DIR also looks for data files in DIR)");
   }
 }

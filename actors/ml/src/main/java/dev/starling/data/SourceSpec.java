@@ -187,7 +187,7 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
       throw ShareableText.attach(
           new DataException(
               "data '" + text + "': neither " + named + " nor " + there + " exists here"),
-          "the file is neither at that path nor in the node's --data folder: copy it to one of them");
+          "the file is neither at that path nor in the node's --data folder: copy it to one of them, or submit with --send-data");
     }
     return new SourceSpec(text, kind, there.toString(), options);
   }

@@ -32,7 +32,12 @@ public final class LinkGathering {
    */
   public LinkGathering(Origins origins) {
     this.origins = origins;
-    end = LinkLog.keeps(origins) ? (long) origins.learners() * origins.count() : 0;
+    end = countOf(origins);
+  }
+
+  /** Returns the number of links in all pages. */
+  public static long countOf(Origins origins) {
+    return LinkLog.keeps(origins) ? (long) origins.learners() * origins.count() : 0;
   }
 
   /** Returns whether all links have been added; true from the start if links were not counted. */

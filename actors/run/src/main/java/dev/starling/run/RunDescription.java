@@ -245,6 +245,8 @@ public record RunDescription(
    *     "" until they have been read
    * @param plan {@link TablePlan#NONE} unless the data are a sharded table that has been surveyed
    * @param seed one value, or none to follow the run's seed; see {@link RunDescription#dataSeed}
+   * @param sender the {@code HOST:PORT} of a submitter that sends the files to the nodes; "" for
+   *     none
    */
   @RecordBuilder
   public record Data(
@@ -254,7 +256,8 @@ public record RunDescription(
       boolean areClassesBalanced,
       String fingerprint,
       TablePlan plan,
-      List<Long> seed)
+      List<Long> seed,
+      String sender)
       implements RunDescriptionDataBuilder.With {
     /** The source of a run among sites, each of which trains on its own table. */
     public static final String SITES = "csv:sites:";
@@ -271,7 +274,13 @@ public record RunDescription(
         DataPlacement placement,
         boolean areClassesBalanced,
         String fingerprint) {
-      this(source, split, placement, areClassesBalanced, fingerprint, TablePlan.NONE, List.of());
+      this(
+          source, split, placement, areClassesBalanced, fingerprint, TablePlan.NONE, List.of(), "");
+    }
+
+    /** Returns whether a node that lacks the files downloads them. */
+    public boolean isSent() {
+      return !sender.isEmpty();
     }
 
     /** Returns whether each node holds only the rows of its learners. */

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 enum RunInput {
   DATA(
       run -> "data.source = " + run.data().source(),
-      "the data cannot be read; every node needs the same data as the submitter, at that path or in its --data directory"),
+      "the data cannot be read; every node needs the same data as the submitter, at that path or in its --data directory, unless the run has --send-data"),
   OWN_DATA(
       run -> "its own data (node --data)",
       "they cannot be read, or do not match the columns and classes of the run's held-out data"),

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.Patterns;
 import com.typesafe.config.Config;
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.files.SubmitterFiles;
 import dev.starling.cluster.joining.AkkaSettings;
@@ -22,6 +23,7 @@ import dev.starling.cluster.messages.LinksRead;
 import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.measure.LinkGathering;
@@ -193,6 +195,11 @@ public final class ClusterClient implements AutoCloseable {
             .toList());
   }
 
+  /** Returns the {@code HOST:PORT} at which the nodes reach this client. */
+  public String address() {
+    return NodeAddress.text(system.address());
+  }
+
   public SubmitterFiles files() {
     return files;
   }
@@ -237,12 +244,14 @@ public final class ClusterClient implements AutoCloseable {
    * nodes that the coordinator knows, and a node's registration can reach the coordinator seconds
    * after the node has become a member.
    *
+   * @param check runs between the polls, and ends the wait by throwing
    * @throws NodeException if nodes are still missing after the timeout
    */
-  public void awaitNodes(int count, Duration timeout) {
+  public void awaitNodes(int count, Duration timeout, Runnable check) {
     IdleStrategy idle = new SleepingMillisIdleStrategy(POLL_MILLIS);
     long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + timeout.toNanos();
     for (List<String> names = reachableNames(); names.size() < count; names = reachableNames()) {
+      check.run();
       if (SystemNanoClock.INSTANCE.nanoTime() - deadlineNs >= 0) {
         throw new NodeException(
             "only %s of %s nodes (%s) reached the coordinator within %s s: see the logs of the others"
@@ -292,8 +301,8 @@ public final class ClusterClient implements AutoCloseable {
    * @param part index of the run's part, from 0
    * @param listener receives the events from now on, starting with the returned one, on an actor
    *     thread
-   * @return {@link RunEvent.Following} if the run is in progress, its final event if it is the run
-   *     that ended last, and {@link RunEvent.Unknown} otherwise
+   * @return {@link RunEvent.Following} if the run is in progress, its final event if it ended last
+   *     or its results wait, and {@link RunEvent.Unknown} otherwise
    */
   public RunEvent follow(String runId, int part, Consumer<RunEvent> listener) {
     awaitCoordinator();
@@ -324,6 +333,15 @@ public final class ClusterClient implements AutoCloseable {
     // A second request without an id could end the next run.
     if (coordinator != null && !runId.isEmpty()) {
       coordinator.tell(new CoordinatorMessage.EndRun(runId));
+    }
+  }
+
+  /** Lets the nodes discard the results of a run, once they have been fetched. */
+  public void release(RunDescription run) {
+    CoordinatorMessage release = new CoordinatorMessage.Release(RunPart.of(run));
+    gate.tell(release);
+    if (coordinator != null) {
+      coordinator.tell(release);
     }
   }
 

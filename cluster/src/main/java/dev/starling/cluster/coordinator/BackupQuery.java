@@ -4,6 +4,8 @@ import akka.actor.typed.ActorRef;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunOutcome;
+import dev.starling.cluster.messages.RunPart;
 import dev.starling.run.RunDescription;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -53,6 +55,14 @@ final class BackupQuery {
 
   long term() {
     return term;
+  }
+
+  /** Returns empty if all nodes that had stored the outcome have gone. */
+  Optional<RunOutcome> outcomeOf(RunPart part) {
+    return answers.values().stream()
+        .flatMap(answer -> answer.waiting().stream())
+        .filter(outcome -> outcome.part().equals(part))
+        .findFirst();
   }
 
   Optional<ReporterMessage.Sync> newest() {

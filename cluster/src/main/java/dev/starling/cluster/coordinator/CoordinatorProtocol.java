@@ -10,6 +10,7 @@ import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunOutcome;
+import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.Timers;
 import dev.starling.cluster.reporter.NodeProtocol;
 import dev.starling.cluster.seal.RunSecret;
@@ -19,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -36,7 +38,9 @@ final class CoordinatorProtocol {
   /**
    * Run ids with part numbers; two runs with one id would share their directory and their frames.
    */
-  private final Set<String> used = new HashSet<>();
+  private final Set<RunPart> used = new HashSet<>();
+
+  private final WaitingResults waiting;
 
   /** Requests that wait for the takeover, or for the last run's outcome to be stored. */
   private final Deque<CoordinatorMessage> deferred = new ArrayDeque<>();
@@ -79,6 +83,7 @@ final class CoordinatorProtocol {
             ports.membership(),
             ports.clock(),
             ports.log());
+    waiting = new WaitingResults(ports.log());
     query = new BackupQuery(coordinator);
     timers.after(TICK, this::tick);
   }
@@ -114,6 +119,7 @@ final class CoordinatorProtocol {
   private static boolean isRequest(CoordinatorMessage message) {
     return message instanceof CoordinatorMessage.Submit
         || message instanceof CoordinatorMessage.Follow
+        || message instanceof CoordinatorMessage.Release
         || message instanceof CoordinatorMessage.GetStatus
         || message instanceof CoordinatorMessage.EndRun
         || message instanceof CoordinatorMessage.StopNodes;
@@ -133,7 +139,7 @@ final class CoordinatorProtocol {
   /** Takes the steps that the last event has made possible. */
   private void advance() {
     if (query != null && query.isAnsweredBy(all)) {
-      syncs = new SyncSender(coordinator, query.term());
+      syncs = new SyncSender(coordinator, query.term(), waiting);
       query.newest().ifPresent(this::continueFrom);
       query = null;
     }
@@ -148,6 +154,8 @@ final class CoordinatorProtocol {
     if (newest.isLast()) {
       syncs.shutDownAfterRun();
     }
+    newest.waiting().forEach(part -> query.outcomeOf(part).ifPresent(waiting::add));
+    used.addAll(newest.waiting());
     newest.outcome().forEach(this::conclude);
     for (RunBackup backup : newest.backup()) {
       RunDescription run = newest.run().get(0);
@@ -171,12 +179,14 @@ final class CoordinatorProtocol {
   private void concludeIfOver() {
     if (lifecycle != null && lifecycle.finalEvent().isPresent()) {
       RunState run = lifecycle.run();
-      conclude(
+      RunOutcome outcome =
           new RunOutcome(
-              partOf(run.description()),
+              RunPart.of(run.description()),
               run.size(),
               lifecycle.finalEvent().get(),
-              List.of(run.listener().follower())));
+              List.of(run.listener().follower()));
+      waiting.add(outcome);
+      conclude(outcome);
     }
   }
 
@@ -195,6 +205,10 @@ final class CoordinatorProtocol {
       onSubmit(submit);
     } else if (request instanceof CoordinatorMessage.Follow follow) {
       onFollow(follow);
+    } else if (request instanceof CoordinatorMessage.Release release) {
+      if (waiting.removeIf(release.part()::equals) && last != null) {
+        last.storeAgain();
+      }
     } else if (request instanceof CoordinatorMessage.StopNodes stop) {
       onStopNodes(stop);
     } else if (request instanceof CoordinatorMessage.GetStatus asked) {
@@ -207,6 +221,7 @@ final class CoordinatorProtocol {
                   coordinator.addresses(),
                   coordinator.membership(),
                   membershipLog,
+                  waiting.listOn(all),
                   coordinator.clock().nanoTime()));
     } else if (lifecycle != null
         && request instanceof CoordinatorMessage.EndRun end
@@ -223,11 +238,13 @@ final class CoordinatorProtocol {
       String refusal =
           "run " + lifecycle.run().id() + " is in progress: stop it or wait for it to finish";
       submit.submitter().tell(new RunEvent.Refused(refusal));
-    } else if (used.contains(partOf(run))) {
+    } else if (used.contains(RunPart.of(run))) {
       String refusal =
           "run id " + run.id() + " has already been used on this cluster: choose another id";
       submit.submitter().tell(new RunEvent.Refused(refusal));
     } else {
+      // A resumed run replaces the results of its earlier part.
+      waiting.removeIf(part -> part.runId().equals(run.id()));
       open(
           run,
           submit.isSealed() ? RunSecret.draw() : RunSecret.NONE,
@@ -241,17 +258,21 @@ final class CoordinatorProtocol {
   }
 
   private void onFollow(CoordinatorMessage.Follow follow) {
-    String part = partOf(follow.runId(), follow.part());
-    if (lifecycle != null && part.equals(partOf(lifecycle.run().description()))) {
+    RunPart part = new RunPart(follow.runId(), follow.part());
+    if (lifecycle != null && part.equals(RunPart.of(lifecycle.run().description()))) {
       coordinator.log().info("run {}: a new client has attached", follow.runId());
       lifecycle.follow(follow.follower());
-    } else if (last != null && part.equals(last.outcome().part())) {
-      coordinator
-          .parts()
-          .tell(
-              follow.follower(), last.outcome().finalEventOn(reachable), last.outcome().learners());
     } else {
-      follow.follower().tell(new RunEvent.Unknown(follow.runId()));
+      Optional.ofNullable(last)
+          .map(RunConclusion::outcome)
+          .filter(outcome -> outcome.part().equals(part))
+          .or(() -> waiting.find(part))
+          .ifPresentOrElse(
+              outcome ->
+                  coordinator
+                      .parts()
+                      .tell(follow.follower(), outcome.finalEventOn(reachable), outcome.learners()),
+              () -> follow.follower().tell(new RunEvent.Unknown(follow.runId())));
     }
   }
 
@@ -275,14 +296,5 @@ final class CoordinatorProtocol {
 
   private void stopAll() {
     reachable.forEach(reporter -> reporter.tell(new ReporterMessage.Leave(true)));
-  }
-
-  private static String partOf(RunDescription run) {
-    return partOf(run.id(), run.checkpoints().part());
-  }
-
-  /** Adds the part number, because a resumed run keeps its id. */
-  private static String partOf(String runId, int part) {
-    return runId + "/" + part;
   }
 }

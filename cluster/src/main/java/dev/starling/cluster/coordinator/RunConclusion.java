@@ -71,8 +71,13 @@ final class RunConclusion {
   void onReceipt(ActorRef<RunEvent> client) {
     if (outcome.client().contains(client)) {
       outcome = new RunOutcome(outcome.part(), outcome.learners(), outcome.finalEvent(), List.of());
-      storing.clear();
-      firstRound = syncs.nextRound();
+      storeAgain();
     }
+  }
+
+  /** Makes {@link #repeat} send every node a new sync. */
+  void storeAgain() {
+    storing.clear();
+    firstRound = syncs.nextRound();
   }
 }

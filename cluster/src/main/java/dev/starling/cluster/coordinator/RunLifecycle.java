@@ -489,7 +489,7 @@ final class RunLifecycle {
     if (run.hasNotBegun()) {
       deadline.restart();
     }
-    run.tell(new RunEvent.Loading(loading.node(), loading.share()));
+    run.tell(new RunEvent.Loading(loading.node(), loading.share(), loading.isReceiving()));
   }
 
   /** Records the recovery of lost or migrated learners. */

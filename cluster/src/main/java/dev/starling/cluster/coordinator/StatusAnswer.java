@@ -54,7 +54,8 @@ public final class StatusAnswer {
         List.of(),
         node,
         List.of(),
-        false);
+        false,
+        List.of());
   }
 
   /**
@@ -70,6 +71,7 @@ public final class StatusAnswer {
       NodeAddress addresses,
       Membership membership,
       MembershipLog membershipLog,
+      List<ClusterStatus.WaitingRun> waiting,
       long nowNs) {
     List<NodeDeparture> departures = membershipLog.departures().list();
     List<NodeOutages> outages = membershipLog.outages().list();
@@ -103,7 +105,8 @@ public final class StatusAnswer {
           outages,
           "",
           List.of(),
-          false);
+          false,
+          waiting);
     }
     double interval = run.description().measuring().evaluationSeconds();
     for (RunNode node : run.nodes()) {
@@ -134,7 +137,8 @@ public final class StatusAnswer {
         outages,
         "",
         run.sites(),
-        false);
+        false,
+        waiting);
   }
 
   /** Returns the lost nodes, except those that have rejoined under the same name or address. */

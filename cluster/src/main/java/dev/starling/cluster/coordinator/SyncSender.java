@@ -13,10 +13,12 @@ import java.util.List;
 final class SyncSender {
   private final CoordinatorContext coordinator;
   private final long term;
+  private final WaitingResults waiting;
   private long sequence;
   private boolean isLast;
 
-  SyncSender(CoordinatorContext coordinator, long term) {
+  SyncSender(CoordinatorContext coordinator, long term, WaitingResults waiting) {
+    this.waiting = waiting;
     this.coordinator = coordinator;
     this.term = term;
   }
@@ -52,6 +54,7 @@ final class SyncSender {
             List.of(backup),
             List.of(plan),
             List.of(),
+            waiting.parts(),
             isLast));
   }
 
@@ -66,6 +69,7 @@ final class SyncSender {
             List.of(),
             List.of(),
             List.of(outcome),
+            waiting.parts(),
             isLast));
   }
 

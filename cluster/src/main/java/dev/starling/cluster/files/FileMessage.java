@@ -21,6 +21,11 @@ public interface FileMessage extends ControlMessage {
   /** The {@link Attachments} of a run. */
   record Attached(String runId) implements FileSet {}
 
+  /**
+   * One input of a run with {@code --send-data}; see {@link dev.starling.data.source.SourceFiles}.
+   */
+  record SentData(String runId, String input) implements FileSet {}
+
   /** A learner's checkpoints whose sequence number exceeds {@code sequence}. */
   record NewerCheckpoint(Store store, int learner, long sequence) implements FileSet {}
 
@@ -42,7 +47,7 @@ public interface FileMessage extends ControlMessage {
 
   /**
    * @param name a relative path
-   * @param sha256 in hexadecimal; empty unless the file is an attachment
+   * @param sha256 in hexadecimal; empty unless the file is an attachment or sent data
    */
   record FileEntry(String name, long bytes, long modifiedMs, String sha256)
       implements ControlMessage {}

@@ -3,6 +3,7 @@ package dev.starling.cluster.files;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.typed.Cluster;
 import dev.starling.checkpoint.CheckpointFiles;
 import dev.starling.checkpoint.CheckpointSurvey;
 import dev.starling.cluster.files.FileMessage.Attached;
@@ -31,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers {@link FileMessage}s on a node or a submitter. Serves only a run's checkpoints, a run's
- * attachments, and a data directory that its operator has shared. Thread-safe.
+ * attachments and sent data, and a data directory that its operator has shared. Thread-safe.
  */
 final class FileServer {
   static final String NAME = "files";
@@ -67,14 +68,24 @@ final class FileServer {
   /** Computed in advance, because hashing a large model could outlast a caller's timeout. */
   private volatile Map<Path, String> digests = Map.of();
 
-  FileServer(Optional<Path> sharedData, NanoClock clock) {
-    data = sharedData.map(SharedFolder::new);
+  private volatile Map<FileSet, ListedFiles> sentData = Map.of();
+
+  FileServer(Optional<SharedFolder> sharedData, NanoClock clock) {
+    data = sharedData;
     this.clock = clock;
   }
 
-  static FileServer startOnNode(ActorSystem<?> system, Optional<Path> sharedData) {
+  static FileServer startOnNode(ActorSystem<?> system, Optional<SharedFolder> sharedData) {
     FileServer server = new FileServer(sharedData, SystemNanoClock.INSTANCE);
-    spawn(system, server::answer);
+    spawn(
+        system,
+        call ->
+            server.answer(
+                call.request(),
+                Cluster.get(system)
+                    .state()
+                    .members()
+                    .exists(member -> member.address().equals(call.replyTo().path().address()))));
     return server;
   }
 
@@ -82,25 +93,26 @@ final class FileServer {
     FileServer server = new FileServer(Optional.empty(), SystemNanoClock.INSTANCE);
     spawn(
         system,
-        request ->
-            isForAttachments(request)
-                ? server.answer(request)
+        call ->
+            isFor(Attached.class, call.request())
+                    || isFor(FileMessage.SentData.class, call.request())
+                ? server.answer(call.request())
                 : new Declined("it serves only attachments"));
     return server;
   }
 
-  private static boolean isForAttachments(FileMessage request) {
-    return (request instanceof ListFiles list && list.set() instanceof Attached)
-        || (request instanceof ReadFile read && read.set() instanceof Attached);
+  private static boolean isFor(Class<? extends FileSet> kind, FileMessage request) {
+    return (request instanceof ListFiles list && kind.isInstance(list.set()))
+        || (request instanceof ReadFile read && kind.isInstance(read.set()));
   }
 
-  private static void spawn(ActorSystem<?> system, UnaryOperator<FileMessage> server) {
+  private static void spawn(ActorSystem<?> system, Function<Call, FileMessage> server) {
     system.systemActorOf(
         Behaviors.receive(FileMessage.class)
             .onMessage(
                 Call.class,
                 call -> {
-                  call.replyTo().tell(server.apply(call.request()));
+                  call.replyTo().tell(server.apply(call));
                   return Behaviors.same();
                 })
             .build(),
@@ -117,12 +129,24 @@ final class FileServer {
     attachmentsByRun = Map.of(runId, files);
   }
 
+  /** Serves these data, in place of an earlier run's. */
+  void offerData(Map<FileSet, ListedFiles> inputs) {
+    sentData = Map.copyOf(inputs);
+  }
+
   /** Returns the address of the submitter that has announced attachments of a run. */
   Optional<String> submitterOf(String runId) {
     return submitters.stream()
         .filter(each -> each.runId().equals(runId))
         .map(AttachmentsAt::address)
         .findFirst();
+  }
+
+  /** Answers on a node, which does not give one submitter the data of another. */
+  FileMessage answer(FileMessage request, boolean isFromMember) {
+    return isFromMember || !isFor(FileMessage.SentData.class, request)
+        ? answer(request)
+        : new Declined("it passes sent data only to the nodes of its cluster");
   }
 
   FileMessage answer(FileMessage request) {
@@ -151,6 +175,9 @@ final class FileServer {
   }
 
   private Listing list(FileSet set) throws IOException {
+    if (set instanceof FileMessage.SentData) {
+      return new Listing(sentData.getOrDefault(set, ListedFiles.NONE).listing());
+    }
     List<FileEntry> entries = new ArrayList<>();
     for (Map.Entry<String, Path> file : new TreeMap<>(filesOf(set)).entrySet()) {
       entries.add(
@@ -164,6 +191,9 @@ final class FileServer {
   }
 
   private Map<String, Path> filesOf(FileSet set) throws IOException {
+    if (set instanceof FileMessage.SentData) {
+      return sentData.getOrDefault(set, ListedFiles.NONE).paths();
+    }
     if (set instanceof SharedData shared) {
       return sharedFolder().list(shared.path());
     }

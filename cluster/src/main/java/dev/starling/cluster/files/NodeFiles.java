@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,20 +34,33 @@ public final class NodeFiles {
   private final ActorSystem<?> system;
   private final FileServer server;
   private final NodeAttachments attachments;
+  private final DataReceiver data;
   private final Set<String> silentPeers = ConcurrentHashMap.newKeySet();
   private CompletableFuture<Void> lastFetch = CompletableFuture.completedFuture(null);
 
-  private NodeFiles(ActorSystem<?> system, FileServer server) {
+  /** This node's version of the latest run's data source, by the submitter's. */
+  private volatile Map<String, String> localSources = Map.of();
+
+  private NodeFiles(ActorSystem<?> system, FileServer server, DataReceiver data) {
+    this.data = data;
     this.system = system;
     this.server = server;
     attachments = new NodeAttachments(server);
   }
 
   /**
-   * @param sharedData the directory from which submitters may download; empty for none
+   * @param folder the node's data directory
+   * @param isShared whether submitters may download from it
    */
-  public static NodeFiles start(ActorSystem<?> system, Optional<Path> sharedData) {
-    NodeFiles files = new NodeFiles(system, FileServer.startOnNode(system, sharedData));
+  public static NodeFiles start(
+      ActorSystem<?> system, Optional<Path> folder, boolean isShared, DataCache cache) {
+    FileServer server =
+        FileServer.startOnNode(
+            system,
+            folder.filter(any -> isShared).map(root -> new SharedFolder(root, cache.root())));
+    NodeFiles files = new NodeFiles(system, server, new DataReceiver(server, folder, cache));
+    cache.deletePartial();
+    Adapter.toClassic(system).registerOnTermination((Runnable) cache::deletePartial);
     Adapter.toClassic(system).registerOnTermination((Runnable) files.attachments::deleteDownloads);
     return files;
   }
@@ -54,10 +68,37 @@ public final class NodeFiles {
   /**
    * Calls {@code opener} with paths that this node can open; blocks. If an attachment is missing or
    * differs, fetches them all from the submitter, or from a peer, as a node that joins later must.
-   * Keeps the paths if nobody has the files.
+   * Keeps the paths if nobody has the attachments. Also fetches sent data.
    */
   public <T> T open(RunDescription run, Function<RunDescription, T> opener) {
     silentPeers.clear();
+    localSources = Map.of();
+    if (!run.data().isSent()) {
+      return openAttachments(run, opener);
+    }
+    // The submitter comes last, because it may have gone when a node joins later.
+    List<RemoteFiles> sources = new ArrayList<>(peers());
+    sources.add(RemoteFiles.at(system, "the submitter", run.data().sender()));
+    return openAttachments(
+        run,
+        attached -> {
+          String source = data.locate(attached, sources);
+          localSources = Map.of(run.data().source(), source);
+          return opener.apply(attached.withData(attached.data().withSource(source)));
+        });
+  }
+
+  /** Returns whether sent data are being downloaded. */
+  public boolean isReceiving() {
+    return data.isReceiving();
+  }
+
+  /** Returns a data source with the paths of this node's copies, if the latest run has sent it. */
+  public String localSource(String source) {
+    return localSources.getOrDefault(source, source);
+  }
+
+  private <T> T openAttachments(RunDescription run, Function<RunDescription, T> opener) {
     if (!Attachments.areNamedBy(run)) {
       return opener.apply(run);
     }
@@ -114,7 +155,7 @@ public final class NodeFiles {
       List<FileEntry> files = peer.list(newer);
       for (int index = files.size() - 1; index >= 0; index--) {
         ByteArrayOutputStream image = new ByteArrayOutputStream();
-        peer.copy(newer, files.get(index), image);
+        peer.copy(newer, files.get(index), image, offset -> {});
         try {
           return newer.store().open().saveOverDamaged(ByteBuffer.wrap(image.toByteArray()));
         } catch (DamagedCheckpointException damaged) {

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -123,17 +124,24 @@ record RemoteFiles(String name, UnaryOperator<FileMessage> server) {
    * file that is already there.
    */
   Path download(FileSet set, FileEntry file, Path folder) throws IOException {
-    Path root = folder.toAbsolutePath().normalize();
-    Path target = root.resolve(file.name()).normalize();
-    if (!target.startsWith(root)) {
-      throw failure("the file name " + file.name() + " leads out of its folder");
-    }
+    return download(set, file, folder, offset -> LoadProgress.report(offset, file.bytes()));
+  }
+
+  /**
+   * @param progress receives the number of bytes copied so far
+   */
+  Path download(FileSet set, FileEntry file, Path folder, LongConsumer progress)
+      throws IOException {
+    Path target = targetOf(file, folder);
     if (!Files.exists(target)) {
       Files.createDirectories(target.getParent());
-      Path partial = Files.createTempFile(root, ".", ".partial");
+      Path partial = Files.createTempFile(folder, ".", ".partial");
       try {
         try (OutputStream out = Files.newOutputStream(partial)) {
-          copy(set, file, out);
+          copy(set, file, out, progress);
+        }
+        if (!file.sha256().isEmpty() && !file.sha256().equals(Attachments.sha256(partial))) {
+          throw failure(file.name() + " changed while it was being copied");
         }
         Platform.current().replace(partial, target);
       } finally {
@@ -143,10 +151,27 @@ record RemoteFiles(String name, UnaryOperator<FileMessage> server) {
     return target;
   }
 
-  void copy(FileSet set, FileEntry file, OutputStream out) throws IOException {
+  /**
+   * Returns the place of a listed file below {@code folder}, and refuses an entry that is no such
+   * file.
+   */
+  Path targetOf(FileEntry file, Path folder) {
+    Path root = folder.toAbsolutePath().normalize();
+    Path name = Path.of(file.name()).normalize();
+    if (name.getRoot() != null || name.startsWith("..") || name.toString().isEmpty()) {
+      throw failure("the file name " + file.name() + " leads out of its folder");
+    }
+    if (file.bytes() < 0) {
+      throw failure(file.name() + " has a negative size");
+    }
+    return root.resolve(name);
+  }
+
+  void copy(FileSet set, FileEntry file, OutputStream out, LongConsumer progress)
+      throws IOException {
     long offset = 0;
     while (offset < file.bytes()) {
-      LoadProgress.report(offset, file.bytes());
+      progress.accept(offset);
       byte[] chunk = ((FileChunk) call(new ReadFile(set, file.name(), offset))).bytes();
       offset += chunk.length;
       if (chunk.length == 0 || offset > file.bytes()) {

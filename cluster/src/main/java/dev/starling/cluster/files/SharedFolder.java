@@ -12,8 +12,10 @@ import java.util.stream.Stream;
 /**
  * A data directory whose files submitters may download. Follows the operator's symbolic links, as a
  * run does.
+ *
+ * @param hidden the cache of sent data, which is not served even if it lies in the directory
  */
-record SharedFolder(Path root) {
+record SharedFolder(Path root, Path hidden) {
   SharedFolder {
     root = root.toAbsolutePath().normalize();
   }
@@ -32,7 +34,7 @@ record SharedFolder(Path root) {
     }
     try (Stream<Path> files = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
       return files
-          .filter(Files::isRegularFile)
+          .filter(this::isServed)
           .collect(Collectors.toMap(file -> root.relativize(file).toString(), file -> file));
     }
   }
@@ -40,6 +42,15 @@ record SharedFolder(Path root) {
   /** Returns the file of a relative name; empty if there is none in this directory. */
   Optional<Path> find(String name) {
     return Optional.of(root.resolve(name).normalize())
-        .filter(file -> file.startsWith(root) && Files.isRegularFile(file));
+        .filter(file -> file.startsWith(root) && isServed(file));
+  }
+
+  private boolean isServed(Path file) {
+    try {
+      return Files.isRegularFile(file)
+          && !(Files.exists(hidden) && file.toRealPath().startsWith(hidden.toRealPath()));
+    } catch (IOException gone) {
+      return false;
+    }
   }
 }

@@ -10,6 +10,7 @@ import dev.starling.cluster.files.FileMessage.FileSet;
 import dev.starling.cluster.files.FileMessage.SharedData;
 import dev.starling.cluster.files.FileMessage.Store;
 import dev.starling.data.DataException;
+import dev.starling.data.source.SourceFiles;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,12 @@ import java.util.function.Supplier;
 
 /** A submitter's access to the files of a cluster's nodes. All methods block. Thread-safe. */
 public final class SubmitterFiles {
+  /** A listing travels in one control message, of at most 4 MiB. */
+  private static final int MAX_LISTING_BYTES = 3 << 20;
+
+  /** The checksum, the numbers and the framing of an entry. */
+  private static final int ENTRY_BYTES = 100;
+
   private final ActorSystem<?> system;
   private final Supplier<Map<String, String>> addresses;
   private FileServer server;
@@ -39,19 +47,39 @@ public final class SubmitterFiles {
     this.addresses = addresses;
   }
 
-  /** Lets the nodes fetch the attachments of a run that is about to be submitted. */
+  /**
+   * Lets the nodes fetch the attachments and any sent data of a run that is about to be submitted.
+   */
   public synchronized void offerAttachments(RunDescription run) {
     Map<String, Path> files = Attachments.of(run);
-    if (files.isEmpty()) {
+    if (files.isEmpty() && !run.data().isSent()) {
       return;
     }
     if (server == null) {
       server = FileServer.startOnSubmitter(system);
     }
     server.attach(run.id(), files);
+    server.offerData(run.data().isSent() ? dataOf(run) : Map.of());
     nodes()
         .forEach(
             node -> node.call(new AttachmentsAt(run.id(), NodeAddress.text(system.address()))));
+  }
+
+  static Map<FileSet, ListedFiles> dataOf(RunDescription run) {
+    Map<FileSet, ListedFiles> inputs = new HashMap<>();
+    for (String input : SourceFiles.inputsOf(run.data().source())) {
+      Map<String, Path> files = SourceFiles.of(run.data().source(), input, null);
+      if (files.keySet().stream()
+              .mapToLong(name -> ENTRY_BYTES + name.getBytes(StandardCharsets.UTF_8).length)
+              .sum()
+          > MAX_LISTING_BYTES) {
+        throw new DataException(
+            "--%s has %s files, too many for --send-data: merge them, or copy them to the nodes"
+                .formatted(input, NumberFormats.count(files.size())));
+      }
+      inputs.put(new FileMessage.SentData(run.id(), input), ListedFiles.of(files));
+    }
+    return inputs;
   }
 
   /**

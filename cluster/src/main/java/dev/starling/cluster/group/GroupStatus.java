@@ -78,7 +78,8 @@ final class GroupStatus {
         List.of(),
         "",
         List.of(),
-        true);
+        true,
+        List.of());
   }
 
   private void count(List<Peer> all) {

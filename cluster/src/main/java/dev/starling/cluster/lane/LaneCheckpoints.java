@@ -137,7 +137,7 @@ final class LaneCheckpoints {
         run.key(),
         learner.id(),
         Version.of(learnerSlot.incarnation(), images++),
-        partStartNs + run.sinceStartNs(nowNs),
+        partStartNs + run.partTimeNs(),
         learner.updatesMade());
     learner.save(image, nowNs);
     learnerSlot.validation().save(image);

@@ -317,6 +317,14 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   /**
+   * Returns the machine's time since this part of the run started, which the metrics use too.
+   * Unlike the lane's time, it includes stalls.
+   */
+  long partTimeNs() {
+    return begun ? grid.elapsedNs(machineStartNs) + elapsedNs() : 0;
+  }
+
+  /**
    * Adds the lane's stalls to the elapsed time of a run with a time limit, about once per
    * thousandth of that limit. The run ends by the machine's time, so on a busy core a schedule by
    * the lane's time would end at a high learning rate.

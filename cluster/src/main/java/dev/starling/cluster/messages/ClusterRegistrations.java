@@ -123,6 +123,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(731, FileMessage.SurveyCheckpoints.class)
         .record(732, FileMessage.SurveyPage.class)
         .record(733, FileMessage.Declined.class)
+        .record(739, FileMessage.SentData.class)
         .record(734, CheckpointSurvey.class)
         .record(735, CheckpointSurvey.Header.class);
   }
@@ -335,6 +336,9 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(670, ReporterMessage.StatePart.class)
         .record(671, RunEvent.Contact.class)
         .record(672, CoordinatorMessage.Receipt.class)
-        .record(673, CoordinatorMessage.StepsRefused.class);
+        .record(673, CoordinatorMessage.StepsRefused.class)
+        .record(674, RunPart.class)
+        .record(675, CoordinatorMessage.Release.class)
+        .record(676, ClusterStatus.WaitingRun.class);
   }
 }

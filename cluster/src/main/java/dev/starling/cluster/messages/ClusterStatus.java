@@ -6,6 +6,7 @@ import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.run.NodeCapacity;
 import dev.starling.summary.NodeDeparture;
+import dev.starling.summary.RunEnd;
 import dev.starling.summary.TransportSummary;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.Optional;
  *     with its own view of the membership, and without a run
  * @param sites each learner's site; empty if the run's data have none, or thousands
  * @param isGroup whether the nodes are the members of a group, whose name is {@code runId}
+ * @param waiting the finished runs whose results nobody has fetched, oldest first
  */
 public record ClusterStatus(
     List<NodeStatus> nodes,
@@ -37,7 +39,8 @@ public record ClusterStatus(
     List<NodeOutages> outages,
     String seenBy,
     List<String> sites,
-    boolean isGroup)
+    boolean isGroup,
+    List<WaitingRun> waiting)
     implements ControlMessage {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
@@ -46,7 +49,15 @@ public record ClusterStatus(
     departures = List.copyOf(departures);
     outages = List.copyOf(outages);
     sites = List.copyOf(sites);
+    waiting = List.copyOf(waiting);
   }
+
+  /**
+   * A finished run whose results are on the nodes.
+   *
+   * @param seconds its run time
+   */
+  public record WaitingRun(String runId, double seconds, RunEnd end) {}
 
   /** Returns the site of a learner, if it has one. */
   public Optional<String> siteOf(int learner) {

@@ -23,13 +23,16 @@ public interface CoordinatorMessage extends ControlMessage {
       implements CoordinatorMessage {}
 
   /**
-   * Makes {@code follower} the only receiver of a run's events. For the last finished run, only the
-   * final event is sent.
+   * Makes {@code follower} the only receiver of a run's events. For a finished run, only the final
+   * event is sent.
    *
    * @param part the part of the run, from 0
    */
   record Follow(String runId, int part, ActorRef<RunEvent> follower)
       implements CoordinatorMessage {}
+
+  /** Lets the nodes discard the results of a finished run, which a client has fetched. */
+  record Release(RunPart part) implements CoordinatorMessage {}
 
   /** Ends a run early, with a result; an empty id means the current run. */
   record EndRun(String runId) implements CoordinatorMessage {}
@@ -48,7 +51,8 @@ public interface CoordinatorMessage extends ControlMessage {
   record GetStatus(ActorRef<ClusterStatus> replyTo) implements CoordinatorMessage {}
 
   /** Reports periodically that a node is alive and reading data; see {@link RunEvent.Loading}. */
-  record NodeLoading(String runId, String node, double share) implements CoordinatorMessage {}
+  record NodeLoading(String runId, String node, double share, boolean isReceiving)
+      implements CoordinatorMessage {}
 
   /**
    * Answers {@link ReporterMessage.Recall}.
@@ -56,12 +60,14 @@ public interface CoordinatorMessage extends ControlMessage {
    * @param term the highest term that the node has accepted
    * @param isAccepted whether the node has accepted {@code askedTerm}
    * @param kept the node's newest sync; empty without one
+   * @param waiting the outcomes that the node has of the runs whose results wait
    */
   record Recalled(
       long askedTerm,
       long term,
       boolean isAccepted,
       List<ReporterMessage.Sync> kept,
+      List<RunOutcome> waiting,
       NodeState state)
       implements CoordinatorMessage {}
 

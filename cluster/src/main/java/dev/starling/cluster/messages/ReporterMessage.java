@@ -15,7 +15,7 @@ public interface ReporterMessage extends ControlMessage {
   /**
    * The coordinator's whole state, sent once per second and after each change. A node stores the
    * newest one for a successor, works towards the plan, and answers with its {@link NodeState}.
-   * Each list has at most one element.
+   * Each list but {@code waiting} has at most one element.
    *
    * @param term increases with each coordinator; a node ignores earlier ones
    * @param sequence increases within a term
@@ -24,6 +24,7 @@ public interface ReporterMessage extends ControlMessage {
    * @param backup the state of that run
    * @param plan the receiver's part in that run
    * @param outcome the last run, if none is in progress
+   * @param waiting the finished runs whose results the nodes must keep
    * @param isLast whether the cluster is to shut down after the run
    */
   record Sync(
@@ -34,6 +35,7 @@ public interface ReporterMessage extends ControlMessage {
       List<RunBackup> backup,
       List<NodePlan> plan,
       List<RunOutcome> outcome,
+      List<RunPart> waiting,
       boolean isLast)
       implements ReporterMessage {
     public static final Comparator<Sync> BY_AGE =
@@ -41,7 +43,8 @@ public interface ReporterMessage extends ControlMessage {
 
     /** Returns a copy with the description that was omitted. */
     public Sync withRun(RunDescription known) {
-      return new Sync(term, sequence, coordinator, List.of(known), backup, plan, outcome, isLast);
+      return new Sync(
+          term, sequence, coordinator, List.of(known), backup, plan, outcome, waiting, isLast);
     }
 
     /** Returns the number of learners, with which the size of the message grows. */

@@ -36,7 +36,7 @@ public sealed interface RunEvent extends ControlMessage {
   /** The first event for a client that attaches to a run in progress. */
   record Following(String runId) implements RunEvent {}
 
-  /** The requested run is neither in progress nor the last finished one. */
+  /** The requested run is not in progress, and the cluster does not have its results. */
   record Unknown(String runId) implements RunEvent {}
 
   /** The run continues, and another client receives its events. */
@@ -46,8 +46,9 @@ public sealed interface RunEvent extends ControlMessage {
    * A node is reading data.
    *
    * @param share the completed fraction of its current pass; 0 if unknown
+   * @param isReceiving whether the node is still downloading the data
    */
-  record Loading(String node, double share) implements RunEvent {}
+  record Loading(String node, double share, boolean isReceiving) implements RunEvent {}
 
   /** All learners have their slots and the clocks have started. */
   record Begun(int nodes, int learners) implements RunEvent {}

@@ -5,13 +5,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How the last run ended. Every node stores a copy until the next run.
+ * How a run ended. Every node stores a copy until the next run, or while the results wait.
  *
- * @param part the run's id and part number
  * @param client the program that has yet to confirm the final event; empty afterwards
  */
 public record RunOutcome(
-    String part, int learners, RunEvent finalEvent, List<ActorRef<RunEvent>> client) {
+    RunPart part, int learners, RunEvent finalEvent, List<ActorRef<RunEvent>> client) {
   /** Returns the final event, restricted to the nodes from which results can still be read. */
   public RunEvent finalEventOn(Set<ActorRef<ReporterMessage>> reachable) {
     return finalEvent instanceof RunEvent.Finished finished

@@ -17,6 +17,8 @@ import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.joining.SeedRound;
 import dev.starling.cluster.joining.SeedState;
 import dev.starling.cluster.joining.SeedVoter;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,9 @@ final class ClusterEntry {
 
   /** Time for the node's own name to appear in DNS; twice the default cache time of CoreDNS. */
   private static final long OWN_NAME_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+
+  /** Time for a seed to start, which may first write its class archive. */
+  private static final long SEED_START_NS = TimeUnit.MINUTES.toNanos(2);
 
   private static final long PROBE_INTERVAL_SECONDS = 2;
 
@@ -102,14 +107,35 @@ final class ClusterEntry {
     return !cluster.selfMember().status().equals(MemberStatus.removed());
   }
 
-  private void joinAnother() {
+  private void joinAnother() throws InterruptedException {
     SeedProbe seedProbe = new SeedProbe(system, self, settings.tls(), BuildGreeter.TIMEOUT);
-    List<HostPort> answering =
-        seedProbe.call(settings.joins()).stream().flatMap(Optional::stream).toList();
-    if (answering.isEmpty()) {
-      throw seedProbe.faults().get(0);
+    long startNs = clock.nanoTime();
+    boolean wasAbsent = false;
+    while (!up.isDone()) {
+      List<HostPort> answering =
+          seedProbe.call(settings.joins()).stream().flatMap(Optional::stream).toList();
+      if (!answering.isEmpty()) {
+        joinBy(answering);
+        return;
+      }
+      NodeException fault = seedProbe.faults().get(0);
+      boolean isAbsent = seedProbe.faults().stream().anyMatch(ClusterEntry::isAbsence);
+      // A seed that has only just opened its port misses the first question.
+      if (!settings.awaitsSeeds()
+          || !(isAbsent || wasAbsent)
+          || clock.nanoTime() - startNs > SEED_START_NS) {
+        throw fault;
+      }
+      wasAbsent = isAbsent;
+      log(fault.getMessage());
+      pause(PROBE_INTERVAL_SECONDS);
     }
-    joinBy(answering);
+  }
+
+  /** Returns false for a fault that waiting does not cure, such as another build. */
+  private static boolean isAbsence(NodeException fault) {
+    return fault.getCause() instanceof SocketException
+        || fault.getCause() instanceof SocketTimeoutException;
   }
 
   private void bootstrap() throws InterruptedException {
@@ -137,12 +163,15 @@ final class ClusterEntry {
       log(reason);
       List<HostPort> contacts = round.contacts();
       joinBy(contacts);
-      try {
-        up.get(
-            contacts.isEmpty() ? PROBE_INTERVAL_SECONDS : JOIN_INTERVAL_SECONDS, TimeUnit.SECONDS);
-      } catch (TimeoutException | ExecutionException notYet) {
-        // The loop's condition tells the two apart, and await() reports a failure.
-      }
+      pause(contacts.isEmpty() ? PROBE_INTERVAL_SECONDS : JOIN_INTERVAL_SECONDS);
+    }
+  }
+
+  private void pause(long seconds) throws InterruptedException {
+    try {
+      up.get(seconds, TimeUnit.SECONDS);
+    } catch (TimeoutException | ExecutionException notYet) {
+      // The caller's loop tells the two apart, and await() reports a failure.
     }
   }
 
@@ -207,7 +236,7 @@ final class ClusterEntry {
       throw new NodeException(
           "the cluster did not let this node join within "
               + MAX_JOIN_SECONDS
-              + " s: one of its nodes is unreachable for the others, or cannot reach "
+              + " s: it has not formed yet, or one of its nodes is unreachable for the others, or cannot reach "
               + self,
           slow);
     } catch (ExecutionException fault) {

@@ -24,6 +24,7 @@ import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunPart;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LinkTable;
 import dev.starling.run.InputLogs;
@@ -155,15 +156,23 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Submits a run.
+   * Submits a run, whose results the nodes keep only until the next run.
    *
    * @param isSealed whether frames between machines are encrypted and authenticated
    * @param listener receives the run's events on an actor thread
    */
   public void submit(RunDescription run, boolean isSealed, Consumer<RunEvent> listener) {
+    Consumer<RunEvent> releasing =
+        event -> {
+          if (event instanceof RunEvent.Finished) {
+            coordinator.tell(new CoordinatorMessage.Release(RunPart.of(run)));
+          }
+        };
     ActorRef<RunEvent> submitter =
         system.systemActorOf(
-            EventForwarder.create(listener), "submitter-" + UUID.randomUUID(), Props.empty());
+            EventForwarder.create(releasing.andThen(listener)),
+            "submitter-" + UUID.randomUUID(),
+            Props.empty());
     coordinator.tell(new CoordinatorMessage.Submit(run, isSealed, submitter));
   }
 

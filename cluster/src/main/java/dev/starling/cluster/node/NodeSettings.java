@@ -8,6 +8,7 @@ import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.TransportChoice;
+import dev.starling.cluster.files.DataCache;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.tls.TlsSettings;
@@ -31,6 +32,8 @@ import java.util.Optional;
  * @param data folder with the node's local data, and with shared data files that are not at the
  *     path given by a run; empty for none
  * @param sharesData whether submitters may download the files of that folder
+ * @param dataCache directory for the data that submitters send
+ * @param dataCacheBytes the bound of this node's share of it; 0 forbids sent data
  * @param aeronDirectory directory for the media driver's files, preferably in memory
  * @param mtu size in bytes of the largest packet to another machine, including Aeron's header
  * @param transport the protocols that may carry frames to and from other machines
@@ -38,6 +41,7 @@ import java.util.Optional;
  *     runs; such a node shares a media driver with the other nodes of its machine
  * @param joins seed nodes; empty to form a new cluster. If the list includes this node, the node
  *     waits for the others, and one of them forms the cluster
+ * @param awaitsSeeds whether a node that is not in its list gives the seeds time to start
  * @param onSplit the policy for a network partition
  * @param tls TLS credentials of the control plane; empty for plaintext
  * @param overrides the user's Akka settings, which take precedence over Starling's
@@ -58,11 +62,14 @@ public record NodeSettings(
     int extraLanes,
     Optional<Path> data,
     boolean sharesData,
+    Path dataCache,
+    long dataCacheBytes,
     Path aeronDirectory,
     int mtu,
     TransportChoice transport,
     boolean standing,
     List<HostPort> joins,
+    boolean awaitsSeeds,
     OnSplit onSplit,
     Optional<TlsSettings> tls,
     Config overrides,
@@ -103,6 +110,7 @@ public record NodeSettings(
         .host(host)
         .lanes(1)
         .data(Optional.empty())
+        .dataCache(DataCache.defaultRoot())
         .aeronDirectory(EmbeddedDriver.defaultParent())
         .mtu(DataPlane.DEFAULT_UDP_MTU_BYTES)
         .transport(TransportChoice.AUTO)

@@ -21,6 +21,7 @@ import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.client.NodeGate;
 import dev.starling.cluster.coordinator.RunCoordinator;
 import dev.starling.cluster.coordinator.StatusAnswer;
+import dev.starling.cluster.files.DataCache;
 import dev.starling.cluster.files.NodeFiles;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
@@ -107,7 +108,7 @@ final class NodeStart {
             NodeCapacity.ofThisMachine(settings.lanes(), settings.operationsPerSecond())));
     own.put("akka.cluster.roles", roles);
     own.put("akka.cluster.downing-provider-class", settings.onSplit().provider());
-    if (mayBeListed) {
+    if (mayBeListed || settings.awaitsSeeds()) {
       // ClusterEntry decides how long to wait.
       own.put("akka.cluster.shutdown-after-unsuccessful-join-seed-nodes", "off");
     }
@@ -167,14 +168,22 @@ final class NodeStart {
                   directory,
                   SystemNanoClock.INSTANCE,
                   new NodeData(settings.name(), settings.data(), opened),
-                  NodeFiles.start(system, settings.data().filter(any -> settings.sharesData())),
+                  NodeFiles.start(
+                      system,
+                      settings.data(),
+                      settings.sharesData(),
+                      new DataCache(
+                          settings.dataCache(),
+                          settings.cluster() + "-" + settings.name(),
+                          settings.dataCacheBytes())),
                   settings.redactsErrors(),
                   inputLogs,
                   membership,
                   () -> cluster.manager().tell(Leave.create(cluster.selfMember().address())),
                   () -> NodeEnd.endAtOnce(system, CoordinatedShutdown.clusterLeavingReason()));
           reporter = context.spawn(NodeReporter.create(parts), "node-reporter");
-          context.spawn(TableReader.create(system, settings.data()), TableMessage.READER);
+          context.spawn(
+              TableReader.create(system, settings.data(), parts.files()), TableMessage.READER);
           ActorRef<CoordinatorMessage> singleton =
               ClusterSingleton.get(system)
                   .init(

@@ -5,6 +5,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.MissingDataException;
 import dev.starling.data.ShareableText;
+import dev.starling.data.UnknownDataException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
@@ -41,7 +42,10 @@ final class ErrorLine {
     }
     if (cause instanceof MissingDataException) {
       return cause.getMessage()
-          + " on this machine: copy it there, or start the node with --data DIR, where DIR has it";
+          + " on this machine: copy it there, or start the node with --data DIR, where DIR has it, or submit with --send-data";
+    }
+    if (cause instanceof UnknownDataException) {
+      return cause.getMessage() + "; copy the data to this node, or submit with --send-data";
     }
     boolean isOurs = cause instanceof IllegalArgumentException || isStarling(cause);
     String message = cause.getMessage();

@@ -15,10 +15,12 @@ import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.lane.LearnerImage;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.LinksRead;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
@@ -60,6 +62,7 @@ final class LaneHost implements RunHost {
   private final Logger log;
   private final ErrorReports errors;
   private final StalenessExchange exchange;
+  private final KeptResults kept;
 
   /** The admitted learners whose actors have not taken their slots yet. */
   private final BitSet starting = new BitSet();
@@ -88,6 +91,7 @@ final class LaneHost implements RunHost {
     exchange = new StalenessExchange(context.getSelf(), MessageParts.of(context.getSystem()));
     blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
     openingRoutes = new SerialExecutor(blocking);
+    kept = new KeptResults(blocking, log);
   }
 
   StalenessExchange exchange() {
@@ -139,7 +143,8 @@ final class LaneHost implements RunHost {
   private void tellLoading() {
     if (loading.isActive()) {
       listener.report(
-          new CoordinatorMessage.NodeLoading(tasks.runId(), node.name(), loading.share()));
+          new CoordinatorMessage.NodeLoading(
+              tasks.runId(), node.name(), loading.share(), node.files().isReceiving()));
     }
   }
 
@@ -361,6 +366,18 @@ final class LaneHost implements RunHost {
   }
 
   @Override
+  public void keepResults() {
+    if (hasEnded) {
+      kept.keep(run, node);
+    }
+  }
+
+  @Override
+  public void retainResults(List<RunPart> waiting) {
+    kept.retain(waiting);
+  }
+
+  @Override
   public void leave() {
     node.leave().run();
   }
@@ -394,8 +411,18 @@ final class LaneHost implements RunHost {
     tasks.ifOf(recorded.runId(), () -> exchange.hear(recorded, node.clock().nanoTime()));
   }
 
+  void onReadLinks(ReporterMessage.ReadLinks read) {
+    if (!kept.read(
+        read.runId(), file -> read.replyTo().tell(new LinksRead(file.links(read.from()))))) {
+      exchange.answer(read);
+    }
+  }
+
   void onReadModel(ReporterMessage.ReadModel read) {
     int learner = read.learner();
+    if (kept.read(read.runId(), file -> read.replyTo().tell(file.model(learner, read.from())))) {
+      return;
+    }
     if (run == null || !read.runId().equals(tasks.runId()) || !hasEnded) {
       read.replyTo().tell(ModelPart.none(learner));
       return;

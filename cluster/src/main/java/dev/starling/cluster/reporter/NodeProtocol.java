@@ -7,10 +7,14 @@ import dev.starling.cluster.messages.NodePlan;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
+import dev.starling.cluster.messages.RunOutcome;
+import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.Timers;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 
@@ -32,6 +36,9 @@ public final class NodeProtocol {
   private final MessageParts parts;
   private final Timers timers;
   private final NanoClock clock;
+
+  /** The outcomes of the runs whose results wait, for a successor. Later syncs only name them. */
+  private final Map<RunPart, RunOutcome> waiting = new LinkedHashMap<>();
 
   private long term;
   private ActorRef<CoordinatorMessage> coordinator;
@@ -120,8 +127,13 @@ public final class NodeProtocol {
     parts.tell(
         recall.coordinator(),
         new CoordinatorMessage.Recalled(
-            recall.term(), term, isAccepted, Stream.ofNullable(kept).toList(), state()),
-        learners());
+            recall.term(),
+            term,
+            isAccepted,
+            Stream.ofNullable(kept).toList(),
+            List.copyOf(waiting.values()),
+            state()),
+        learners() + waiting.values().stream().mapToInt(RunOutcome::learners).sum());
   }
 
   private void onSync(ReporterMessage.Sync sync) {
@@ -133,6 +145,9 @@ public final class NodeProtocol {
     term = sync.term();
     coordinator = sync.coordinator();
     kept = sync.run().size() < sync.backup().size() ? sync.withRun(run.description()) : sync;
+    sync.outcome().forEach(outcome -> waiting.put(outcome.part(), outcome));
+    waiting.keySet().retainAll(sync.waiting());
+    host.retainResults(sync.waiting());
     if (sync.backup().isEmpty()) {
       onRunOver();
     } else {
@@ -155,6 +170,9 @@ public final class NodeProtocol {
 
   private void follow(RunDescription description, NodePlan plan, RunBackup backup) {
     if (run == null || !run.description().equals(description)) {
+      if (run != null && kept.waiting().contains(RunPart.of(run.description()))) {
+        host.keepResults();
+      }
       run = new NodeRun(description, this, host, clock);
       host.open(description, backup.secret(), run);
     }

@@ -68,7 +68,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     } else if (message instanceof ReporterMessage.Advanced advanced) {
       host.onAdvanced(advanced);
     } else if (message instanceof ReporterMessage.ReadLinks read) {
-      host.exchange().answer(read);
+      host.onReadLinks(read);
     } else if (message instanceof ReporterMessage.ReadModel read) {
       host.onReadModel(read);
     } else if (message instanceof ReporterMessage.Leave leave) {

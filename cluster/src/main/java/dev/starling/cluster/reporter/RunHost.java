@@ -6,6 +6,7 @@ import dev.starling.cluster.lane.LearnerImage;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.run.AnnealVote;
@@ -69,6 +70,12 @@ public interface RunHost {
    * @param isUnfinished whether to write checkpoints, so that the run can be resumed
    */
   void stop(boolean isUnfinished, Consumer<CoordinatorMessage.NodeEnded> done);
+
+  /** Keeps the models and links of the run that has ended readable after the next {@link #open}. */
+  void keepResults();
+
+  /** Discards the kept results of all runs but these. */
+  void retainResults(List<RunPart> waiting);
 
   /** Writes a line about the run into the node's log. */
   void warn(String line);

@@ -5,10 +5,12 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
+import dev.starling.cluster.files.NodeFiles;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.TableMessage;
 import dev.starling.cluster.messages.WholeMessages;
 import dev.starling.data.LoadProgress;
+import dev.starling.run.shard.TableTask;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,22 +26,26 @@ public final class TableReader {
 
   private final ActorSystem<?> system;
   private final Optional<Path> folder;
+  private final NodeFiles files;
   private final SerialExecutor reading;
   private LoadProgress latest = new LoadProgress();
 
-  private TableReader(ActorSystem<?> system, Optional<Path> folder) {
+  private TableReader(ActorSystem<?> system, Optional<Path> folder, NodeFiles files) {
     this.system = system;
     this.folder = folder;
+    this.files = files;
     reading = new SerialExecutor(system.dispatchers().lookup(DispatcherSelector.blocking()));
   }
 
   /**
    * @param folder the node's data directory
    */
-  public static Behavior<TableMessage> create(ActorSystem<?> system, Optional<Path> folder) {
+  public static Behavior<TableMessage> create(
+      ActorSystem<?> system, Optional<Path> folder, NodeFiles files) {
     return WholeMessages.joined(
         Behaviors.receive(TableMessage.class)
-            .onMessage(TableMessage.Execute.class, new TableReader(system, folder)::onExecute)
+            .onMessage(
+                TableMessage.Execute.class, new TableReader(system, folder, files)::onExecute)
             .build());
   }
 
@@ -50,6 +56,7 @@ public final class TableReader {
     latest.cancel();
     LoadProgress progress = new LoadProgress();
     latest = progress;
+    TableTask task = asked.task().withSource(files.localSource(asked.task().source()));
     Cancellable working =
         system
             .scheduler()
@@ -59,7 +66,7 @@ public final class TableReader {
                 () -> asked.replyTo().tell(new TableMessage.Working(asked.chunk())),
                 system.executionContext());
     reading
-        .run(() -> progress.during(() -> asked.task().execute(asked.chunk(), folder.orElse(null))))
+        .run(() -> progress.during(() -> task.execute(asked.chunk(), folder.orElse(null))))
         .whenComplete(
             (bytes, fault) -> {
               working.cancel();

@@ -66,7 +66,8 @@ public final class FederationStatus {
         List.of(),
         "",
         List.of(),
-        false);
+        false,
+        List.of());
   }
 
   private static SiteState later(SiteState one, SiteState other) {

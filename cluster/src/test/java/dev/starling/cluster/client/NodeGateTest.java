@@ -76,6 +76,7 @@ class NodeGateTest {
         List.of(),
         seenBy,
         List.of(),
-        false);
+        false,
+        List.of());
   }
 }

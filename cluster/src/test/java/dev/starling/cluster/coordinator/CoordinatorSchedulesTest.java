@@ -2,12 +2,16 @@ package dev.starling.cluster.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LearnerScore;
 import dev.starling.run.ChurnEvent;
 import dev.starling.summary.RunEnd;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -57,6 +61,7 @@ class CoordinatorSchedulesTest {
                 ChurnEvent.of(12, 2, ChurnEvent.Kind.JOIN))
             : List.of();
     cluster.submit(VirtualNodes.describe(learners, isTimed ? 0 : 30, isTimed ? 30 : 0, churn));
+    cluster.isClientGone = seed % 3 == 0;
     for (int faults = random.nextInt(12); faults > 0; faults--) {
       // Faults come in bursts, and at the borders of the phases.
       BooleanSupplier isDue =
@@ -81,6 +86,43 @@ class CoordinatorSchedulesTest {
     }
     cluster.restartCoordinator();
     cluster.assertEndsOnce();
+    if (cluster.awaitEnd() instanceof RunEvent.Finished finished) {
+      assertThat(finished.result().end())
+          .as("also without a client")
+          .isEqualTo(isTimed ? RunEnd.SECONDS : RunEnd.UPDATES);
+      checkResultsOutliveTheNextRun(cluster, finished.result(), random);
+    }
+  }
+
+  private static void checkResultsOutliveTheNextRun(
+      VirtualNodes cluster, RunResult result, Random random) {
+    RunPart part = new RunPart("run", 0);
+    cluster.submitDetached("next");
+    for (int faults = random.nextInt(3); faults > 0; faults--) {
+      cluster.network.run(random.nextDouble(8));
+      if (cluster.staying().stream().anyMatch(VirtualNode::knowsRun)) {
+        inject(cluster, random);
+      }
+    }
+    cluster.network.run(60);
+    Map<Integer, VirtualNode> homes = new HashMap<>();
+    for (VirtualNode node : cluster.staying()) {
+      IntStream.range(0, result.nodeByLearner().length)
+          .filter(learner -> result.hostOf(learner).equals(Optional.of(node.name + ":25520")))
+          .forEach(learner -> homes.put(learner, node));
+    }
+    assertThat(cluster.waitingRuns().contains("run"))
+        .as("listed while a node has a model")
+        .isEqualTo(!homes.isEmpty());
+    if (!homes.isEmpty()) {
+      assertThat(((RunEvent.Finished) cluster.follow("run")).result().test())
+          .isEqualTo(result.test());
+      homes.forEach((learner, node) -> assertThat(node.modelsOf(part)).contains(learner));
+    }
+    cluster.request(new CoordinatorMessage.Release(part));
+    cluster.await(
+        () -> cluster.staying().stream().noneMatch(node -> node.keptModels.containsKey(part)));
+    assertThat(cluster.waitingRuns()).doesNotContain("run");
   }
 
   private static void drawLoading(VirtualNode node, Random random) {

@@ -13,6 +13,7 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.reporter.NodeProtocol;
 import dev.starling.cluster.reporter.RunHost;
 import dev.starling.cluster.seal.RunSecret;
@@ -27,6 +28,7 @@ import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,7 @@ final class VirtualNode implements RunHost {
   final ActorRef<ReporterMessage> reporter;
   final Map<Integer, Slot> slots = new TreeMap<>();
   final Set<Integer> everSaved = new HashSet<>();
+  final Map<RunPart, Set<Integer>> keptModels = new HashMap<>();
   final List<String> warnings = new ArrayList<>();
   NodeStrength strength = NodeStrength.UNKNOWN;
   int maxLearners = Integer.MAX_VALUE;
@@ -183,7 +186,7 @@ final class VirtualNode implements RunHost {
     }
     later(1, this::tick);
     if (!isLoaded) {
-      listener.report(new CoordinatorMessage.NodeLoading(run.id(), name, 0));
+      listener.report(new CoordinatorMessage.NodeLoading(run.id(), name, 0, false));
     }
     long limit = run.limits().updates() == 0 ? Long.MAX_VALUE : run.limits().updates();
     slots.forEach(
@@ -344,6 +347,20 @@ final class VirtualNode implements RunHost {
               done.accept(
                   new CoordinatorMessage.NodeEnded(report, scores, scores, ConsensusMoments.NONE)));
     }
+  }
+
+  @Override
+  public void keepResults() {
+    keptModels.put(RunPart.of(run), Set.copyOf(slots.keySet()));
+  }
+
+  @Override
+  public void retainResults(List<RunPart> waiting) {
+    keptModels.keySet().retainAll(waiting);
+  }
+
+  Set<Integer> modelsOf(RunPart part) {
+    return RunPart.of(run).equals(part) ? slots.keySet() : keptModels.getOrDefault(part, Set.of());
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.membership.Membership;
+import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ReporterMessage;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -57,6 +59,9 @@ final class VirtualNodes {
   private int generation;
   private int joined;
   private ActorRef<RunEvent> client;
+
+  /** Whether the client has exited, so that the test only overhears its events. */
+  boolean isClientGone;
 
   VirtualNodes(long seed, int nodes) {
     network = new VirtualNetwork(seed);
@@ -200,9 +205,41 @@ final class VirtualNodes {
       return;
     }
     events.add(event);
-    if (event.isLast() && contact != null) {
+    if (event.isLast() && contact != null && !isClientGone) {
       contact.tell(new CoordinatorMessage.Receipt(client));
     }
+  }
+
+  /** Repeats a request of a new client until an answer arrives. */
+  <A> A ask(Function<ActorRef<A>, CoordinatorMessage> question) {
+    List<A> answers = new ArrayList<>();
+    ActorRef<A> asker = network.actor("asker", answers::add);
+    for (int tries = 0; tries < 100 && answers.isEmpty(); tries++) {
+      request(question.apply(asker));
+      network.runUntil(() -> !answers.isEmpty(), 4);
+    }
+    return answers.get(0);
+  }
+
+  ClusterStatus status() {
+    return ask(CoordinatorMessage.GetStatus::new);
+  }
+
+  List<String> waitingRuns() {
+    return status().waiting().stream().map(ClusterStatus.WaitingRun::runId).toList();
+  }
+
+  RunEvent follow(String runId) {
+    return ask(follower -> new CoordinatorMessage.Follow(runId, 0, follower));
+  }
+
+  /** Starts a short run that nobody follows. */
+  void submitDetached(String runId) {
+    assertThat(status().runId()).isEmpty();
+    request(
+        new CoordinatorMessage.Submit(
+            describe(2, 5, 0, List.of()).withId(runId), true, network.actor("gone", event -> {})));
+    await(() -> secrets.containsKey(runId));
   }
 
   void await(BooleanSupplier condition) {

@@ -265,7 +265,8 @@ class FileServerTest {
   }
 
   private RemoteFiles node(Optional<Path> shared) {
-    FileServer server = new FileServer(shared, () -> 0);
+    FileServer server =
+        new FileServer(shared.map(root -> new SharedFolder(root, root.resolve("cache"))), () -> 0);
     return new RemoteFiles(
         "node a",
         request -> {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.starling.checkpoint.CheckpointFiles;
+import dev.starling.checkpoint.CheckpointSurvey;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.config.RunConfig;
 import dev.starling.learning.message.Counter;
@@ -93,6 +95,26 @@ class CheckpointedRunTest {
           .allSatisfy(
               score ->
                   assertThat(score.updates()).isGreaterThanOrEqualTo(made.get(score.learner())));
+    }
+  }
+
+  @Test
+  void shouldDateTheLastCheckpointByTheClockOfTheMetrics() {
+    // A free-running lane leaves its stalls and evaluations out of its own time.
+    RunDescription run =
+        TestRun.describe("free", 2, Integer.MAX_VALUE)
+            .withCheckpoints(new Checkpoints(folder.toString(), 3_600));
+    try (ClusterNode node = TestRun.startNode(1)) {
+      TestRun part = new TestRun();
+      node.submit(run, part.events::add);
+      part.awaitUpdates(200);
+      node.endRun("free");
+      RunResult result = TestRun.resultOf(part.awaitEnd());
+
+      CheckpointSurvey saved =
+          CheckpointSurvey.of(CheckpointFiles.ofRun(folder, run.id(), run.key()), 0);
+      assertThat(saved.newest().get(0).runNs() / 1e9)
+          .isGreaterThan(result.progress().elapsedSeconds());
     }
   }
 

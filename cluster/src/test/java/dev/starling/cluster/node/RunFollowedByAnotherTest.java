@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.measure.LinkTable;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
 import java.util.Arrays;
@@ -91,8 +93,19 @@ class RunFollowedByAnotherTest {
             .as("what the first node has")
             .hasSize((int) Arrays.stream(left.nodeByLearner()).filter(home -> home == 0).count());
 
+        Map<Integer, float[]> models = modelsOf(left, comes);
+        LinkTable links = comes.readLinks(paced("ended", 60), left);
+        submitted.events.clear();
         comes.submit(paced("next", UNTIL_STOPPED), submitted.events::add);
-        TestRun.awaitStatus(comes, "the next run", status -> status.runId().equals("next"));
+        submitted.awaitUpdates(1);
+        assertThat(comes.status().waiting())
+            .extracting(ClusterStatus.WaitingRun::runId)
+            .containsExactly("ended");
+        RunResult kept = TestRun.resultOf(comes.follow("ended", 0, followed.events::add));
+        assertThat(modelsOf(kept, comes)).usingRecursiveComparison().isEqualTo(models);
+        assertThat(comes.readLinks(paced("ended", 60), kept)).isEqualTo(links);
+
+        comes.release(paced("ended", 60));
         assertThat(comes.follow("ended", 0, followed.events::add))
             .isEqualTo(new RunEvent.Unknown("ended"));
         comes.endRun("next");

@@ -79,12 +79,12 @@ class RunOnEveryCoreTest {
         ClusterClient client =
             ClusterClient.connect(
                 cluster, TestRun.addressOf(first), Optional.empty(), ConfigFactory.empty())) {
-      client.awaitNodes(1, Duration.ofMinutes(1));
-      assertThatThrownBy(() -> client.awaitNodes(2, Duration.ZERO))
+      client.awaitNodes(1, Duration.ofMinutes(1), () -> {});
+      assertThatThrownBy(() -> client.awaitNodes(2, Duration.ZERO, () -> {}))
           .hasMessageStartingWith("only 1 of 2 nodes (a) reached the coordinator");
 
       try (ClusterNode second = start(standing("b", 1, first))) {
-        client.awaitNodes(2, Duration.ofMinutes(1));
+        client.awaitNodes(2, Duration.ofMinutes(1), () -> {});
         client.submit(primal("short", 2, 20), run.events::add);
 
         assertThat(TestRun.resultOf(run.awaitEnd()).test()).hasSize(2);

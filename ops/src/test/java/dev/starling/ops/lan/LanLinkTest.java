@@ -77,7 +77,9 @@ class LanLinkTest {
       assertThat(summary.staleness().steps()).as(told).isLessThan(11.6);
       assertThat(summary.gossip().control().bits()).as(told).isLessThan(32);
       assertThat(summary.gossip().control().fanOut()).as(told).isGreaterThan(1.5);
-      assertThat(run.printed()).as(told).containsPattern("bits per parameter, .* steps per update");
+      assertThat(run.printed())
+          .as(told)
+          .containsPattern("bits per parameter, .* steps per gossip period");
       cluster.stop();
     }
   }

@@ -346,7 +346,7 @@ public final class DataSources {
   }
 
   /** Returns whether the source has a kind prefix or is a built-in data set. */
-  private static boolean isNamed(SourceSpec source) {
+  static boolean isNamed(SourceSpec source) {
     return isBuiltIn(source)
         || (FILES.contains(source.kind()) && source.text().startsWith(source.kind() + ":"))
         || source.kind().equals(SYNTHETIC);

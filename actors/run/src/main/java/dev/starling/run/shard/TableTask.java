@@ -46,4 +46,9 @@ public record TableTask(String source, long seed, TablePlan plan, Work work) {
         ? table.scanOf(StratifiedHoldOut.TEST, plan.points(), plan.schema())
         : table.scan(plan.points());
   }
+
+  /** Returns the task for a copy of the files. */
+  public TableTask withSource(String copy) {
+    return new TableTask(copy, seed, plan, work);
+  }
 }

@@ -7,6 +7,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.UnknownDataException;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.ShardedTable;
@@ -96,6 +97,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     if (config.isEmpty() || !(wanted.data() == null || DataSources.areSame(wanted.data(), own))) {
       return ofOtherData(wanted, run, model);
     }
+    requireUnmoved(own, config.get());
     if (run.data().placement().isLocal()) {
       return new EvaluatedModel(model, heldOut(run, wanted.partOrTest(), known));
     }
@@ -117,6 +119,19 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
         wanted.seed() == null
             ? TrainedData.change(config.get().resolveSibling(VERSIONS), split).stream().toList()
             : List.of());
+  }
+
+  /** Throws what reading would, so that the exit code is the same, but with the remedy. */
+  private static void requireUnmoved(String source, Path config) {
+    List<Path> missing = DataSources.missingFiles(source);
+    if (!missing.isEmpty()) {
+      String line =
+          "the run's data are no longer at %s: replace that path in data.source in %s, or evaluate on other data with --data"
+              .formatted(missing.get(0), config);
+      throw SourceSpec.parse(source).place().equals(missing.get(0))
+          ? new UnknownDataException(line)
+          : new DataException(line);
+    }
   }
 
   /**

@@ -90,6 +90,7 @@ public final class LocalCommand implements Callable<Integer> {
           try (LocalCluster cluster =
               LocalCluster.start(plan, directory.root(), request.timeline())) {
             new RemoteTrainer(request, cluster::connect, console, interruption)
+                .failingOn(cluster.whenAllExited())
                 .train(assembly, directory, rows, finished);
           }
         };

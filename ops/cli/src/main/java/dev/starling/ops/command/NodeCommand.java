@@ -1,11 +1,14 @@
 package dev.starling.ops.command;
 
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigValueFactory;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.UdpMtu;
+import dev.starling.cluster.files.DataCache;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.JvmFlags;
@@ -157,6 +160,21 @@ public final class NodeCommand implements Callable<Integer> {
       description =
           "Lets anyone who can submit a run download the files in --data, so that a submitter needs no copy of its own.")
   private boolean sharesData;
+
+  @Option(
+      names = "--data-cache",
+      paramLabel = "DIR",
+      description =
+          "Directory for the data that 'starling train --send-data' sends. Default: starling/received in $XDG_CACHE_HOME or ~/.cache.")
+  private Path dataCache;
+
+  @Option(
+      names = "--data-cache-size",
+      paramLabel = "SIZE",
+      defaultValue = "10GB",
+      description =
+          "Most sent data that this node keeps; the least recently used are deleted first. 0 forbids --send-data. Default: ${DEFAULT-VALUE}.")
+  private String dataCacheSize;
 
   @Option(
       names = "--site",
@@ -352,6 +370,21 @@ public final class NodeCommand implements Callable<Integer> {
     return count;
   }
 
+  private long dataCacheBytes() {
+    try {
+      return ConfigValueFactory.fromAnyRef(dataCacheSize)
+          .atKey("size")
+          .getMemorySize("size")
+          .toBytes();
+    } catch (ConfigException | IllegalArgumentException invalid) {
+      throw new IllegalArgumentException(
+          "--data-cache-size must be a size such as 500MB or 20GB, or 0, was '"
+              + dataCacheSize
+              + "'",
+          invalid);
+    }
+  }
+
   private int dataPort() {
     return Optional.ofNullable(dataPort).orElseGet(() -> port == 0 ? 0 : NodePorts.data(port));
   }
@@ -385,6 +418,9 @@ public final class NodeCommand implements Callable<Integer> {
         .extraLanes(byDefault.map(LaneCount::extraLanes).orElse(0))
         .data(Optional.ofNullable(data))
         .sharesData(sharesData)
+        .dataCache(dataCache == null ? DataCache.defaultRoot() : dataCache)
+        .dataCacheBytes(dataCacheBytes())
+        .awaitsSeeds(!endsWithInput)
         .aeronDirectory(driverParent())
         .mtu(transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(host)))
         .transport(transport.choice())

@@ -15,6 +15,7 @@ import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.config.Hardware;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
+import dev.starling.data.source.SourceFiles;
 import dev.starling.keys.Keys;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ClusterOption;
@@ -76,6 +77,7 @@ import picocli.CommandLine.Option;
       "  starling train --learners 32 --update-rate 20 --gossip-rate 80 --seconds 60",
       "  starling train --data csv:mine.csv --set steps.momentum=0.9 --step-size 0.03",
       "  starling train --cluster 10.0.0.1 --learners 48",
+      "  starling train --cluster 10.0.0.1 --data mine.csv --send-data",
       "  starling train --cluster 10.0.0.1 --placement local --data csv:held-out.csv",
       "  starling train --cluster 10.0.0.1 --sites --target disease",
       "  starling train --clock paced --seconds 60 --set 'churn.events=20s join 8-15'",
@@ -140,6 +142,12 @@ public final class TrainCommand implements Callable<Integer> {
             "Trains on the tables of nodes that were started with --site. Each site checks the run"
                 + " against its policy and keeps the model. Needs --target, --schema or --from.")
     private boolean isAtSites;
+
+    @Option(
+        names = "--send-data",
+        description =
+            "Sends the files of --data, --validation and --test to the nodes that lack them. The nodes keep them in a cache. Not for --sites or --placement local.")
+    private boolean sendsData;
 
     Optional<TlsSettings> identity(RunConfig config) {
       return tls == null ? ControlTls.of(config) : Optional.of(tls.settings());
@@ -271,6 +279,10 @@ public final class TrainCommand implements Callable<Integer> {
   }
 
   private int trainAtSites() {
+    if (standing.sendsData) {
+      throw new IllegalArgumentException(
+          "--send-data cannot be combined with --sites: each site trains on its own table");
+    }
     SitesRequest request = options.sitesRequest(selection.selection());
     JvmFlags.require();
     Credentials credentials = new Credentials(standing.identity(request.config().own()));
@@ -318,8 +330,7 @@ public final class TrainCommand implements Callable<Integer> {
       FollowingTrainer trainer = new FollowingTrainer(request, cluster, console, interruption);
       RunEvent answer = trainer.takeUp();
       if (answer instanceof RunEvent.Unknown) {
-        String unknown =
-            run + " is neither the current nor the most recent run of this cluster, and ";
+        String unknown = run + " is not in progress, this cluster does not have its results, and ";
         return goOn(request, cluster, unknown);
       }
       if (answer instanceof RunEvent.Failed broken && request.run().checkpoints().isOn()) {
@@ -368,7 +379,7 @@ public final class TrainCommand implements Callable<Integer> {
         .warningsInRealTime()
         .forEach(line -> console.people().println("starling: " + line));
     return new TrainingRun(
-            request,
+            withSender(request),
             trainer,
             () -> RunPage.open(request, console, interruption),
             console,
@@ -377,7 +388,21 @@ public final class TrainCommand implements Callable<Integer> {
         .number();
   }
 
-  private static void requireFitForNodes(TrainRequest request) {
+  /** Applies {@code --send-data}, which a resumed run remembers. */
+  private TrainRequest withSender(TrainRequest request) {
+    boolean sends =
+        standing != null
+            && !options.isDryRun()
+            && (standing.sendsData || options.resumesSentData())
+            && SourceFiles.areNamedBy(request.run().data().source());
+    return sends ? request.sendingDataFrom(reach(request.config()).address()) : request;
+  }
+
+  private void requireFitForNodes(TrainRequest request) {
+    if (standing.sendsData && request.run().data().placement().isLocal()) {
+      throw new IllegalArgumentException(
+          "--send-data cannot be combined with --placement local: each node trains on its own data");
+    }
     RunConfig config = request.config();
     if (request.timeline().isPresent()) {
       throw new IllegalArgumentException(

@@ -11,7 +11,8 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Forwards SIGINT (Ctrl-C), SIGTERM and SIGHUP to an {@link Interruption}. The first signal
- * requests a graceful stop; a later one halts the JVM immediately.
+ * requests a graceful stop; a later one halts the JVM immediately. SIGHUP does not stop a run on a
+ * long-running cluster.
  */
 public final class Signals {
   private static final String[] ENDING = {"INT", "TERM", "HUP"};
@@ -31,9 +32,15 @@ public final class Signals {
             SystemNanoClock.INSTANCE,
             interruption::request,
             () -> Runtime.getRuntime().halt(ExitCode.INTERRUPTED.number()));
-    for (String name : ENDING) {
-      handle(name, action);
-    }
+    handle("INT", action);
+    handle("TERM", action);
+    handle(
+        "HUP",
+        () -> {
+          if (!interruption.hangUp()) {
+            action.run();
+          }
+        });
   }
 
   /**

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
@@ -35,6 +37,7 @@ public final class LocalCluster implements AutoCloseable {
   private final List<LocalJvm> jvms = new ArrayList<>();
   private final Optional<Path> timeline;
   private final List<Path> timelines = new ArrayList<>();
+  private final CompletableFuture<NodeException> firstExit = new CompletableFuture<>();
   private HostPort first;
 
   /**
@@ -151,6 +154,7 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The callbacks cannot fail.
   private LocalJvm launch(Plan plan, int number, Path logs) {
     String node = "jvm-" + number;
     List<String> arguments = new ArrayList<>(List.of("node"));
@@ -171,24 +175,40 @@ public final class LocalCluster implements AutoCloseable {
         });
     LocalJvm jvm = LocalJvm.launch(node, plan.heapBytes(), arguments, logs.resolve(node + ".log"));
     jvms.add(jvm);
+    jvm.whenExited().thenAccept(line -> firstExit.complete(new NodeException(line, null)));
+    firstExit.thenAccept(jvm::abandon);
     return jvm;
   }
 
   /**
    * Connects a client, and waits until a run would begin on all JVMs.
    *
-   * @throws NodeException if a JVM does not register with the coordinator in time
+   * @throws NodeException if a JVM exits, or does not register with the coordinator in time
    */
   public ClusterClient connect() {
     ClusterClient client =
         ClusterClient.connect(name, first, Optional.empty(), ConfigFactory.empty());
     try {
-      client.awaitNodes(jvms.size(), REGISTRATION_TIMEOUT);
+      client.awaitNodes(jvms.size(), REGISTRATION_TIMEOUT, this::requireAllAlive);
       return client;
     } catch (RuntimeException fault) {
       CloseHelper.quietClose(client);
+      requireAllAlive();
       throw fault;
     }
+  }
+
+  private void requireAllAlive() {
+    if (firstExit.isDone()) {
+      throw firstExit.join();
+    }
+  }
+
+  /** Completes with a line for the user when no JVM is left to report the end of a run. */
+  public CompletionStage<String> whenAllExited() {
+    return CompletableFuture.allOf(
+            jvms.stream().map(LocalJvm::whenExited).toArray(CompletableFuture[]::new))
+        .thenCombine(firstExit, (all, exit) -> "no JVM is left; " + exit.getMessage());
   }
 
   /** Asks all JVMs to leave, and kills any that takes over {@value #MAX_LEAVING_SECONDS} s. */

@@ -82,6 +82,18 @@ public final class LocalJvm {
     }
   }
 
+  /** Completes with a line for the user when the process has exited. */
+  CompletableFuture<String> whenExited() {
+    return process
+        .onExit()
+        .thenApply(ended -> name + " exited with code " + ended.exitValue() + ": see " + log);
+  }
+
+  /** Makes {@link #awaitReady} fail, unless the node is ready. */
+  void abandon(NodeException cause) {
+    ready.completeExceptionally(cause);
+  }
+
   /** Blocks until the node is a cluster member, and returns its control-plane address. */
   HostPort awaitReady() {
     try {

@@ -26,6 +26,7 @@ public final class TrainHelp {
           "--tls-certificate",
           "--tls-authority",
           "--seal",
+          "--send-data",
           "--sites",
           "--only-sites",
           "--min-sites",

@@ -7,6 +7,7 @@ import dev.starling.config.SiteConfig;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.resume.DetachedRun;
 import dev.starling.ops.resume.EarlierRun;
+import dev.starling.ops.resume.ResumeNote;
 import dev.starling.ops.resume.RunStorage;
 import dev.starling.ops.resume.StoppedRun;
 import dev.starling.ops.runs.RunId;
@@ -69,8 +70,8 @@ public final class TrainOptions {
       paramLabel = "RUN_DIR",
       description =
           "Resumes an interrupted run from its learners' checkpoints. With --cluster,"
-              + " reattaches to the run that was submitted from RUN_DIR, if that is the"
-              + " cluster's current or most recent run. Cannot be combined with options that"
+              + " reattaches to the run that was submitted from RUN_DIR, or fetches its"
+              + " results if it has ended. Cannot be combined with options that"
               + " change the run. Not for 'starling simulate'.")
   private Path resumed;
 
@@ -185,6 +186,11 @@ public final class TrainOptions {
     return resumed != null;
   }
 
+  /** Returns whether {@code --resume} names a run that was submitted with {@code --send-data}. */
+  public boolean resumesSentData() {
+    return resumed != null && ResumeNote.read(RunDirectory.ofStopped(resumed)).sendsData();
+  }
+
   public boolean isDryRun() {
     return dryRun;
   }
@@ -198,7 +204,7 @@ public final class TrainOptions {
           LoadingLines.during(
               console,
               quiet,
-              "reading the data",
+              "analyzing the data",
               () ->
                   RunConfig.load(
                       Optional.ofNullable(file),

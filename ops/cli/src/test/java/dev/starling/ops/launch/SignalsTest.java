@@ -2,6 +2,7 @@ package dev.starling.ops.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.ops.process.Interruption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,27 @@ class SignalsTest {
     signalAtMs(0, 300, 600);
 
     assertThat(actions).containsExactly("stop", "halt");
+  }
+
+  @Test
+  void shouldExitOnAHangUpOnlyOnceTheClusterTrainsAndNotStopItsRun() {
+    Interruption interruption = new Interruption(() -> actions.add("halt"));
+    interruption.answerWith(() -> actions.add("stop"));
+    interruption.detachOnHangUp();
+
+    assertThat(interruption.hangUp()).isTrue();
+    assertThat(actions).isEmpty();
+    interruption.allowExitOnHangUp();
+    assertThat(actions).containsExactly("halt");
+  }
+
+  @Test
+  void shouldTreatAHangUpAsAStopRequestInAnyOtherRun() {
+    Interruption interruption = new Interruption(() -> actions.add("halt"));
+    interruption.allowExitOnHangUp();
+
+    assertThat(interruption.hangUp()).isFalse();
+    assertThat(actions).isEmpty();
   }
 
   private void signalAtMs(long... timesMs) {

@@ -30,7 +30,8 @@ class ClusterPageTest {
           List.of(),
           "",
           List.of(),
-          false);
+          false,
+          List.of());
 
   private final BlockingQueue<String> stopped = new LinkedBlockingQueue<>();
 

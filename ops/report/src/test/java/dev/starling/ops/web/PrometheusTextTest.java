@@ -52,7 +52,8 @@ class PrometheusTextTest {
     List<NodeStatus> lost = List.of(node("n4", 3, false));
     board.add(
         new ClusterStatus(
-            nodes, lost, "", "", 4, 1, List.of(), List.of(), List.of(), "", List.of(), false));
+            nodes, lost, "", "", 4, 1, List.of(), List.of(), List.of(), "", List.of(), false,
+            List.of()));
     assertThat(linesOf(board))
         .contains(
             "starling_node_up{address=\"host:1\",node=\"ward \\\"3\\\"\"} 1.0",

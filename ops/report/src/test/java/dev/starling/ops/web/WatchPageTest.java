@@ -65,7 +65,8 @@ class WatchPageTest {
               List.of(),
               "",
               List.of(),
-              false));
+              false,
+              List.of()));
       browser.await("document.querySelector('#phase').textContent.includes('61 % done')");
       browser.await("document.querySelectorAll('.node.unwell').length === 2");
       browser.reload();

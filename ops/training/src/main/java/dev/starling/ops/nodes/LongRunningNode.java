@@ -99,7 +99,7 @@ public final class LongRunningNode {
             + ": restarting"
             + (others.isEmpty() ? "" : ", joining " + ways));
     try {
-      return runOnce(settings.withJoins(ways));
+      return runOnce(settings.withJoins(ways).withAwaitsSeeds(false));
     } catch (NodeException unreachable) {
       sayOnce("cannot rejoin yet, retrying: " + unreachable.getMessage());
       return new Event(NodeEnd.TAKEN_FOR_DEAD, null);

@@ -28,6 +28,18 @@ public final class StatusJson {
     if (!status.runId().isEmpty()) {
       addRun(root.putObject("run"), status);
     }
+    if (!status.waiting().isEmpty()) {
+      ArrayNode waiting = root.putArray("waiting");
+      status
+          .waiting()
+          .forEach(
+              run ->
+                  waiting
+                      .addObject()
+                      .put("id", run.runId())
+                      .put("seconds", run.seconds())
+                      .put("exit", run.end().label()));
+    }
     ArrayNode departures = root.putArray("departures");
     status.departures().stream().map(NodeDeparture::text).forEach(departures::add);
     TransportSummary transport = status.transport();
@@ -44,6 +56,9 @@ public final class StatusJson {
     json.put("name", node.name())
         .put("address", node.address())
         .put("state", StatusText.state(node));
+    if (node.capacity().lanes() > 0) {
+      json.put("lanes", node.capacity().lanes());
+    }
     for (NodeReport report : node.report()) {
       json.put("lanes", report.lanes())
           .put("learners", report.learners())

@@ -44,6 +44,7 @@ public final class StatusText {
           .append(System.lineSeparator())
           .toString();
     }
+    text.append(waiting(status));
     if (status.runId().isEmpty()) {
       return text.append("no run is active").append(System.lineSeparator()).toString();
     }
@@ -65,10 +66,33 @@ public final class StatusText {
     return text.toString();
   }
 
+  private static String waiting(ClusterStatus status) {
+    StringBuilder text = new StringBuilder();
+    for (ClusterStatus.WaitingRun run : status.waiting()) {
+      text.append(
+          "waiting     results of run %s: trained for %s, stop reason: %s%n"
+              .formatted(run.runId(), NumberFormats.clock(run.seconds()), run.end().label()));
+    }
+    return text.isEmpty()
+        ? ""
+        : "%s            fetch them with: starling train --resume RUN_DIR --cluster HOST%n"
+            .formatted(text);
+  }
+
   private static String row(NodeStatus node) {
     String state = state(node);
     if (node.report().isEmpty()) {
-      return String.format(Locale.ROOT, ROW, node.name(), state, "", "", "", "", "");
+      int lanes = node.capacity().lanes();
+      return String.format(
+          Locale.ROOT,
+          ROW,
+          node.name(),
+          state,
+          lanes == 0 ? "" : Integer.toString(lanes),
+          "",
+          "",
+          "",
+          "");
     }
     NodeReport report = node.report().get(0);
     double seconds = report.elapsedSeconds();

@@ -10,6 +10,9 @@ public final class Interruption {
   private Runnable notice = () -> {};
   private Runnable answer;
   private boolean requested;
+  private boolean detaches;
+  private boolean mayExit;
+  private boolean hasHungUp;
 
   /**
    * @param atOnce exits the process when there is nothing to save
@@ -60,5 +63,37 @@ public final class Interruption {
 
   public synchronized boolean isRequested() {
     return requested;
+  }
+
+  /** Makes a hang-up no stop request. The process goes on until {@link #allowExitOnHangUp}. */
+  public synchronized void detachOnHangUp() {
+    detaches = true;
+  }
+
+  /** Lets a hang-up exit the process, also an earlier one, because the run no longer needs it. */
+  public synchronized void allowExitOnHangUp() {
+    mayExit = true;
+    exitIfDetached();
+  }
+
+  /** Makes a hang-up a stop request again. */
+  public synchronized void stopOnHangUp() {
+    detaches = false;
+  }
+
+  /**
+   * Handles the loss of the terminal; returns false if the caller must treat it as a stop request.
+   */
+  public synchronized boolean hangUp() {
+    hasHungUp = true;
+    exitIfDetached();
+    return detaches;
+  }
+
+  private void exitIfDetached() {
+    // After a stop request, this process stays to write the results.
+    if (detaches && mayExit && hasHungUp && !requested) {
+      atOnce.run();
+    }
   }
 }

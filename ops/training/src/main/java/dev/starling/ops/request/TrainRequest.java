@@ -53,9 +53,18 @@ public record TrainRequest(
       return this;
     }
     RunConfig fitted = config.on(hardware);
+    return with(fitted, fitted.describe(run.id()).withCheckpoints(run.checkpoints()));
+  }
+
+  /** Returns the request for a run whose nodes download the data from this {@code HOST:PORT}. */
+  public TrainRequest sendingDataFrom(String address) {
+    return with(config, run.withData(run.data().withSender(address)));
+  }
+
+  private TrainRequest with(RunConfig otherConfig, RunDescription otherRun) {
     return new TrainRequest(
-        fitted,
-        fitted.describe(run.id()).withCheckpoints(run.checkpoints()),
+        otherConfig,
+        otherRun,
         directory,
         dryRun,
         json,

@@ -57,8 +57,8 @@ public final class DetachedRun {
   /**
    * Returns whether the results of {@code part} are complete. A summary alone does not show that:
    * it may belong to an earlier part, and it is written before the models. The note's mark comes
-   * after them, and so does the report of a release that wrote no mark. An interrupted run counts
-   * as complete, because it resumes as a new part.
+   * after them, and so does the report of a release that wrote no mark. An interrupted run with a
+   * model counts as complete, because it resumes as a new part.
    */
   private static boolean hasResults(RunDirectory directory, int part) {
     if (!directory.hasSummary()) {
@@ -67,7 +67,7 @@ public final class DetachedRun {
     RunSummary summary = directory.readSummary();
     int summarised = summary.resumed() == null ? 0 : summary.resumed().times();
     return summarised == part
-        && (summary.run().isInterrupted()
+        && ((summary.run().isInterrupted() && Files.isRegularFile(directory.model()))
             || ResumeNote.isComplete(directory)
             || Files.isRegularFile(directory.report()));
   }

@@ -20,18 +20,30 @@ import java.util.Optional;
  * @param part the number of the last part started, from 0
  * @param data the fingerprint of the training data; "" if the note has none
  * @param resumed how that part was restored; empty for the first part
+ * @param sendsData whether the run has {@code --send-data}
  */
 public record ResumeNote(
-    String id, String version, int part, String data, Optional<ResumeSummary> resumed) {
+    String id,
+    String version,
+    int part,
+    String data,
+    Optional<ResumeSummary> resumed,
+    boolean sendsData) {
   /** Version of the file's format; raise it only together with a migration. */
   private static final int FORMAT = 1;
 
   private static final String COMPLETE = "complete";
+  private static final String SEND_DATA = "send-data";
 
   /** Creates the note of a part that is about to start. */
   public static ResumeNote of(RunDescription run, Optional<ResumeSummary> resumed) {
     return new ResumeNote(
-        run.id(), Versions.starling(), run.checkpoints().part(), run.data().fingerprint(), resumed);
+        run.id(),
+        Versions.starling(),
+        run.checkpoints().part(),
+        run.data().fingerprint(),
+        resumed,
+        run.data().isSent());
   }
 
   /**
@@ -39,7 +51,7 @@ public record ResumeNote(
    *
    * @throws IllegalArgumentException when the file is not a note, or has an unknown format
    */
-  static ResumeNote read(RunDirectory directory) {
+  public static ResumeNote read(RunDirectory directory) {
     try {
       Config note = ConfigFactory.parseFile(directory.resume().toFile());
       requireKnownFormat(note, directory);
@@ -57,7 +69,8 @@ public record ResumeNote(
                       note.getDouble("at-seconds"),
                       note.getInt("from-checkpoint"),
                       note.getInt("from-push"),
-                      note.getLong("updates-lost"))));
+                      note.getLong("updates-lost"))),
+          note.hasPath(SEND_DATA) && note.getBoolean(SEND_DATA));
     } catch (ConfigException fault) {
       throw new IllegalArgumentException(
           directory.resume() + " cannot be read: " + fault.getMessage(), fault);
@@ -76,6 +89,9 @@ public record ResumeNote(
     line(text, "part", part);
     if (!data.isEmpty()) {
       line(text, "data", ConfigUtil.quoteString(data));
+    }
+    if (sendsData) {
+      line(text, SEND_DATA, true);
     }
     resumed.ifPresent(
         how -> {

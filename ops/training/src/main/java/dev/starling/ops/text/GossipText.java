@@ -67,6 +67,12 @@ final class GossipText {
             figure(keepable));
       }
     }
+    if (gossip.control() != null && gossip.control().wasLimitedByLink()) {
+      // A controller sees only that its answers are late.
+      lines.add(
+          "",
+          "a machine that pauses looks like a slow link; starling doctor --join measures the link");
+    }
     if (gossip.control() != null && gossip.control().lackedCores()) {
       cores(gossip.control());
     }
@@ -133,7 +139,7 @@ final class GossipText {
       case "latency" -> "the link's latency" + effect;
       case "cpu" ->
           NumberFormats.fixed(control.stepsPerUpdate(), 1)
-              + " steps per update saved CPU time on gossip";
+              + " steps per gossip period saved CPU time on gossip";
       default ->
           control.madeLearnersWait() ? "waiting held the staleness target" : "the link kept up";
     };
@@ -142,7 +148,7 @@ final class GossipText {
   /** Returns what the nodes' controllers chose for pushes, and why. */
   private static String control(ControlSummary control) {
     String choices =
-        "%.0f bits per parameter, %s steps per update, %s"
+        "%.0f bits per parameter, %s steps per gossip period, %s"
             .formatted(
                 control.bits(),
                 NumberFormats.fixed(control.stepsPerUpdate(), 1),

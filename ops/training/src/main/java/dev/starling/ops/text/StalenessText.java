@@ -80,7 +80,7 @@ final class StalenessText {
   /** Leaves out the target, which an update that grows with the staleness would always meet. */
   private static String inSteps(MeasuredStaleness staleness, ControlSummary control) {
     String cause = control.leftStalenessToLink() ? ", set by the link" : "";
-    return "%s SGD steps%s%s; %s updates of %s steps"
+    return "%s SGD steps%s%s; %s gossip periods of %s steps"
         .formatted(
             NumberFormats.fixed(staleness.steps(), 1),
             cause,

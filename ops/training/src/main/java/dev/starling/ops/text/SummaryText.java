@@ -156,9 +156,9 @@ public final class SummaryText {
         algorithm(run));
     add(
         "",
-        "trained for %s s on %s, stop reason: %s",
+        "trained for %s s %s, stop reason: %s",
         NumberFormats.fixed(run.seconds(), 1),
-        MembershipText.nodes(summary),
+        "virtual".equals(run.host()) ? "of simulated time" : "on " + MembershipText.nodes(summary),
         run.exit());
     if (hasLevelledOff(summary)) {
       add(

@@ -29,6 +29,9 @@ interface ClusterAccess {
   /** Passes each learner's model to {@code models}. Call after the run has finished. */
   void readModels(RunResult result, LearnerModels models);
 
+  /** Lets a long-running cluster discard the results of a run, once its models are written. */
+  default void release(RunDescription run) {}
+
   /** Returns the other machines that can read a sharded table after the run. */
   default TableWorkers tableWorkers(RunResult result) {
     return TableWorkers.NONE;

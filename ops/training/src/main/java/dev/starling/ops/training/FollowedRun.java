@@ -84,12 +84,18 @@ final class FollowedRun implements AutoCloseable {
     follower.onLoading(
         node -> {
           String line =
-              LoadingLines.line("node " + node.node() + " is reading the data", node.share());
+              LoadingLines.line(
+                  "node "
+                      + node.node()
+                      + (node.isReceiving() ? " is receiving the data" : " is reading the data"),
+                  node.share());
           view.showLoading(line);
           if (interruption.isRequested()) {
             place.endRun(run.id());
           }
         });
+    // Until training starts, the nodes may need files from this process.
+    follower.onBegun(interruption::allowExitOnHangUp);
     view.countEpochs(assembly.epochsPerUpdate());
     RunResult result =
         follower.follow(
@@ -136,6 +142,7 @@ final class FollowedRun implements AutoCloseable {
               all ->
                   finished.accept(Outcome.of(run, all.in(result), links).with(all.predictions())));
     }
+    place.release(run);
     BitSet missing = uncollected(models, result);
     if (!missing.isEmpty()) {
       console
@@ -143,7 +150,7 @@ final class FollowedRun implements AutoCloseable {
           .println(
               "starling: no model was collected from learners "
                   + missing
-                  + ": their nodes have stopped or begun another run since training ended");
+                  + ": their nodes have stopped since training ended, or could not keep the models");
     }
   }
 

@@ -42,4 +42,9 @@ record RemoteCluster(ClusterClient client) implements ClusterAccess {
     return client.tableWorkers(
         result.nodes().stream().map(node -> NodeAddress.text(node.path().address())));
   }
+
+  @Override
+  public void release(RunDescription run) {
+    client.release(run);
+  }
 }

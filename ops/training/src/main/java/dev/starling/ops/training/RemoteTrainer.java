@@ -2,13 +2,18 @@ package dev.starling.ops.training;
 
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.cluster.messages.RunEvent;
 import dev.starling.config.Hardware;
+import dev.starling.data.source.SourceFiles;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
 import dev.starling.run.RunAssembly;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.summary.NumberFormats;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -20,6 +25,7 @@ public final class RemoteTrainer implements Trainer {
   private final Supplier<ClusterClient> cluster;
   private final Console console;
   private final Interruption interruption;
+  private CompletionStage<String> clusterLost = new CompletableFuture<>();
 
   /**
    * @param cluster connects to the cluster; called when the run is about to start
@@ -33,6 +39,12 @@ public final class RemoteTrainer implements Trainer {
     this.cluster = cluster;
     this.console = console;
     this.interruption = interruption;
+  }
+
+  /** Makes the run fail as soon as {@code cause} completes, without waiting for a timeout. */
+  public RemoteTrainer failingOn(CompletionStage<String> cause) {
+    clusterLost = cause;
+    return this;
   }
 
   /** Asks a cluster for its reachable nodes. */
@@ -51,6 +63,16 @@ public final class RemoteTrainer implements Trainer {
       throws InterruptedException {
     try (FollowedRun followed = new FollowedRun(request, console, interruption);
         ClusterClient client = cluster.get()) {
+      if (assembly.description().data().isSent() && !request.quiet()) {
+        long bytes = SourceFiles.bytesOf(request.run().data().source());
+        console
+            .people()
+            .println(
+                "starling: sending "
+                    + NumberFormats.bytes(bytes)
+                    + " of data to each node that lacks them");
+      }
+      clusterLost.thenAccept(cause -> followed.onEvent(new RunEvent.Failed(cause)));
       followed.train(assembly, new RemoteCluster(client), directory, rows, finished);
     }
   }

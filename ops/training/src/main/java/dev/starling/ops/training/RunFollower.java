@@ -33,6 +33,7 @@ public final class RunFollower {
   private final long startTimeoutSeconds;
   private final long timeoutSeconds;
   private Consumer<RunEvent.Loading> loading = any -> {};
+  private Runnable begun = () -> {};
 
   RunFollower(long startTimeoutSeconds, long timeoutSeconds) {
     this.startTimeoutSeconds = startTimeoutSeconds;
@@ -48,6 +49,11 @@ public final class RunFollower {
   /** Sets the callback of {@link #follow} for nodes that are reading data. */
   void onLoading(Consumer<RunEvent.Loading> callback) {
     loading = callback;
+  }
+
+  /** Sets the callback of {@link #follow} for the start of training. */
+  void onBegun(Runnable callback) {
+    begun = callback;
   }
 
   /** Enqueues an event of the run. */
@@ -86,6 +92,7 @@ public final class RunFollower {
       } else if (event instanceof RunEvent.Begun) {
         waitSeconds = timeoutSeconds;
         hasBegun = true;
+        begun.run();
       } else if (event instanceof RunEvent.Loading node) {
         loading.accept(node);
       } else if (event instanceof RunEvent.Progressed step) {

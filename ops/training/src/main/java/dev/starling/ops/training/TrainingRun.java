@@ -21,13 +21,16 @@ import dev.starling.ops.resume.EarlierRun;
 import dev.starling.ops.resume.ResumeNote;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
+import dev.starling.ops.terminal.ShellWord;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.RunLock;
 import dev.starling.saved.ModelDescription;
 import dev.starling.summary.NumberFormats;
+import dev.starling.summary.RunEnd;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,6 +183,8 @@ public final class TrainingRun {
       results.draw(console.people());
     }
     ResumeNote.markComplete(directory);
+    tellTotalTime();
+    tellHowToContinue(directory);
     text.println(where(directory));
     page.offer(directory);
     page.enter(isStopped ? "stopped" : "finished");
@@ -229,9 +234,40 @@ public final class TrainingRun {
 
   private void tellHowToFollow(RunDirectory directory, LostContactException lost) {
     if (!lost.isFollowed()) {
-      String line =
-          "starling: if the run is still active, reattach with starling train --resume %s --cluster HOST";
-      console.people().println(line.formatted(directory.root()));
+      console
+          .people()
+          .println(
+              "starling: if the run is still active, reattach with " + resumeCommand(directory));
+    }
+  }
+
+  private String resumeCommand(RunDirectory directory) {
+    return "starling train --resume "
+        + ShellWord.of(directory.root().toString())
+        + (trainer.outlivesClient() ? " --cluster HOST" : "");
+  }
+
+  /** Says nothing of a simulation, whose output depends only on its seed. */
+  private void tellTotalTime() {
+    if (!(trainer instanceof VirtualTrainer)) {
+      double seconds = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
+      text.println(
+          "total time  " + NumberFormats.fixed(seconds, 1) + " s since this command started");
+    }
+  }
+
+  private void tellHowToContinue(RunDirectory directory) {
+    if (outcome.measured().end() == RunEnd.STOPPED
+        && !(trainer instanceof VirtualTrainer)
+        && run.churn().events().isEmpty()
+        && DataSources.pipes(run.data().source()).isEmpty()) {
+      text.println(
+          "continue    "
+              + (run.checkpoints().isOn()
+                  ? resumeCommand(directory)
+                  : "in a new run with --from "
+                      + ShellWord.of(directory.root().toString())
+                      + "; --resume needs a run with --set checkpoint.dir=DIR"));
     }
   }
 
@@ -327,6 +363,16 @@ public final class TrainingRun {
   private void train(RunAssembly assembly, RunDirectory directory, Split split, RunDisplay page)
       throws InterruptedException {
     prepareToGoOn(assembly.description(), directory);
+    if (trainer.outlivesClient()) {
+      interruption.detachOnHangUp();
+    }
+    if (trainer instanceof RemoteTrainer) {
+      say(
+          "run "
+              + run.id()
+              + " continues if this terminal closes; reattach with: "
+              + resumeCommand(directory));
+    }
     EarlierRun begun = request.begun();
     try (MetricsCsv metrics = begun == null ? directory.openMetrics() : begun.openMetrics()) {
       trainer.train(
@@ -341,6 +387,7 @@ public final class TrainingRun {
                             rows.add(whole);
                           })),
           result -> {
+            interruption.stopOnHangUp();
             page.enter("fetching the models");
             outcome = result;
             MetricsSeries series = new MetricsSeries(request.name(), rows);

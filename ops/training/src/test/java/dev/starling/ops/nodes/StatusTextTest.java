@@ -14,6 +14,8 @@ import dev.starling.measure.NodeOutages;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.NodeReportBuilder;
 import dev.starling.ops.training.LiveLineTest;
+import dev.starling.run.NodeCapacity;
+import dev.starling.summary.RunEnd;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -81,7 +83,7 @@ class StatusTextTest {
   }
 
   @Test
-  void shouldNameTheSitesOfTheSlowestAndStalestLearner() {
+  void shouldNameWaitingResultsAndTheSitesOfTheSlowestAndStalestLearner() {
     ClusterStatus plain = status(node("n1", true, 0));
     List<String> sites = IntStream.range(0, 16).mapToObj(learner -> "clinic " + learner).toList();
     ClusterStatus named =
@@ -97,11 +99,25 @@ class StatusTextTest {
             List.of(),
             "",
             sites,
-            false);
+            false,
+            List.of(new ClusterStatus.WaitingRun("earlier", 75, RunEnd.UPDATES)));
 
     assertThat(StatusText.of(named)).contains("learner 3 (clinic 3): ", "learner 12 (clinic 12): ");
     assertThat(StatusJson.of(named)).contains("\"site\":\"clinic 12\"");
+    assertThat(StatusText.of(named))
+        .contains("results of run earlier: trained for 1:15", "--resume");
+    assertThat(StatusJson.of(named))
+        .contains("\"waiting\":[{\"id\":\"earlier\",\"seconds\":75.0,\"exit\":\"updates\"}]");
     assertThat(StatusText.of(plain)).contains("learner 3: ");
+  }
+
+  @Test
+  void shouldShowTheLanesOfAnIdleNode() {
+    ClusterStatus idle =
+        status(new NodeStatus("n1", "host:1", true, "", 0, List.of(), new NodeCapacity(64, 0)));
+
+    assertThat(StatusText.of(idle)).containsPattern("n1 +ready +64");
+    assertThat(StatusJson.of(idle)).contains("\"lanes\":64");
   }
 
   private static ClusterStatus status(NodeStatus... nodes) {
@@ -117,7 +133,8 @@ class StatusTextTest {
         List.of(new NodeOutages("n1", 1, 1.2)),
         "",
         List.of(),
-        false);
+        false,
+        List.of());
   }
 
   private static NodeStatus node(String name, boolean isReachable, double silentSeconds) {

@@ -68,6 +68,10 @@ class DetachedRunTest {
   void shouldNotBeFollowedOnceItsResultsAreThere() {
     summarise("interrupted", null);
     assertThat(DetachedRun.find(directory.root(), DataDownload.NONE))
+        .as("its models wait")
+        .isPresent();
+    directory.writeModel(directory.model(), new float[1]);
+    assertThat(DetachedRun.find(directory.root(), DataDownload.NONE))
         .as("goes on as a next part")
         .isEmpty();
 
@@ -113,7 +117,7 @@ class DetachedRunTest {
 
   private void note(Optional<ResumeSummary> resumed) {
     int part = resumed.map(ResumeSummary::times).orElse(0);
-    new ResumeNote("a-run", Versions.starling(), part, "", resumed).write(directory);
+    new ResumeNote("a-run", Versions.starling(), part, "", resumed, false).write(directory);
   }
 
   private void write(MetricsRow... rows) {

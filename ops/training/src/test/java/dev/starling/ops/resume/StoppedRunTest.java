@@ -87,7 +87,7 @@ class StoppedRunTest {
             Stream.concat(Stream.of("run.learners=2", "checkpoint.dir=saved"), Stream.of(keys))
                 .toList());
     directory.write(directory.config(), config.render());
-    new ResumeNote("a-run", "0.0.1-other", 0, "", Optional.empty()).write(directory);
+    new ResumeNote("a-run", "0.0.1-other", 0, "", Optional.empty(), false).write(directory);
     long key = config.describe("a-run").key();
     CheckpointImage image = new CheckpointImage().begin(key, 0, 1, 1_000, 10);
     image.putLong(STATE_MAGIC | version);

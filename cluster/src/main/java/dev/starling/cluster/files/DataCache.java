@@ -1,0 +1,154 @@
+package dev.starling.cluster.files;
+
+import dev.starling.baseline.BaselineCache;
+import dev.starling.cluster.files.FileMessage.FileEntry;
+import dev.starling.cluster.files.FileMessage.FileSet;
+import dev.starling.data.LoadProgress;
+import dev.starling.saved.IoErrors;
+import dev.starling.summary.NumberFormats;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.security.MessageDigest;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.SystemEpochClock;
+
+/**
+ * A node's copies of sent data, with least-recently-used eviction. An entry is a folder that is
+ * named by the SHA-256 of its files' names and checksums, and appears only when complete. One
+ * process uses a cache, on one thread at a time.
+ *
+ * @param root holds the caches of the nodes of this machine
+ * @param owner identifies the node among them
+ * @param maxBytes 0 forbids sent data
+ */
+public record DataCache(Path root, String owner, long maxBytes) {
+  private static final String PARTIAL = ".partial";
+
+  public DataCache {
+    root = root.toAbsolutePath().normalize();
+  }
+
+  /** Returns {@code starling/received} in the user's cache directory. */
+  public static Path defaultRoot() {
+    return BaselineCache.defaultDirectory(System.getenv(), Path.of(System.getProperty("user.home")))
+        .resolveSibling("received");
+  }
+
+  private Path directory() {
+    return root.resolve("node-" + owner.replaceAll("[^\\w.-]", "_"));
+  }
+
+  /** Removes what a transfer has left, as when its process was killed. */
+  void deletePartial() {
+    IoUtil.delete(directory().resolve(PARTIAL).toFile(), true);
+  }
+
+  /**
+   * Returns the folder with the listed files, and downloads them unless it is intact.
+   *
+   * @param inUse folders that must not be evicted
+   * @param onDownload runs before a download
+   * @throws NodeException if the source fails
+   * @throws IOException if this node cannot or must not store the files
+   */
+  Path fetch(
+      RemoteFiles source,
+      FileSet set,
+      List<FileEntry> listing,
+      Set<Path> inUse,
+      Runnable onDownload)
+      throws IOException {
+    if (maxBytes == 0) {
+      throw new IOException(
+          "its owner forbids sent data (node --data-cache-size 0); copy the files to the node");
+    }
+    Path entry = directory().resolve(keyOf(listing));
+    listing.forEach(file -> source.targetOf(file, entry));
+    if (!ListedFiles.in(entry, listing).areIntact()) {
+      IoUtil.delete(entry.toFile(), true);
+      long bytes = listing.stream().mapToLong(FileEntry::bytes).reduce(0, Math::addExact);
+      requireWithinBound(bytes, inUse);
+      try {
+        Files.createDirectories(directory());
+        evictFor(bytes, inUse);
+        onDownload.run();
+        download(source, set, listing, bytes);
+        Files.move(directory().resolve(PARTIAL), entry, StandardCopyOption.ATOMIC_MOVE);
+      } catch (IOException error) {
+        throw new IOException(
+            "cannot write %s to its cache (%s); free some space, or choose another node --data-cache"
+                .formatted(NumberFormats.bytes(bytes), IoErrors.reason(error)),
+            error);
+      } finally {
+        deletePartial();
+      }
+    }
+    Files.setLastModifiedTime(entry, FileTime.fromMillis(SystemEpochClock.INSTANCE.time()));
+    return entry;
+  }
+
+  private void download(RemoteFiles source, FileSet set, List<FileEntry> listing, long totalBytes)
+      throws IOException {
+    long doneBytes = 0;
+    for (FileEntry file : listing) {
+      long before = doneBytes;
+      source.download(
+          set,
+          file,
+          directory().resolve(PARTIAL),
+          offset -> LoadProgress.report(before + offset, totalBytes));
+      doneBytes += file.bytes();
+    }
+  }
+
+  private void requireWithinBound(long bytes, Set<Path> inUse) throws IOException {
+    long needed = bytes;
+    for (Path entry : inUse) {
+      needed = Math.addExact(needed, bytesOf(entry));
+    }
+    if (needed > maxBytes) {
+      throw new IOException(
+          "the files have %s, and its cache holds at most %s; raise node --data-cache-size"
+              .formatted(NumberFormats.bytes(needed), NumberFormats.bytes(maxBytes)));
+    }
+  }
+
+  private void evictFor(long bytes, Set<Path> inUse) throws IOException {
+    long excess = bytesOf(directory()) + bytes - maxBytes;
+    try (Stream<Path> entries = Files.list(directory())) {
+      for (Path entry :
+          entries.sorted(Comparator.comparingLong(each -> each.toFile().lastModified())).toList()) {
+        if (excess > 0
+            && !inUse.contains(entry)
+            && entry.getFileName().toString().matches("\\p{XDigit}{64}")) {
+          excess -= bytesOf(entry);
+          IoUtil.delete(entry.toFile(), true);
+        }
+      }
+    }
+  }
+
+  private static long bytesOf(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+    }
+  }
+
+  private static String keyOf(List<FileEntry> listing) {
+    MessageDigest digest = Attachments.newDigest();
+    listing.forEach(
+        file ->
+            digest.update(
+                (file.sha256() + "  " + file.name() + "\n").getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of().formatHex(digest.digest());
+  }
+}
