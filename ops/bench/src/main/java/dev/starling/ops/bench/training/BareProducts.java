@@ -1,56 +1,60 @@
 package dev.starling.ops.bench.training;
 
+import dev.starling.data.DataSet;
+import dev.starling.model.Layer;
+import dev.starling.model.Model;
+import dev.starling.model.Models;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Stopwatch;
 import dev.starling.params.Kernels;
 import dev.starling.params.MatrixView;
 import dev.starling.params.ParameterVector;
+import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * Upper bound for an SGD step: only the matrix multiplications and the parameter update. There is
- * no batch gathering, activation function or loss.
+ * Upper bound for a step: only the matrix multiplications and, under plain SGD, the parameter
+ * update. There is no batch gathering, activation function or loss.
  */
 final class BareProducts implements Contender {
   private static final int STEPS_PER_CALL = 20;
   private static final float STEP_SIZE = 1e-9f;
 
   private final int rows;
-  private final int hidden;
-  private final ParameterVector batch;
+  private final boolean updates;
+  private final List<Layer> layers;
   private final ParameterVector theta;
   private final ParameterVector gradient;
-  private final ParameterVector between;
-  private final ParameterVector out;
-  private final MatrixView x = new MatrixView();
-  private final MatrixView first = new MatrixView();
-  private final MatrixView firstGradient = new MatrixView();
-  private final MatrixView h = new MatrixView();
-  private final MatrixView second = new MatrixView();
-  private final MatrixView secondGradient = new MatrixView();
-  private final MatrixView y = new MatrixView();
 
-  BareProducts(int features, int hidden, int classes, int rows) {
-    this.rows = rows;
-    this.hidden = hidden;
-    int width = hidden == 0 ? classes : hidden;
-    int parameters = features * width + hidden * classes;
-    batch = ParameterVector.allocate(rows * features);
-    theta = ParameterVector.allocate(parameters);
-    gradient = ParameterVector.allocate(parameters);
-    between = ParameterVector.allocate(rows * width);
-    out = ParameterVector.allocate(rows * classes);
-    batch.fill(1f / features);
-    theta.fill(1f / features);
-    x.wrap(batch, 0, rows, features);
-    first.wrap(theta, 0, features, width);
-    firstGradient.wrap(gradient, 0, features, width);
-    h.wrap(between, 0, rows, width);
-    if (hidden > 0) {
-      second.wrap(theta, features * width, hidden, classes);
-      secondGradient.wrap(gradient, features * width, hidden, classes);
-      y.wrap(out, 0, rows, classes);
+  /**
+   * The input of each layer, and last the output. The backward pass overwrites them with
+   * derivatives.
+   */
+  private final ParameterVector[] values;
+
+  /** The derivatives of the batch, which only a model with embeddings computes. */
+  private final ParameterVector byInput;
+
+  private final MatrixView input = new MatrixView();
+  private final MatrixView weights = new MatrixView();
+  private final MatrixView output = new MatrixView();
+
+  BareProducts(DataSet data, StepCase step) {
+    rows = step.batch();
+    updates = !step.isAdamW();
+    try (Model model = step.createModel(data)) {
+      layers = Models.layers(model);
+      theta = ParameterVector.allocate(model.parameters());
     }
+    gradient = ParameterVector.allocate(theta.length());
+    values = new ParameterVector[layers.size() + 1];
+    values[0] = ParameterVector.allocate(rows * layers.get(0).inputs());
+    byInput = ParameterVector.allocate(values[0].length());
+    for (int i = 0; i < layers.size(); i++) {
+      values[i + 1] = ParameterVector.allocate(rows * layers.get(i).outputs());
+    }
+    values[0].fill(1f / data.features());
+    theta.fill(1f / data.features());
   }
 
   @Override
@@ -65,20 +69,40 @@ final class BareProducts implements Contender {
 
   private double steps() {
     for (int i = 0; i < STEPS_PER_CALL; i++) {
-      Kernels.multiply(x, first, h);
-      if (hidden > 0) {
-        Kernels.multiply(h, second, y);
-        Kernels.multiplyTransposedLeft(h, y, secondGradient);
-        Kernels.multiplyTransposedRight(y, second, h);
+      for (int layer = 0; layer < layers.size(); layer++) {
+        wrap(layer, values[layer], theta);
+        Kernels.multiply(input, weights, output);
       }
-      Kernels.multiplyTransposedLeft(x, h, firstGradient);
-      Kernels.axpy(-STEP_SIZE, gradient, theta);
+      for (int layer = layers.size() - 1; layer >= 0; layer--) {
+        backward(layer);
+      }
+      if (updates) {
+        Kernels.axpy(-STEP_SIZE, gradient, theta);
+      }
     }
     return (double) STEPS_PER_CALL * rows;
   }
 
+  private void backward(int layer) {
+    wrap(layer, values[layer], gradient);
+    Kernels.multiplyTransposedLeft(input, output, weights);
+    boolean followsParameters = layers.get(layer).weights() > 0;
+    if (followsParameters) {
+      wrap(layer, layer == 0 ? byInput : values[layer], theta);
+      Kernels.multiplyTransposedRight(output, weights, input);
+    }
+  }
+
+  private void wrap(int index, ParameterVector inputs, ParameterVector parameters) {
+    Layer layer = layers.get(index);
+    input.wrap(inputs, 0, rows, layer.inputs());
+    weights.wrap(parameters, layer.weights(), layer.inputs(), layer.outputs());
+    output.wrap(values[index + 1], 0, rows, layer.outputs());
+  }
+
   @Override
   public void close() {
-    CloseHelper.closeAll(batch, theta, gradient, between, out);
+    CloseHelper.closeAll(values);
+    CloseHelper.closeAll(theta, gradient, byInput);
   }
 }

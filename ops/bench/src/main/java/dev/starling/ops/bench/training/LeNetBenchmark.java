@@ -12,6 +12,7 @@ import java.util.List;
 public final class LeNetBenchmark implements Benchmark {
   private static final int CLASSES = 10;
   private static final int BATCH = 32;
+  private static final StepCase STEP = new StepCase("lenet", BATCH, false);
 
   @Override
   public String name() {
@@ -35,9 +36,9 @@ public final class LeNetBenchmark implements Benchmark {
 
   private static List<Contender> contenders(Pace pace) {
     DataSet data = GeneratedData.of(pace.size(6_000, 300), pace.size(784, 16), CLASSES);
-    List<Contender> all = new ArrayList<>(List.of(new LearnerSteps(data, "lenet", BATCH)));
+    List<Contender> all = new ArrayList<>(List.of(new LearnerSteps(data, STEP)));
     if (!pace.small()) {
-      TorchSteps.start(data, "lenet", BATCH).ifPresent(all::add);
+      TorchSteps.start(data, STEP).ifPresent(all::add);
     }
     return all;
   }

@@ -5,10 +5,8 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
-import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.model.Batch;
 import dev.starling.model.Model;
-import dev.starling.model.Models;
 import dev.starling.model.PartitionTask;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Stopwatch;
@@ -30,23 +28,16 @@ final class LearnerSteps implements Contender {
   private final LearnerEffects effects = new IgnoredEffects();
   private long nowNs;
 
-  /**
-   * @param hidden width of the hidden layer; 0 for softmax regression
-   */
-  LearnerSteps(DataSet data, int hidden, int batchSize) {
-    this(data, hidden == 0 ? "softmax" : "mlp:" + hidden, batchSize);
-  }
-
-  LearnerSteps(DataSet data, String spec, int batchSize) {
-    this.batchSize = batchSize;
-    model = Models.parse(spec).create(data.features(), data.classes(), batchSize);
+  LearnerSteps(DataSet data, StepCase step) {
+    batchSize = step.batch();
+    model = step.createModel(data);
     gradient = ParameterVector.allocate(model.parameters());
     batch = Batch.allocate(batchSize, data.features());
     int[] rows = IntStream.range(0, data.size()).toArray();
     learner =
         new Learner(
             0,
-            LearnerSettings.defaults(),
+            step.settings(),
             new PartitionTask(data, rows, model, gradient, batch, batchSize),
             Topologies.parse("complete", 1, SEED),
             SEED,

@@ -7,13 +7,22 @@ import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** Single-threaded SGD throughput of a learner, on data shaped like Fashion-MNIST. */
+/**
+ * Single-threaded throughput of a learner: SGD on data shaped like Fashion-MNIST, and AdamW on a
+ * table.
+ */
 public final class SgdBenchmark implements Benchmark {
   private static final int CLASSES = 10;
   private static final int[] BATCHES = {32, 128};
   private static final int[] HIDDEN = {100, 0};
+  private static final int TABLE_COLUMNS = 32;
+  private static final int TABLE_CLASSES = 5;
+  private static final List<StepCase> ON_TABLE =
+      List.of(
+          new StepCase("mlp:512,512", 32, true),
+          new StepCase("mlp:128,128,128", 256, true),
+          new StepCase("tabular:128,128,128", 256, true));
 
   @Override
   public String name() {
@@ -22,7 +31,7 @@ public final class SgdBenchmark implements Benchmark {
 
   @Override
   public String title() {
-    return "SGD of a learner, MLP 784-100-10 and softmax 784-10, one thread";
+    return "Steps of a learner on one thread: SGD on 784 pixels, AdamW on 32 columns";
   }
 
   @Override
@@ -33,7 +42,20 @@ public final class SgdBenchmark implements Benchmark {
         comparisons.add(comparison(hidden, batch, pace));
       }
     }
+    ON_TABLE.forEach(step -> comparisons.add(onTable(step, pace)));
     return comparisons;
+  }
+
+  private static Comparison onTable(StepCase step, Pace pace) {
+    return new Comparison(
+        "AdamW, " + step.model() + ", batch " + step.batch(),
+        "samples/s",
+        () ->
+            contenders(
+                GeneratedData.table(pace.size(400_000, 300), TABLE_COLUMNS, TABLE_CLASSES),
+                step,
+                pace),
+        "matrix multiplications in OpenBLAS, and the optimizer's pass over four vectors");
   }
 
   private static Comparison comparison(int hidden, int batch, Pace pace) {
@@ -46,13 +68,20 @@ public final class SgdBenchmark implements Benchmark {
 
   private static List<Contender> contenders(int hidden, int batch, Pace pace) {
     DataSet data = GeneratedData.of(pace.size(60_000, 300), pace.size(784, 20), CLASSES);
-    List<Contender> all = new ArrayList<>();
-    all.add(new LearnerSteps(data, hidden, batch));
-    all.add(new BareProducts(data.features(), hidden, CLASSES, batch));
+    List<Contender> all =
+        contenders(
+            data, new StepCase(hidden == 0 ? "softmax" : "mlp:" + hidden, batch, false), pace);
     if (!pace.small()) {
-      Optional<TorchSteps> torch = TorchSteps.start(data, String.valueOf(hidden), batch);
-      torch.ifPresent(all::add);
       Dl4jSteps.start(data, hidden, batch).ifPresent(all::add);
+    }
+    return all;
+  }
+
+  private static List<Contender> contenders(DataSet data, StepCase step, Pace pace) {
+    List<Contender> all =
+        new ArrayList<>(List.of(new LearnerSteps(data, step), new BareProducts(data, step)));
+    if (!pace.small()) {
+      TorchSteps.start(data, step).ifPresent(all::add);
     }
     return all;
   }

@@ -21,14 +21,14 @@ final class TorchSteps implements Contender {
   /**
    * Starts the process and waits until it is ready.
    *
-   * @param model "lenet", or the width of the hidden layer, 0 for none
    * @return empty, after a notice on standard error, if no Python has PyTorch
    */
-  static Optional<TorchSteps> start(DataSet data, String model, int batch) {
+  static Optional<TorchSteps> start(DataSet data, StepCase step) {
     List<String> arguments =
         List.of(
-            String.valueOf(batch),
-            model,
+            step.model(),
+            step.isAdamW() ? "adamw" : "sgd",
+            String.valueOf(step.batch()),
             String.valueOf(data.features()),
             String.valueOf(data.classes()),
             String.valueOf(data.size()));
