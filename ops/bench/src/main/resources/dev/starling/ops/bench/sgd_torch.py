@@ -40,8 +40,7 @@ def adamw(network: nn.Module) -> torch.optim.Optimizer:
     try:
         return torch.optim.AdamW(network.parameters(), **fused)
     except (TypeError, RuntimeError):
-        print(f"PyTorch {torch.__version__} has no fused AdamW for CPUs, and uses a slower one. "
-              "Set STARLING_PYTHON to a Python with PyTorch 2.4 or later.", file=sys.stderr)
+        # PyTorch has a fused AdamW for CPUs from version 2.4 on.
         return torch.optim.AdamW(network.parameters())
 
 
@@ -76,7 +75,8 @@ else:
     model = nn.Sequential(*layers, nn.Linear(inputs, classes)) if layers else nn.Linear(inputs, classes)
 optimizer = adamw(model) if is_adamw else torch.optim.SGD(model.parameters(), 0.1)
 
-print("= ready torch", torch.__version__, flush=True)
+remark = ", not fused" if is_adamw and not optimizer.defaults.get("fused") else ""
+print(f"= ready torch {torch.__version__}{remark}", flush=True)
 order, at = torch.randperm(samples), 0
 for line in sys.stdin:
     begun = time.perf_counter()

@@ -141,6 +141,11 @@ public final class TorchScript implements AutoCloseable {
     return true;
   }
 
+  /** Returns the text with which the script reported that it is ready. */
+  public String version() {
+    return version;
+  }
+
   public ProcessHandle handle() {
     return process.toHandle();
   }

@@ -11,6 +11,7 @@ final class TorchSteps implements Contender {
   static final String NAME = "PyTorch";
 
   private static final String SCRIPT = "sgd_torch.py";
+  private static final String NOT_FUSED = ", not fused";
 
   private final TorchScript script;
 
@@ -37,7 +38,7 @@ final class TorchSteps implements Contender {
 
   @Override
   public String name() {
-    return NAME;
+    return script.version().endsWith(NOT_FUSED) ? NAME + NOT_FUSED : NAME;
   }
 
   @Override
