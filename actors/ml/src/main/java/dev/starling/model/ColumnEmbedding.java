@@ -40,8 +40,13 @@ public sealed interface ColumnEmbedding {
    */
   record Numeric(int feature, int width, float[] knots, float median, float spread)
       implements ColumnEmbedding {
+    static final int MAX_WIDTH = 4;
+
     public Numeric {
-      require(feature >= 0 && width >= 1, feature, "a width of at least 1");
+      require(
+          feature >= 0 && width >= 1 && width <= MAX_WIDTH,
+          feature,
+          "a width from 1 to " + MAX_WIDTH);
       require(knots.length >= 2, feature, "at least two knots");
       for (int i = 0; i < knots.length; i++) {
         require(
@@ -59,9 +64,11 @@ public sealed interface ColumnEmbedding {
 
     @Override
     public float[] table(float[] theta, int offset) {
-      float[] table = Arrays.copyOfRange(theta, offset, offset + entries() * width);
-      new KnotTable(this).fromParameters(table);
-      return table;
+      float[] table = Arrays.copyOfRange(theta, offset, offset + entries() * KnotTable.STRIDE);
+      KnotTable knotTable = new KnotTable(this);
+      knotTable.fromParameters(table);
+      knotTable.removePadding(table);
+      return Arrays.copyOf(table, entries() * width);
     }
   }
 

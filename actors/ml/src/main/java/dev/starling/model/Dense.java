@@ -9,8 +9,8 @@ import dev.starling.random.RandomStream;
  * A fully connected layer: A = f(X·W + b) for a batch X with one sample per row.
  *
  * <p>Its parameters are a slice of θ: W (inputs × outputs, row-major), then b. Matrix products run
- * off-heap in BLAS; element-wise operations run on arrays, where loops vectorize, with one bulk
- * copy each way. All buffers are allocated once. Used by one thread at a time.
+ * off-heap in BLAS; {@link DenseUnits} does the rest. All buffers are allocated once. Used by one
+ * thread at a time.
  */
 final class Dense implements AutoCloseable {
   private final int inputs;
@@ -24,11 +24,15 @@ final class Dense implements AutoCloseable {
 
   private final ParameterVector products;
   private final ParameterVector deltaProducts;
+  private final DenseUnits units;
+
+  /**
+   * Heap copies of a hidden layer's matrices, for sparse input and DP-SGD. An output layer's are
+   * those of its units.
+   */
   private final float[] values;
+
   private final float[] deltas;
-  private final float[] bias;
-  private final float[] memo;
-  private final Dropout dropout;
   private final SparseProducts sparse;
   private final MatrixView left = new MatrixView();
   private final MatrixView right = new MatrixView();
@@ -66,11 +70,9 @@ final class Dense implements AutoCloseable {
     int most = Math.multiplyExact(maxRows, outputs);
     products = ParameterVector.allocate(most);
     deltaProducts = ParameterVector.allocate(most);
-    values = new float[most];
-    deltas = new float[most];
-    bias = new float[outputs];
-    memo = new float[activation.needsMemo() ? most : 0];
-    this.dropout = new Dropout(dropout, most);
+    units = new DenseUnits(outputs, activation, dropout, maxRows);
+    values = isOutput() ? units.values() : new float[most];
+    deltas = isOutput() ? units.deltas() : new float[most];
     sparse = new SparseProducts(firstWeight, outputs);
   }
 
@@ -124,14 +126,14 @@ final class Dense implements AutoCloseable {
     return products;
   }
 
-  /** Returns the activations as a heap array. */
+  /** Returns the activations as a heap array; those of a hidden layer after {@link #copyValues}. */
   float[] values() {
     return values;
   }
 
   /**
    * Returns the loss gradient with respect to the pre-activations. For the output layer, the loss
-   * function fills this array.
+   * function fills this array; for a hidden layer, {@link #copyDeltas} does.
    */
   float[] deltas() {
     return deltas;
@@ -149,13 +151,13 @@ final class Dense implements AutoCloseable {
   }
 
   /** Draws the dropout mask of the next pass; keeps all activations if {@code noise} is null. */
-  void drawDropout(RandomStream noise, int rows) {
-    dropout.draw(noise, rows * outputs);
+  void drawDropout(RandomStream noise) {
+    units.drawDropout(noise);
   }
 
-  /** Fills {@link #values()}, and {@link #activated()} unless this is the last layer. */
+  /** Fills {@link #activated()}, or {@link #values()} if this is the output layer. */
   void forward(ParameterVector theta, ParameterVector input, int rows) {
-    if (rows == 1 && outputs == 1 && activation == Activation.LINEAR) {
+    if (rows == 1 && outputs == 1 && isOutput()) {
       // Scalar output: setting up a matrix product would cost as much as the dot product.
       values[0] = Kernels.dot(input, theta, firstWeight, inputs) + theta.get(firstBias);
       return;
@@ -167,8 +169,7 @@ final class Dense implements AutoCloseable {
     } else {
       Kernels.multiply(left, weightsIn(theta, right), result);
     }
-    products.copyTo(0, values, 0, rows * outputs);
-    activate(theta, rows);
+    units.forward(theta, firstBias, products, rows);
   }
 
   /** Runs the forward pass of a first layer. */
@@ -178,17 +179,26 @@ final class Dense implements AutoCloseable {
       return;
     }
     sparse.multiply(batch, theta, values);
-    activate(theta, batch.rows());
+    products.copyFrom(0, values, 0, batch.rows() * outputs);
+    units.forward(theta, firstBias, products, batch.rows());
   }
 
-  private void activate(ParameterVector theta, int rows) {
-    int count = rows * outputs;
-    addBias(theta, count);
-    if (activation != Activation.LINEAR) {
-      activation.apply(values, memo, count);
-      dropout.apply(values, count);
-      products.copyFrom(0, values, 0, count);
+  /** Makes {@link #values()} current. */
+  void copyValues(int rows) {
+    if (!isOutput()) {
+      products.copyTo(0, values, 0, rows * outputs);
     }
+  }
+
+  /** Makes {@link #deltas()} current. */
+  void copyDeltas(int rows) {
+    if (!isOutput()) {
+      deltaProducts.copyTo(0, deltas, 0, rows * outputs);
+    }
+  }
+
+  private boolean isOutput() {
+    return activation == Activation.LINEAR;
   }
 
   /**
@@ -196,12 +206,14 @@ final class Dense implements AutoCloseable {
    * #forward}.
    */
   void gradient(ParameterVector input, int rows, ParameterVector gradient) {
-    loadDeltas(rows);
     if (rows == 1 && outputs == 1) {
+      copyDeltas(1);
+      deltaProducts.set(0, deltas[0]);
       Kernels.multiple(deltas[0], input, gradient, firstWeight, inputs);
       gradient.set(firstBias, deltas[0]);
       return;
     }
+    loadDeltas(rows);
     left.wrap(input, 0, rows, inputs);
     right.wrap(deltaProducts, 0, rows, outputs);
     if (isTransposed) {
@@ -209,13 +221,17 @@ final class Dense implements AutoCloseable {
     } else {
       Kernels.multiplyTransposedLeft(left, right, weightsIn(gradient, result));
     }
-    sumDeltas(rows);
-    gradient.copyFrom(firstBias, bias, 0, outputs);
+    gradient.copyFrom(firstBias, units.biasGradient(), 0, outputs);
   }
 
-  /** Copies the deltas off-heap. Takes the place of {@link #gradient} before {@link #propagate}. */
+  /**
+   * Copies an output layer's deltas off-heap. Takes the place of {@link #gradient} before {@link
+   * #propagate}.
+   */
   void loadDeltas(int rows) {
-    deltaProducts.copyFrom(0, deltas, 0, rows * outputs);
+    if (isOutput()) {
+      units.takeDeltas(0, rows * outputs, deltaProducts);
+    }
   }
 
   /** Writes a first layer's slice of the gradient. */
@@ -225,9 +241,10 @@ final class Dense implements AutoCloseable {
       return;
     }
     Kernels.clear(gradient, firstWeight, inputs * outputs);
+    loadDeltas(batch.rows());
+    copyDeltas(batch.rows());
     sparse.addTransposed(batch, deltas, gradient);
-    sumDeltas(batch.rows());
-    gradient.copyFrom(firstBias, bias, 0, outputs);
+    gradient.copyFrom(firstBias, units.biasGradient(), 0, outputs);
   }
 
   /** Backpropagates the deltas to the previous layer. Must follow {@link #gradient}. */
@@ -255,50 +272,12 @@ final class Dense implements AutoCloseable {
 
   /** Computes the deltas from the loss gradient with respect to the layer's activations. */
   void takeDerivatives(ParameterVector derivatives, int rows) {
-    int count = rows * outputs;
-    derivatives.copyTo(0, deltas, 0, count);
-    dropout.apply(deltas, count);
-    activation.multiplyByDerivative(deltas, values, memo, count);
+    units.backward(derivatives, products, rows, deltaProducts);
   }
 
   @Override
   public void close() {
     products.close();
     deltaProducts.close();
-  }
-
-  /**
-   * Repeats the biases for all rows, because Java 17 vectorizes a loop only if its arrays share one
-   * index. The deltas are free until the backward pass.
-   */
-  private void addBias(ParameterVector theta, int count) {
-    theta.copyTo(firstBias, deltas, 0, outputs);
-    for (int done = outputs; done < count; done += Math.min(done, count - done)) {
-      System.arraycopy(deltas, 0, deltas, done, Math.min(done, count - done));
-    }
-    for (int i = 0; i < count; i++) {
-      values[i] += deltas[i];
-    }
-  }
-
-  /** Adds the rows in their order, on which stored runs depend; four at a time, to save stores. */
-  private void sumDeltas(int rows) {
-    System.arraycopy(deltas, 0, bias, 0, outputs);
-    int row = 1;
-    for (; row + 4 <= rows; row += 4) {
-      int a = row * outputs;
-      int b = a + outputs;
-      int c = b + outputs;
-      int d = c + outputs;
-      for (int i = 0; i < outputs; i++) {
-        bias[i] = bias[i] + deltas[a + i] + deltas[b + i] + deltas[c + i] + deltas[d + i];
-      }
-    }
-    for (; row < rows; row++) {
-      int from = row * outputs;
-      for (int i = 0; i < outputs; i++) {
-        bias[i] += deltas[from + i];
-      }
-    }
   }
 }

@@ -1,6 +1,8 @@
 package dev.starling.model;
 
 import dev.starling.random.RandomStream;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Inverted dropout (Srivastava et al., 2014) of one layer's activations. A batch's mask is a window
@@ -11,21 +13,30 @@ final class Dropout {
   /** A prime, so that the rows of a batch have different masks at any width. */
   private static final int SEQUENCE_LENGTH = 32_749;
 
+  /** The sequence of each probability. Layers share it, so that it stays in the cache. */
+  private static final Map<Double, float[]> SEQUENCES = new ConcurrentHashMap<>();
+
   private final float[] sequence;
   private final float[] mask;
   private boolean isActive;
+  private int windowStart;
 
   /**
    * @param probability of dropping an activation, in [0, 1)
-   * @param maxValues the activations of the largest batch
+   * @param maxValues the most values per call of {@link #apply}
    */
   Dropout(double probability, int maxValues) {
-    sequence = new float[probability > 0 ? SEQUENCE_LENGTH : 0];
+    sequence = SEQUENCES.computeIfAbsent(probability, Dropout::sequenceOf);
     mask = new float[probability > 0 ? maxValues : 0];
+  }
+
+  private static float[] sequenceOf(double probability) {
+    float[] sequence = new float[probability > 0 ? SEQUENCE_LENGTH : 0];
     RandomStream random = RandomStream.named(0, "dropout", 0);
     for (int i = 0; i < sequence.length; i++) {
       sequence[i] = random.nextDouble() < probability ? 0 : (float) (1 / (1 - probability));
     }
+    return sequence;
   }
 
   /**
@@ -33,25 +44,29 @@ final class Dropout {
    *
    * @param noise null to keep all activations
    */
-  void draw(RandomStream noise, int count) {
+  void draw(RandomStream noise) {
     isActive = noise != null && sequence.length > 0;
+    if (isActive) {
+      windowStart = noise.nextInt(SEQUENCE_LENGTH);
+    }
+  }
+
+  /**
+   * Multiplies activations, or their derivatives, by the batch's mask from the index {@code first}
+   * on.
+   */
+  void apply(float[] values, int first, int count) {
     if (!isActive) {
       return;
     }
-    int from = noise.nextInt(SEQUENCE_LENGTH);
+    int from = (windowStart + first % SEQUENCE_LENGTH) % SEQUENCE_LENGTH;
     for (int done = 0; done < count; from = 0) {
       int length = Math.min(count - done, SEQUENCE_LENGTH - from);
       System.arraycopy(sequence, from, mask, done, length);
       done += length;
     }
-  }
-
-  /** Multiplies activations, or their derivatives, by the mask. */
-  void apply(float[] values, int count) {
-    if (isActive) {
-      for (int i = 0; i < count; i++) {
-        values[i] *= mask[i];
-      }
+    for (int i = 0; i < count; i++) {
+      values[i] *= mask[i];
     }
   }
 }

@@ -48,6 +48,13 @@ final class EmbeddingBlock implements InputBlock {
         Network.requireFewEnough(columns.stream().mapToLong(ColumnEmbedding::parameters).sum());
     outputs = columns.stream().mapToInt(ColumnEmbedding::width).sum();
     lookups = new Lookup[columns.size()];
+    int mostEntries =
+        columns.stream()
+            .filter(ColumnEmbedding.Numeric.class::isInstance)
+            .mapToInt(ColumnEmbedding::entries)
+            .max()
+            .orElse(0);
+    float[] table = new float[mostEntries * KnotTable.STRIDE];
     int parameter = 0;
     int output = 0;
     for (int i = 0; i < lookups.length; i++) {
@@ -55,7 +62,7 @@ final class EmbeddingBlock implements InputBlock {
       Place place = new Place(parameter, output, outputs);
       lookups[i] =
           column instanceof ColumnEmbedding.Numeric numeric
-              ? new NumberLookup(numeric, place, maxRows)
+              ? new NumberLookup(numeric, place, maxRows, table)
               : new CategoryLookup((ColumnEmbedding.Categorical) column, place, maxRows);
       parameter += (int) column.parameters();
       output += column.width();

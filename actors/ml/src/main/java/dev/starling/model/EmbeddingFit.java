@@ -17,7 +17,6 @@ import java.util.List;
 public final class EmbeddingFit {
   private static final int MAX_BINS = 512;
   private static final int ROWS_PER_BIN = 32;
-  private static final int MAX_NUMERIC_WIDTH = 4;
   private static final int MAX_CATEGORICAL_WIDTH = 8;
 
   /** More rows are subsampled for the inner knots. */
@@ -164,7 +163,7 @@ public final class EmbeddingFit {
     }
     return new ColumnEmbedding.Numeric(
         feature,
-        Math.min(MAX_NUMERIC_WIDTH, count - 1),
+        Math.min(ColumnEmbedding.Numeric.MAX_WIDTH, count - 1),
         Arrays.copyOf(knots, count),
         quantile(sorted, 1, 2),
         spread(sorted));

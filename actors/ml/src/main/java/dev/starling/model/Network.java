@@ -153,6 +153,8 @@ final class Network implements Model {
     for (int i = layers.length - 1; i > 0; i--) {
       layers[i].loadDeltas(batch.rows());
       layers[i].propagate(theta, batch.rows(), layers[i - 1]);
+      layers[i - 1].copyValues(batch.rows());
+      layers[i - 1].copyDeltas(batch.rows());
     }
   }
 
@@ -190,7 +192,7 @@ final class Network implements Model {
     requireLength("θ", theta, parameters);
     requireFit(batch, input.features(), maxBatch);
     for (int i = 0; i < layers.length - 1; i++) {
-      layers[i].drawDropout(dropoutNoise, batch.rows());
+      layers[i].drawDropout(dropoutNoise);
     }
     input.forward(theta, batch, dropoutNoise, layers[0]);
     for (int i = 1; i < layers.length; i++) {

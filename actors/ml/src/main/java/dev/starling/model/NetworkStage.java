@@ -81,6 +81,7 @@ public final class NetworkStage implements StageNetwork {
   public void forward(
       ParameterVector theta, ParameterVector inputs, int rows, ParameterVector outputs) {
     forward(theta, inputs, rows);
+    last.copyValues(rows);
     outputs.copyFrom(0, last.values(), 0, rows * last.outputs());
   }
 

@@ -9,6 +9,7 @@ import java.util.Arrays;
 final class NumberLookup implements EmbeddingBlock.Lookup {
   private final int feature;
   private final int width;
+  private final int parameters;
   private final float[] knots;
   private final EmbeddingBlock.Place place;
   private final KnotTable knotTable;
@@ -22,13 +23,19 @@ final class NumberLookup implements EmbeddingBlock.Lookup {
   /** For each row, the weight of the upper entry; before that, the number itself. */
   private final float[] weights;
 
-  NumberLookup(ColumnEmbedding.Numeric column, EmbeddingBlock.Place place, int maxRows) {
+  /**
+   * @param table scratch memory for the column's entries × {@value KnotTable#STRIDE} values;
+   *     columns share it, so that it stays in the cache
+   */
+  NumberLookup(
+      ColumnEmbedding.Numeric column, EmbeddingBlock.Place place, int maxRows, float[] table) {
     feature = column.feature();
     width = column.width();
     knots = column.knots();
     this.place = place;
     knotTable = new KnotTable(column);
-    table = new float[column.entries() * width];
+    parameters = (int) column.parameters();
+    this.table = table;
     lower = new int[maxRows];
     weights = new float[maxRows];
   }
@@ -36,20 +43,18 @@ final class NumberLookup implements EmbeddingBlock.Lookup {
   /** Starts with the linear term alone, so that the model begins as an ordinary MLP. */
   @Override
   public void initialise(ParameterVector theta, RandomStream random) {
-    Kernels.clear(theta, place.parameter(), table.length);
+    Kernels.clear(theta, place.parameter(), parameters);
     theta.set(place.parameter(), 1);
   }
 
   @Override
   public void forward(ParameterVector theta, Batch batch, RandomStream noise, float[] outputs) {
-    theta.copyTo(place.parameter(), table, 0, table.length);
+    theta.copyTo(place.parameter(), table, 0, parameters);
     knotTable.fromParameters(table);
     batch.copyNumbers(feature, weights);
     findBins(batch.rows());
     weigh(batch.rows());
-    for (int unit = 0; unit < width; unit++) {
-      interpolate(unit, batch.rows(), outputs);
-    }
+    interpolate(batch.rows(), outputs);
   }
 
   /**
@@ -81,30 +86,57 @@ final class NumberLookup implements EmbeddingBlock.Lookup {
     }
   }
 
-  private void interpolate(int unit, int rows, float[] outputs) {
-    for (int row = 0, to = place.output() + unit; row < rows; row++, to += place.stride()) {
-      int at = lower[row] * width + unit;
-      outputs[to] = table[at] + weights[row] * (table[at + width] - table[at]);
+  /** Unrolls the units, because a loop of so few iterations costs more than its body. */
+  private void interpolate(int rows, float[] outputs) {
+    for (int row = 0, to = place.output(); row < rows; row++, to += place.stride()) {
+      int at = lower[row] * KnotTable.STRIDE;
+      float weight = weights[row];
+      outputs[to] = between(at, weight);
+      if (width > 1) {
+        outputs[to + 1] = between(at + 1, weight);
+      }
+      if (width > 2) {
+        outputs[to + 2] = between(at + 2, weight);
+      }
+      if (width > 3) {
+        outputs[to + 3] = between(at + 3, weight);
+      }
     }
+  }
+
+  private float between(int at, float weight) {
+    return table[at] + weight * (table[at + KnotTable.STRIDE] - table[at]);
   }
 
   @Override
   public void backward(
       ParameterVector theta, int rows, float[] derivatives, ParameterVector gradient) {
-    Arrays.fill(table, 0);
-    for (int unit = 0; unit < width; unit++) {
-      scatter(unit, rows, derivatives);
-    }
+    Arrays.fill(table, 0, (knots.length + 1) * KnotTable.STRIDE, 0);
+    scatter(rows, derivatives);
     knotTable.toParameterGradient(table);
-    gradient.copyFrom(place.parameter(), table, 0, table.length);
+    gradient.copyFrom(place.parameter(), table, 0, parameters);
   }
 
-  private void scatter(int unit, int rows, float[] derivatives) {
-    for (int row = 0, from = place.output() + unit; row < rows; row++, from += place.stride()) {
-      int at = lower[row] * width + unit;
-      float ofUpper = weights[row] * derivatives[from];
-      table[at] += derivatives[from] - ofUpper;
-      table[at + width] += ofUpper;
+  private void scatter(int rows, float[] derivatives) {
+    for (int row = 0, from = place.output(); row < rows; row++, from += place.stride()) {
+      int at = lower[row] * KnotTable.STRIDE;
+      float weight = weights[row];
+      addBetween(at, weight, derivatives[from]);
+      if (width > 1) {
+        addBetween(at + 1, weight, derivatives[from + 1]);
+      }
+      if (width > 2) {
+        addBetween(at + 2, weight, derivatives[from + 2]);
+      }
+      if (width > 3) {
+        addBetween(at + 3, weight, derivatives[from + 3]);
+      }
     }
+  }
+
+  private void addBetween(int at, float weight, float derivative) {
+    float ofUpper = weight * derivative;
+    table[at] += derivative - ofUpper;
+    table[at + KnotTable.STRIDE] += ofUpper;
   }
 }

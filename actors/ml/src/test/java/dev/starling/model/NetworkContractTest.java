@@ -176,7 +176,7 @@ final class NetworkContractTest {
   private int zeroActivations(int index, float shift) {
     float value = theta.get(index);
     theta.set(index, value + shift);
-    trainingLoss();
+    ((Network) model).backpropagate(theta, batch);
     theta.set(index, value);
     int zeros = 0;
     for (int layer = 0; layer < description.layers().size(); layer++) {
