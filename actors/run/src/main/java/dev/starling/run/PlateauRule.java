@@ -15,7 +15,7 @@ import java.util.List;
 record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
   private static final int MIN_STEPS = 200;
 
-  /** The last share of the updates, whose gain is judged. */
+  /** The last share of the updates, over which the gain is measured. */
   private static final double WINDOW = 1.0 / 3;
 
   /** Fewer validations in the window can all miss the best loss by chance. */

@@ -101,7 +101,7 @@ final class ModelNotes {
   static Optional<String> keptInitialModel(boolean isContinued, ValidationSummary validation) {
     return isContinued && validation != null && Objects.equals(validation.bestUpdates(), 0L)
         ? Optional.of(
-            "the initial model may have been kept because it was trained on rows that are now in the validation set; if so, give --validation a file of new rows, or add --set run.keep-best=off")
+            "no later model validated better than the initial one. If the initial model was trained on rows that are now in the validation set, give --validation a file of new rows, or add --set run.keep-best=off")
         : Optional.empty();
   }
 
