@@ -50,6 +50,12 @@ public enum Change {
   NAMES_AMONG_VALUES(
       Since.READING_6, "A header is recognized although some of its names occur as values."),
   WEIGHTED_VALIDATION(Since.READING_6, "Validation rows keep their sample weights."),
+  BACKSLASHES(Since.READING_6, "Spark's escaped quotes, and Hive's delimiter and null, are read."),
+  DEAD_FILES(Since.READING_6, "Files that a table's log shows to be dead are refused."),
+  NUMBERED_PARTS(Since.READING_6, "The file part.2 precedes part.10."),
+  STORED_TYPES(
+      Since.READING_6, "A value means the same in whatever type or unit a file stores it."),
+  VECTORS(Since.READING_6, "Parquet's lists of one length, and Spark's vectors, may be features."),
   LARGER_VALIDATION_SAMPLE(Since.READING_6, "A sharded table validates on twice as many rows."),
   SHARDED_HOLD_OUT(
       Since.READING_6,

@@ -1,9 +1,11 @@
 package dev.starling.data;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -13,12 +15,24 @@ import java.util.stream.IntStream;
  * encoded the same way.
  *
  * @param columns the input columns, in feature order
+ * @param units the unit of each column of durations, including the target, by name
  */
-public record DataSchema(List<FeatureColumn> columns, Target target) {
+public record DataSchema(List<FeatureColumn> columns, Target target, Map<String, String> units) {
+  /** The units of durations; each is a thousandth of the one before. */
+  public static final List<String> UNITS = List.of("s", "ms", "us", "ns");
+
   /** Matches the names that readers generate for unnamed columns. */
   private static final Pattern NUMBERED = Pattern.compile("((column|feature|pixel) )?\\d+");
 
+  public DataSchema(List<FeatureColumn> columns, Target target) {
+    this(columns, target, Map.of());
+  }
+
   public DataSchema {
+    if (!units.values().stream().allMatch(unit -> unit != null && UNITS.contains(unit))) {
+      throw new IllegalArgumentException("'units' must be among " + UNITS + ", but are " + units);
+    }
+    units = Collections.unmodifiableMap(new TreeMap<>(units));
     Objects.requireNonNull(target, "target");
     columns = columns instanceof NumberedColumns ? columns : List.copyOf(columns);
     if (columns.isEmpty()) {
@@ -64,7 +78,7 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
       scaled.add(column.withScales(scales.subList(first, end)));
       first = end;
     }
-    return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget));
+    return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget), units);
   }
 
   /** Returns the number of model inputs, after one-hot encoding. */
@@ -93,6 +107,6 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
           scales.set(0, scale);
           scaled.set(index, scaled.get(index).withScales(scales));
         });
-    return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget));
+    return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget), units);
   }
 }

@@ -35,7 +35,8 @@ record ModelDocument(
     @JsonInclude(JsonInclude.Include.NON_NULL) String definition,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<ColumnEntry> features,
     @JsonInclude(JsonInclude.Include.NON_NULL) NumberedEntry numbered,
-    TargetEntry target) {
+    TargetEntry target,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> units) {
 
   /** More numbered features than this would take over 10 MB with an entry each. */
   private static final int MAX_LISTED_FEATURES = 100_000;
@@ -61,7 +62,8 @@ record ModelDocument(
         model.definition().isEmpty() ? null : model.definition(),
         isNumbered ? null : columns.stream().map(ColumnEntry::of).toList(),
         isNumbered ? NumberedEntry.of((NumberedColumns) columns) : null,
-        TargetEntry.of(model.data().target()));
+        TargetEntry.of(model.data().target()),
+        model.data().units());
   }
 
   /**
@@ -86,7 +88,8 @@ record ModelDocument(
                 numbered == null
                     ? whole("features", features).stream().map(ColumnEntry::column).toList()
                     : numbered.columns(),
-                present("target", target).target()));
+                present("target", target).target(),
+                units == null ? Map.of() : units));
     if (embeds && !EmbeddingFit.matches(description.embeddings(), description.data())) {
       throw new IllegalArgumentException("damaged: 'embeddings' does not match 'features'");
     }

@@ -193,7 +193,7 @@ public final class Keys {
               "fashion-mini and digits are bundled; fashion-mnist needs Debian's package"
                   + " dataset-fashion-mnist. Settings may follow a file name, as in"
                   + " plants.csv?decimal=comma&keep=Nr. decimal=point or comma sets the decimal mark."
-                  + " dates=day-first or month-first resolves ambiguous dates. keep=COLUMN keeps a column that"
+                  + " dates=day-first or month-first resolves ambiguous dates. keep=COLUMN keeps a column or Parquet list that"
                   + " would be dropped, and totals=keep keeps rows of totals. classes=K declares a target that is"
                   + " a class index from 0 to K − 1. scale=standard only standardizes, which makes sparse data"
                   + " dense, and scale=none does not scale. features=N gives the number of features of a LIBSVM"

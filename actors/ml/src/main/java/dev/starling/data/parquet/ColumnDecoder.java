@@ -2,10 +2,9 @@ package dev.starling.data.parquet;
 
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBuilder;
-import dev.starling.data.table.block.ValueType;
+import dev.starling.data.text.NormalCell;
 import dev.starling.data.text.NumberText;
 import java.io.IOException;
-import java.util.function.Function;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.Dictionary;
 import org.apache.parquet.column.page.DataPage;
@@ -13,10 +12,6 @@ import org.apache.parquet.column.page.DictionaryPage;
 import org.apache.parquet.column.page.PageReader;
 import org.apache.parquet.column.values.ValuesReader;
 import org.apache.parquet.io.api.Binary;
-import org.apache.parquet.schema.LogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.DateLogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.TimestampLogicalTypeAnnotation;
-import org.apache.parquet.schema.PrimitiveType;
 
 /**
  * Decodes one column of a row group. A value of the file's dictionary is converted once per block.
@@ -28,8 +23,8 @@ final class ColumnDecoder {
 
   private final ColumnDescriptor descriptor;
   private final PageReader pages;
-  private final ValueType type;
-  private final Function<ValuesReader, String> text;
+  private final CellReader cells;
+  private final boolean readsAllTimes;
 
   /** Null if the column has none. */
   private final Dictionary dictionary;
@@ -38,41 +33,21 @@ final class ColumnDecoder {
   private PageValues page;
   private int leftInPage;
 
-  ColumnDecoder(ColumnDescriptor column, PageReader pages) throws IOException {
+  ColumnDecoder(ColumnDescriptor column, PageReader pages, boolean readsAllTimes)
+      throws IOException {
     descriptor = column;
     this.pages = pages;
     DictionaryPage stored = pages.readDictionaryPage();
     meanEntryBytes =
         stored == null ? 0 : stored.getUncompressedSize() / Math.max(1, stored.getDictionarySize());
     dictionary = stored == null ? null : stored.getEncoding().initDictionary(column, stored);
-    type = typeOf(column.getPrimitiveType());
-    text = CellText.of(column.getPrimitiveType());
+    this.readsAllTimes = readsAllTimes;
+    cells = CellReader.of(column.getPrimitiveType(), readsAllTimes);
   }
 
   /** Returns the mean size of the dictionary's values; 0 without a dictionary. */
   int meanEntryBytes() {
     return meanEntryBytes;
-  }
-
-  /** Returns {@link ValueType#DECIMAL} for the types that are read as {@link CellText}. */
-  private static ValueType typeOf(PrimitiveType stored) {
-    LogicalTypeAnnotation logical = stored.getLogicalTypeAnnotation();
-    if (logical instanceof DateLogicalTypeAnnotation) {
-      return ValueType.DAYS;
-    }
-    if (logical instanceof TimestampLogicalTypeAnnotation time) {
-      return ValueType.valueOf(time.getUnit().name());
-    }
-    boolean isSigned =
-        logical == null
-            || (logical instanceof LogicalTypeAnnotation.IntLogicalTypeAnnotation integer
-                && integer.isSigned());
-    return switch (stored.getPrimitiveTypeName()) {
-      case DOUBLE -> ValueType.DOUBLE;
-      case FLOAT -> ValueType.FLOAT;
-      case INT32, INT64 -> isSigned ? ValueType.INTEGER : ValueType.DECIMAL;
-      default -> ValueType.DECIMAL;
-    };
   }
 
   /**
@@ -81,7 +56,7 @@ final class ColumnDecoder {
    * @param wanted ascending indices below {@code rows}
    */
   Column next(int rows, int[] wanted, NumberText numbers) throws IOException {
-    ColumnBuilder column = new ColumnBuilder(type, numbers);
+    ColumnBuilder column = new ColumnBuilder(cells.type(), numbers);
     char[] entryOfId = new char[dictionary == null ? 0 : dictionary.getMaxId() + 1];
     int[] ranks = new int[Math.min(rows, BATCH_ROWS)];
     int[] chosen = new int[ranks.length];
@@ -100,7 +75,8 @@ final class ColumnDecoder {
       first += count;
       done += taken;
     }
-    return column.build();
+    Column normal = column.build().withTexts(NormalCell::of, numbers);
+    return readsAllTimes ? normal.withFiniteTimes(numbers) : normal;
   }
 
   /** Returns how many of the next rows are in one page, which it opens if necessary. */
@@ -143,7 +119,7 @@ final class ColumnDecoder {
     for (int row = 0; row < rows; row++) {
       int id = ranks[row] < 0 ? -1 : ids[ranks[row]];
       if (id >= 0 && entryOfId[id] == Column.EMPTY) {
-        entryOfId[id] = (char) convert(new DictionaryValue(id), column);
+        entryOfId[id] = (char) cells.entry().applyAsInt(new DictionaryValue(id), column);
       }
       column.add(id < 0 ? Column.EMPTY : entryOfId[id]);
     }
@@ -156,7 +132,7 @@ final class ColumnDecoder {
         skip(ranks[row] - consumed);
         consumed = ranks[row] + 1;
       }
-      column.add(ranks[row] < 0 ? Column.EMPTY : convert(page.values(), column));
+      column.add(ranks[row] < 0 ? Column.EMPTY : cells.entry().applyAsInt(page.values(), column));
     }
     skip(values - consumed);
   }
@@ -165,26 +141,6 @@ final class ColumnDecoder {
     if (values > 0) {
       page.values().skip(values);
     }
-  }
-
-  private int convert(ValuesReader reader, ColumnBuilder column) {
-    if (type == ValueType.DECIMAL) {
-      return column.entryOf(text.apply(reader));
-    }
-    if (type != ValueType.DOUBLE && type != ValueType.FLOAT) {
-      boolean isInt =
-          descriptor.getPrimitiveType().getPrimitiveTypeName()
-              == PrimitiveType.PrimitiveTypeName.INT32;
-      return column.entryOf(isInt ? reader.readInteger() : reader.readLong());
-    }
-    double value = type == ValueType.FLOAT ? reader.readFloat() : reader.readDouble();
-    if (!Double.isFinite(value)) {
-      return column.entryOf(CellText.ofDouble(value));
-    }
-    return column.entryOf(
-        type == ValueType.FLOAT
-            ? ValueType.bitsOf((float) value)
-            : Double.doubleToRawLongBits(value));
   }
 
   /** Lets a value of the dictionary be read like one of a page. */

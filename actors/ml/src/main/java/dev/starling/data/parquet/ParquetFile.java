@@ -1,13 +1,13 @@
 package dev.starling.data.parquet;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.data.DataException;
 import dev.starling.data.Parallel;
 import dev.starling.data.ShareableText;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.block.ColumnBuilder;
 import dev.starling.data.table.block.Selection;
+import dev.starling.data.table.block.ValueType;
 import dev.starling.data.text.Compression;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
@@ -17,18 +17,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.parquet.ParquetReadOptions;
 import org.apache.parquet.column.ColumnDescriptor;
@@ -36,17 +40,25 @@ import org.apache.parquet.column.page.PageReadStore;
 import org.apache.parquet.conf.PlainParquetConfiguration;
 import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnPath;
-import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.hadoop.metadata.FileMetaData;
+import org.apache.parquet.schema.LogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.IntervalLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.TimeLogicalTypeAnnotation;
+import org.apache.parquet.schema.MessageType;
+import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 
 /**
- * The scalar columns of a Parquet file. A named pandas index comes first, as in pandas' CSV, and an
- * unnamed one is left out. One row group is in memory at a time, and no file stays open between
- * calls. Immutable.
+ * The scalar columns of a Parquet file, followed by the elements of some of its vectors. A named
+ * pandas index comes first, as in pandas' CSV, and an unnamed one is left out. One row group is in
+ * memory at a time, and no file stays open between calls. Immutable.
  */
 public final class ParquetFile {
+  public static final String TIME_OF_DAY = "time of day";
+
   /** A Thrift field follows the magic number, which tells it from a CSV column called PAR1. */
   private static final Pattern START = Pattern.compile("PAR1[\\x00-\\x08\\x15-\\x1C&]");
 
@@ -54,36 +66,97 @@ public final class ParquetFile {
   private static final Pattern UNNAMED_INDEX =
       Pattern.compile("__index_level_\\d+__|__null_dask_index__");
 
+  /** The rows that show whether a list has one length. */
+  private static final int PROBED_ROWS = 1000;
+
   private final String name;
   private final ChannelInput input;
-  private final List<ColumnDescriptor> columns = new ArrayList<>();
-  private final Set<String> indices = new HashSet<>();
-  private final Set<String> categorical = new HashSet<>();
-  private final Set<String> repeated = new LinkedHashSet<>();
-  private final long[] rowsOfGroups;
+  private final Footer footer;
+  private final List<ColumnDescriptor> columns;
+  private final Map<String, Integer> lengths;
+  private final Predicate<String> readsAllTimes;
+
+  /**
+   * @param filled the columns that are not known to have only nulls
+   */
+  private record Footer(
+      List<ColumnDescriptor> columns,
+      Set<String> filled,
+      Map<String, List<ColumnDescriptor>> vectors,
+      WriterMetadata writer,
+      long[] rowsOfGroups) {}
 
   private interface Decoding<T> {
     T run() throws IOException;
   }
 
   private ParquetFile(String name, ChannelInput input) {
+    this(name, input, null, Map.of(), column -> false);
+  }
+
+  private ParquetFile(
+      String name,
+      ChannelInput input,
+      Footer known,
+      Map<String, Integer> lengths,
+      Predicate<String> readsAllTimes) {
     this.name = name;
     this.input = input;
+    footer = known == null ? readFooter() : known;
+    this.lengths = new LinkedHashMap<>(lengths);
+    this.lengths.keySet().retainAll(vectors());
+    this.readsAllTimes = readsAllTimes;
+    List<ColumnDescriptor> expanded = leavesOf(this.lengths.keySet());
+    columns =
+        footer.columns.stream()
+            .filter(column -> column.getMaxRepetitionLevel() == 0 && !expanded.contains(column))
+            .filter(column -> !UNNAMED_INDEX.matcher(nameOf(column)).matches())
+            .sorted(Comparator.comparing(column -> !footer.writer.indices.contains(nameOf(column))))
+            .toList();
+  }
+
+  /**
+   * Returns another reading of this file.
+   *
+   * @param vectors the length of each vector whose elements become columns
+   * @param allTimes the columns in which an interval is milliseconds, and an infinite date missing
+   */
+  public ParquetFile with(Map<String, Integer> vectors, Predicate<String> allTimes) {
+    return new ParquetFile(name, input, footer, vectors, allTimes);
+  }
+
+  private Footer readFooter() {
     try (ParquetFileReader reader = open()) {
-      requireKnownCodecs(reader);
       FileMetaData file = reader.getFileMetaData();
-      readPandasMetadata(file.getKeyValueMetaData().getOrDefault("pandas", "{}"));
-      file.getSchema().getColumns().forEach(this::add);
-      rowsOfGroups =
-          reader.getRowGroups().stream().mapToLong(group -> group.getRowCount()).toArray();
+      Set<String> filled = new HashSet<>();
+      for (BlockMetaData group : reader.getRowGroups()) {
+        for (ColumnChunkMetaData chunk : group.getColumns()) {
+          if (chunk.isEncrypted()) {
+            throw refused("is an encrypted Parquet file: write it without encryption", null);
+          }
+          if (!PageCodecs.supports(chunk.getCodec())) {
+            throw refused(
+                "uses the Parquet codec "
+                    + chunk.getCodec()
+                    + "; write it with snappy, zstd, gzip or lz4_raw",
+                null);
+          }
+          if (group.getRowCount() > 0
+              && chunk.getStatistics().getNumNulls() != chunk.getValueCount()) {
+            filled.add(chunk.getPath().toDotString());
+          }
+        }
+      }
+      MessageType schema = file.getSchema();
+      return new Footer(
+          schema.getColumns(),
+          filled,
+          VectorDecoder.find(schema),
+          new WriterMetadata(file.getKeyValueMetaData(), schema),
+          reader.getRowGroups().stream().mapToLong(BlockMetaData::getRowCount).toArray());
     } catch (IOException error) {
       throw damaged(error);
     }
-    if (columns.isEmpty()) {
-      throw refused(
-          "has no column of single values; write each element of a list as a column", null);
-    }
-    columns.sort(Comparator.comparing(column -> !indices.contains(nameOf(column))));
   }
 
   /** Returns whether the name of a file is that of a Parquet file. */
@@ -148,47 +221,6 @@ public final class ParquetFile {
                     .build()));
   }
 
-  private void requireKnownCodecs(ParquetFileReader reader) {
-    Optional<CompressionCodecName> unknown =
-        decode(
-            () ->
-                reader.getRowGroups().stream()
-                    .flatMap(group -> group.getColumns().stream())
-                    .map(chunk -> chunk.getCodec())
-                    .filter(codec -> !PageCodecs.supports(codec))
-                    .findFirst());
-    if (unknown.isPresent()) {
-      throw refused(
-          "uses the Parquet codec "
-              + unknown.get()
-              + "; write it with snappy, zstd, gzip or lz4_raw",
-          null);
-    }
-  }
-
-  private void readPandasMetadata(String json) throws IOException {
-    JsonNode pandas = new ObjectMapper().readTree(json);
-    for (JsonNode index : pandas.path("index_columns")) {
-      if (index.isTextual()) {
-        indices.add(index.asText());
-      }
-    }
-    for (JsonNode column : pandas.path("columns")) {
-      if (column.path("pandas_type").asText().equals("categorical")) {
-        categorical.add(column.path("name").asText());
-      }
-    }
-    categorical.removeAll(indices);
-  }
-
-  private void add(ColumnDescriptor column) {
-    if (column.getMaxRepetitionLevel() > 0) {
-      repeated.add(column.getPath()[0]);
-    } else if (!UNNAMED_INDEX.matcher(nameOf(column)).matches()) {
-      columns.add(column);
-    }
-  }
-
   private static String nameOf(ColumnDescriptor column) {
     return String.join(".", column.getPath());
   }
@@ -197,43 +229,130 @@ public final class ParquetFile {
     return name;
   }
 
-  /** Returns the column names; a field of a struct is named as in {@code size.height}. */
+  /**
+   * Returns the column names, such as {@code size.height} in a struct and {@code rgb.0} in a
+   * vector.
+   */
   public List<String> names() {
-    return columns.stream().map(ParquetFile::nameOf).toList();
+    List<String> names = new ArrayList<>(columns.stream().map(ParquetFile::nameOf).toList());
+    lengths.forEach(
+        (vector, length) -> IntStream.range(0, length).forEach(i -> names.add(vector + "." + i)));
+    return names;
+  }
+
+  /** Returns the number of columns before the elements of vectors. */
+  public int scalars() {
+    return columns.size();
   }
 
   /** Returns the positions of the columns that pandas stored as its index. */
   public Set<Integer> indices() {
-    return positionsOf(indices);
+    return positionsOf(footer.writer.indices::contains);
   }
 
-  /** Returns the positions of the columns that pandas stored as categories. */
-  public Set<Integer> categorical() {
-    return positionsOf(categorical);
+  /** Returns the positions of the type and size of Spark's vectors that are not read. */
+  public Set<Integer> vectorFields() {
+    return positionsOf(leavesOf(vectors()).stream().map(ParquetFile::nameOf).toList()::contains);
   }
 
-  private Set<Integer> positionsOf(Set<String> names) {
+  /** Returns the positions of pandas' categories, and optionally of those of Arrow and Polars. */
+  public Set<Integer> categorical(boolean ofArrow) {
+    WriterMetadata writer = footer.writer;
+    return positionsOf(
+        column ->
+            !writer.indices.contains(column)
+                && (writer.pandasCategories.contains(column)
+                    || (ofArrow && writer.arrowCategories.contains(column))));
+  }
+
+  private Set<Integer> positionsOf(Predicate<String> isWanted) {
     return IntStream.range(0, columns.size())
-        .filter(column -> names.contains(nameOf(columns.get(column))))
+        .filter(column -> isWanted.test(nameOf(columns.get(column))))
         .boxed()
         .collect(Collectors.toSet());
   }
 
-  /** Returns the names of the columns with lists or maps, which are not read. */
+  /** Returns the names of the lists and maps that are not read. */
   public List<String> repeated() {
-    return List.copyOf(repeated);
+    List<ColumnDescriptor> expanded = leavesOf(lengths.keySet());
+    return footer.columns.stream()
+        .filter(column -> column.getMaxRepetitionLevel() > 0 && !expanded.contains(column))
+        .map(column -> column.getPath()[0])
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the names of the lists of numbers and of Spark's vectors. */
+  public Set<String> vectors() {
+    return Collections.unmodifiableSet(footer.vectors.keySet());
+  }
+
+  private List<ColumnDescriptor> leavesOf(Collection<String> vectors) {
+    return vectors.stream().flatMap(vector -> footer.vectors.get(vector).stream()).toList();
+  }
+
+  /** Returns the distinct lengths in the first rows in which a vector has elements. */
+  public List<Integer> lengthsOf(String vector) {
+    List<Integer> found = new ArrayList<>();
+    return decode(
+        () -> {
+          try (ParquetFileReader reader = open()) {
+            reader.setRequestedSchema(footer.vectors.get(vector));
+            for (int group = 0; group < rowGroups() && found.size() < PROBED_ROWS; group++) {
+              if (footer.rowsOfGroups[group] > 0) {
+                try (PageReadStore pages = reader.readRowGroup(group)) {
+                  VectorDecoder rows = new VectorDecoder(footer.vectors.get(vector), pages);
+                  IntStream.generate(rows::next)
+                      .limit(pages.getRowCount())
+                      .filter(length -> length > 0)
+                      .limit(PROBED_ROWS)
+                      .forEach(found::add);
+                }
+              }
+            }
+            return found.stream().distinct().toList();
+          }
+        });
   }
 
   public long rows() {
-    return Arrays.stream(rowsOfGroups).sum();
+    return Arrays.stream(footer.rowsOfGroups).sum();
   }
 
   public int rowGroups() {
-    return rowsOfGroups.length;
+    return footer.rowsOfGroups.length;
   }
 
-  public ParquetType typeOf(int column) {
-    return ParquetType.of(columns.get(column).getPrimitiveType());
+  /** Returns the type for copies of a column; empty for an element of a vector. */
+  public Optional<ParquetType> typeOf(int column) {
+    return column < scalars()
+        ? Optional.of(ParquetType.of(columns.get(column).getPrimitiveType()))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns a scalar column's unit, {@link #TIME_OF_DAY}, or a name that types share if they spell
+   * their values alike; empty if the column has only nulls.
+   */
+  public Optional<String> storageOf(int position) {
+    String column = nameOf(columns.get(position));
+    PrimitiveType type = columns.get(position).getPrimitiveType();
+    LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
+    String storage =
+        switch (CellReader.of(type, readsAllTimes.test(column)).type()) {
+          case INTEGER ->
+              logical instanceof IntervalLogicalTypeAnnotation
+                  ? "ms"
+                  : footer.writer.units.getOrDefault(column, "integer");
+          case FLOAT, DOUBLE -> "float";
+          case FIXED_POINT -> "decimals " + ((DecimalLogicalTypeAnnotation) logical).getScale();
+          case DECIMAL ->
+              logical instanceof TimeLogicalTypeAnnotation
+                  ? TIME_OF_DAY
+                  : type.getPrimitiveTypeName().name();
+          default -> "time";
+        };
+    return footer.filled.contains(column) ? Optional.of(storage) : Optional.empty();
   }
 
   /**
@@ -244,15 +363,31 @@ public final class ParquetFile {
    */
   public void read(Selection selection, Consumer<ColumnBlock> sink) {
     int[] used = IntStream.range(0, columns.size()).filter(selection.columns()).toArray();
+    long[] rowsOfGroups = footer.rowsOfGroups;
+    List<String> vectors =
+        lengths.keySet().stream()
+            .filter(
+                vector ->
+                    IntStream.range(startOf(vector), startOf(vector) + lengths.get(vector))
+                        .anyMatch(selection.columns()))
+            .toList();
+    int width = names().size();
     long rowsBefore = Arrays.stream(rowsOfGroups, 0, selection.fromSlice()).sum();
     try (ParquetFileReader reader = open()) {
-      reader.setRequestedSchema(Arrays.stream(used).mapToObj(columns::get).toList());
+      reader.setRequestedSchema(
+          Stream.concat(Arrays.stream(used).mapToObj(columns::get), leavesOf(vectors).stream())
+              .toList());
       for (int group :
           IntStream.range(selection.fromSlice(), selection.toSlice())
               .filter(each -> rowsOfGroups[each] != 0)
               .toArray()) {
         try (PageReadStore pages = decode(() -> reader.readRowGroup(group))) {
-          ColumnDecoder[] decoders = new ColumnDecoder[columns.size()];
+          ColumnDecoder[] decoders = new ColumnDecoder[width];
+          Map<String, VectorDecoder> lists = new LinkedHashMap<>();
+          vectors.forEach(
+              vector ->
+                  lists.put(
+                      vector, decode(() -> new VectorDecoder(footer.vectors.get(vector), pages))));
           Parallel.forEach(
               used.length,
               i -> decoders[used[i]] = decode(() -> decoder(pages, columns.get(used[i]))));
@@ -260,7 +395,7 @@ public final class ParquetFile {
           long end = rowsBefore + pages.getRowCount();
           while (rowsBefore < end) {
             int rows = (int) Math.min(end - rowsBefore, maxRows);
-            sink.accept(nextBlock(decoders, rowsBefore, rows, selection));
+            sink.accept(nextBlock(decoders, lists, rowsBefore, rows, selection));
             rowsBefore += rows;
           }
         }
@@ -277,7 +412,7 @@ public final class ParquetFile {
         .getColumns()
         .forEach(chunk -> storedBytes.put(chunk.getPath(), chunk.getTotalUncompressedSize()));
     long rowBytes = 0;
-    for (int i = 0; i < decoders.length; i++) {
+    for (int i = 0; i < columns.size(); i++) {
       ColumnDescriptor column = columns.get(i);
       if (decoders[i] != null
           && column.getPrimitiveType().getPrimitiveTypeName() == PrimitiveTypeName.BINARY) {
@@ -289,16 +424,20 @@ public final class ParquetFile {
     return (int) Math.min(rows, ColumnBlock.maxRows(decoders.length));
   }
 
-  private static ColumnDecoder decoder(PageReadStore pages, ColumnDescriptor column)
-      throws IOException {
+  private ColumnDecoder decoder(PageReadStore pages, ColumnDescriptor column) throws IOException {
     if (pages.getPageReader(column).getTotalValueCount() != pages.getRowCount()) {
       throw new IOException("a column does not have one value per row");
     }
-    return new ColumnDecoder(column, pages.getPageReader(column));
+    return new ColumnDecoder(
+        column, pages.getPageReader(column), readsAllTimes.test(nameOf(column)));
   }
 
   private ColumnBlock nextBlock(
-      ColumnDecoder[] decoders, long rowsBefore, int rows, Selection selection) {
+      ColumnDecoder[] decoders,
+      Map<String, VectorDecoder> lists,
+      long rowsBefore,
+      int rows,
+      Selection selection) {
     int[] wanted = ColumnBlock.indices(rows, row -> selection.lines().test(rowsBefore + 1 + row));
     long[] lines = new long[wanted.length];
     Arrays.setAll(lines, i -> rowsBefore + 1 + wanted[i]);
@@ -311,7 +450,49 @@ public final class ParquetFile {
                 decoders[i] == null
                     ? unread
                     : decode(() -> decoders[i].next(rows, wanted, selection.numbers())));
+    lists.forEach(
+        (vector, decoder) -> {
+          double[][] elements = nextElements(vector, decoder, rowsBefore, rows);
+          ValueType type = VectorDecoder.typeOf(footer.vectors.get(vector));
+          int start = startOf(vector);
+          Parallel.forEach(
+              elements.length,
+              i -> {
+                ColumnBuilder column = new ColumnBuilder(type, selection.numbers());
+                for (int row : wanted) {
+                  column.add(column.entryOfNumber(elements[i][row]));
+                }
+                cells[start + i] = column.build();
+              });
+        });
     return ColumnBlock.of(lines, cells.length, i -> cells[i]);
+  }
+
+  private int startOf(String vector) {
+    return scalars()
+        + lengths.keySet().stream()
+            .takeWhile(other -> !other.equals(vector))
+            .mapToInt(lengths::get)
+            .sum();
+  }
+
+  private double[][] nextElements(String vector, VectorDecoder decoder, long rowsBefore, int rows) {
+    double[][] elements = new double[lengths.get(vector)][rows];
+    IntStream.range(0, rows)
+        .forEach(
+            row -> {
+              int length = decode(() -> decoder.next(elements, row));
+              if (length != 0 && length != elements.length) {
+                long line = rowsBefore + 1 + row;
+                throw ShareableText.attach(
+                    new DataException(
+                        "%s: row %d has %d elements in '%s' instead of %d; pad the lists to one length, or exclude them with --without"
+                            .formatted(name, line, length, vector, elements.length)),
+                    "row %d has a list of another length; all rows need the same",
+                    line);
+              }
+            });
+    return elements;
   }
 
   /** The library reports damage by unchecked exceptions of many types, which may quote values. */

@@ -25,8 +25,8 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Types;
 
 /**
- * The type of a column that is to be written, with a parser that inverts {@link CellText}. A parser
- * rejects text that the type would alter, such as the identifier 007. Immutable.
+ * The type of a column that is to be written, with a parser that inverts {@link CellReader}. A
+ * parser rejects text that the type would alter, such as the identifier 007. Immutable.
  */
 public final class ParquetType {
   public static final ParquetType TEXT =
@@ -108,6 +108,18 @@ public final class ParquetType {
       case DOUBLE -> DOUBLE;
       case BINARY, FIXED_LEN_BYTE_ARRAY -> TEXT;
     };
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ParquetType type
+        && physical == type.physical
+        && Objects.equals(logical, type.logical);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(physical, logical);
   }
 
   /** Returns a nullable column of this type. */

@@ -54,7 +54,7 @@ public interface PredictionInput {
    *
    * @param text the original text, except that a number with a decimal comma or thousands
    *     separators is normalized
-   * @param original the text before that normalization
+   * @param original the text before that normalization, and untrimmed if it is a Parquet string
    */
   record Cell(String text, boolean isNumber, String original) {
     public Cell(String text, boolean isNumber) {

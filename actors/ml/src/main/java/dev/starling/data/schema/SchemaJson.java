@@ -65,8 +65,14 @@ public final class SchemaJson {
             .map(column -> line(entry(column, schema.ranges().get(column.name()))))
             .collect(Collectors.joining(",\n    "));
     Target target = schema.data().target();
-    return "{\n  \"format\": %d,\n  \"features\": [\n    %s\n  ],\n  \"target\": %s\n}\n"
-        .formatted(FORMAT, features, line(entry(target, schema.ranges().get(target.name()))));
+    return "{\n  \"format\": %d,\n  \"features\": [\n    %s\n  ],\n  \"target\": %s%s\n}\n"
+        .formatted(
+            FORMAT,
+            features,
+            line(entry(target, schema.ranges().get(target.name()))),
+            schema.data().units().isEmpty()
+                ? ""
+                : ",\n  \"units\": " + line(MAPPER.valueToTree(schema.data().units())));
   }
 
   private static ObjectNode entry(FeatureColumn column, Range range) {
@@ -204,7 +210,11 @@ public final class SchemaJson {
       columns.add(new Entry(node, names, ranges).column());
     }
     Target target = new Entry(tree.get("target"), names, ranges).target();
-    return new AgreedSchema(new DataSchema(columns, target), ranges);
+    Map<String, String> units = new HashMap<>();
+    tree.path("units")
+        .properties()
+        .forEach(unit -> units.put(unit.getKey(), unit.getValue().asText()));
+    return new AgreedSchema(new DataSchema(columns, target, units), ranges);
   }
 
   /** One entry of a schema file, completed to the form that {@code model.json} has. */

@@ -10,6 +10,7 @@ import dev.starling.data.NumberedColumns;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
+import dev.starling.data.sample.SampleReader;
 import dev.starling.data.sample.SchemaChange;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.Pipes;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -132,12 +134,24 @@ public final class DataSources {
    * @throws DataException if the source is not a table or LIBSVM file, or does not match the schema
    */
   public static DataSet like(String spec, DataSchema schema) {
+    return like(spec, schema, warning -> {});
+  }
+
+  /** Like {@link #like(String, DataSchema)}, and passes on the warnings about the files. */
+  public static DataSet like(String spec, DataSchema schema, Consumer<String> warnings) {
     SourceSpec source = located(SourceSpec.parse(spec), null);
     if (!isFile(source)) {
       throw new DataException(
           "data '" + spec + "' is not a table, but the model was trained on one");
     }
-    return FileSamples.like(source, schema);
+    return FileSamples.read(
+        source,
+        schema,
+        files -> {
+          DataSet all = SampleReader.all(files.samples(), schema);
+          files.warnings().forEach(note -> warnings.accept(note.replaceFirst("warning: ", "")));
+          return all;
+        });
   }
 
   /**

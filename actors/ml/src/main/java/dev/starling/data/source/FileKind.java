@@ -15,7 +15,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,7 +57,10 @@ enum FileKind {
    */
   static FileKind of(Path file, SourceSpec source) {
     if (SiteFiles.hasParts(file)) {
-      return of(Collections.max(PartFolder.of(file).parts(), PartFolder.BY_SIZE).path(), source);
+      return PartFolder.of(file).parts().stream()
+          .max(PartFolder.BY_SIZE)
+          .map(part -> of(part.path(), source))
+          .orElse(TABLE);
     }
     if (Files.isDirectory(file)) {
       return IMAGES;

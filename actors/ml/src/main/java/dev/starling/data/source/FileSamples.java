@@ -17,6 +17,7 @@ import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.TableFile;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.table.format.PartTable;
+import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * An open table, set of tables per site, or LIBSVM file. Used by one thread.
@@ -52,11 +54,13 @@ final class FileSamples {
     requireKnownOptions(source);
     if (isTable(source) && SiteFiles.isOfSites(source.path(), source)) {
       text = null;
-      input = SiteFiles.join(source);
+      input = SiteFiles.join(source, known);
     } else if (isTable(source) || SiteFiles.hasParts(source.path())) {
       input = input(source.path(), source, known);
       text =
-          !isTable(source) && input instanceof PartTable parts ? parts.lines(notesOnParts) : null;
+          !isTable(source) && input instanceof PartTable parts
+              ? parts.lines(notesOnParts, ReadingVersion.of(source))
+              : null;
     } else {
       text = text(source.path(), source, known);
       input = TableInput.of(text);
@@ -168,6 +172,17 @@ final class FileSamples {
     return samples;
   }
 
+  /** Returns the warnings on the files, after {@link #samples}, which apply under any schema. */
+  List<String> warnings() {
+    return Stream.of(
+            notesOnParts,
+            table.notes(),
+            input instanceof JoinedTable joined ? joined.notes() : List.<String>of())
+        .flatMap(List::stream)
+        .filter(TableFormat::isWarning)
+        .toList();
+  }
+
   /** Returns the joined tables; null unless the source has files per site. */
   JoinedTable joined() {
     return input instanceof JoinedTable joined ? joined : null;
@@ -175,13 +190,14 @@ final class FileSamples {
 
   /** Opens a table; {@code known} is null unless it is read under an existing schema. */
   static TableInput input(Path path, SourceSpec source, DataSchema known) {
-    return TableInput.of(path, file -> text(file, source, known));
+    return TableInput.of(path, file -> text(file, source, known), ReadingVersion.of(source));
   }
 
   static TextFile text(Path file, SourceSpec source, DataSchema known) {
     if (SiteFiles.hasParts(file)) {
-      return new PartTable(PartFolder.of(file), part -> text(part, source, known))
-          .lines(new ArrayList<>());
+      return new PartTable(
+              PartFolder.of(file, ReadingVersion.of(source)), part -> text(part, source, known))
+          .lines(new ArrayList<>(), ReadingVersion.of(source));
     }
     if (!isTable(source) && ParquetFile.isParquet(file)) {
       throw new DataException(file + " is a Parquet file; expected LIBSVM format");

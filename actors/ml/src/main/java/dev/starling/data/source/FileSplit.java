@@ -50,6 +50,7 @@ final class FileSplit {
   private final JoinedTable joined;
 
   private final List<String> notes = new ArrayList<>();
+  private final List<String> heldOutWarnings = new ArrayList<>();
   private SampleFile file;
   private boolean hasTestRows;
   private List<String> testSites = List.of();
@@ -209,6 +210,7 @@ final class FileSplit {
             otherFiles -> {
               FileSplit other = new FileSplit(beside, otherFiles, seed, schema);
               other.open("");
+              heldOutWarnings.addAll(otherFiles.warnings());
               if (part.equals("test") && other.file.hasColumn(other.siteColumn())) {
                 testSites = other.file.cells(other.siteColumn());
               }
@@ -228,7 +230,8 @@ final class FileSplit {
 
   /** Adds the sites, and warnings about the split. */
   private DataSplit annotated(DataSplit data, Sites sites) {
-    List<String> all = new ArrayList<>(data.notes());
+    List<String> all = new ArrayList<>(known == null ? data.notes() : files.warnings());
+    all.addAll(heldOutWarnings);
     Set<String> trained = new HashSet<>(sites.names());
     long untrained = testSites.stream().distinct().filter(site -> !trained.contains(site)).count();
     if (!trained.isEmpty() && testSites.isEmpty()) {

@@ -26,7 +26,9 @@ final class OtherFormats {
       List.of(
           new Format("PK\\x03\\x04", "a workbook or an archive: export the sheet as CSV"),
           new Format("\\xD0\\xCF\\x11\\xE0", "an old Excel workbook: export the sheet as CSV"),
-          new Format("PARE.{0,3}\\x00", "an encrypted Parquet file: write it without encryption"),
+          new Format(
+              "PAR[1E].{0,3}\\x00|PARE\\x15",
+              "an encrypted Parquet file: write it without encryption"),
           new Format("ARROW1\\x00|FEA1\\x00", "an Arrow or Feather file: write it as CSV"),
           new Format("Obj\\x01", "an Avro file: write it as CSV"),
           new Format("ORC[\\x00-\\x08\\x0A\\x11]", "an ORC file: write it as CSV"),

@@ -296,6 +296,9 @@ public final class ShardedTable {
             .toList();
     DataSplit sample = sample(points(), schema, set -> ofSets.get(set).sample());
     List<String> notes = new ArrayList<>(main.notes());
+    IntStream.range(0, SETS.size())
+        .filter(this::hasOwnFile)
+        .forEach(set -> notes.addAll(ofSets.get(set).notes()));
     if (main.meanWeight() > 0 && sample.validation().weights() == null) {
       notes.add(SampleWeights.UNWEIGHTED_VALIDATION);
     }

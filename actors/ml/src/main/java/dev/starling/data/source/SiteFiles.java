@@ -2,12 +2,16 @@ package dev.starling.data.source;
 
 import dev.starling.change.Change;
 import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.JoinedTable;
+import dev.starling.data.table.format.DeadFiles;
 import dev.starling.data.table.format.LeafJson;
 import dev.starling.data.table.format.PartFolder;
+import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.TableInput;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -239,7 +243,7 @@ final class SiteFiles {
   }
 
   /** Reads and joins the files of {@code source}. */
-  static JoinedTable join(SourceSpec source) {
+  static JoinedTable join(SourceSpec source, DataSchema known) {
     JoinedTable table = new JoinedTable(source.path().toString(), source);
     boolean isParts = followsParts(source.path(), source);
     List<SiteFile> files = isParts ? ofParts(source.path(), table) : of(source.path());
@@ -247,12 +251,25 @@ final class SiteFiles {
       table.note(
           "the Parquet files beside the clients' text tables are not read; give all clients one format");
     }
+    DeadFiles.check(
+            source.path(), files.stream().map(SiteFile::path).toList(), ReadingVersion.of(source))
+        .ifPresent(table::note);
+    if (!isParts && PartFolder.of(source.path()).isTable()) {
+      table.note(
+          "the files are read as clients; if they are the parts of one table, add an empty file _SUCCESS to the folder");
+    }
+    List<SiteFile> tables = files.stream().filter(file -> !LeafJson.isLeaf(file.path())).toList();
+    List<TableInput> inputs =
+        tables.stream().map(file -> FileSamples.input(file.path(), source, null)).toList();
+    List<TableFormat> formats = table.formatsOf(inputs, known);
+    int next = 0;
     for (SiteFile file : files) {
-      if (LeafJson.isLeaf(file.path())) {
+      if (next == tables.size() || !tables.get(next).equals(file)) {
         table.addLeaf(file.path(), file.isTest());
       } else {
         table.addTable(
-            file.path(), FileSamples.input(file.path(), source, null), file.site(), file.isTest());
+            file.path(), inputs.get(next), formats.get(next), file.site(), file.isTest());
+        next++;
       }
     }
     return table;

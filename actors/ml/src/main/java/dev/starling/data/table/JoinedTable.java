@@ -5,13 +5,16 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.block.ColumnBuilder;
 import dev.starling.data.table.block.Selection;
 import dev.starling.data.table.block.ValueType;
 import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.encoding.TableColumns;
 import dev.starling.data.table.format.ColumnNames;
+import dev.starling.data.table.format.CommonTypes;
 import dev.starling.data.table.format.LeafJson;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
@@ -72,7 +75,11 @@ public final class JoinedTable extends TableInput {
   private final Set<Integer> indices = new HashSet<>();
   private List<String> columns;
   private Path firstFile;
-  private boolean hasHeader;
+  private Map<String, String> storage = Map.of();
+
+  /** The default target, if the elements of vectors follow it; otherwise "". */
+  private String target = "";
+
   private boolean haveOwnMissingMarks = true;
 
   /** The last line passed on; line 1 is the header. */
@@ -94,15 +101,39 @@ public final class JoinedTable extends TableInput {
     this.source = source;
   }
 
+  /** Returns the formats of the sites' tables. The first decides whether all have a header. */
+  public List<TableFormat> formatsOf(List<TableInput> files, DataSchema known) {
+    SourceSpec[] spec = {source};
+    SourceSpec features =
+        source
+            .excluding(source.option("by"))
+            .excluding(HoldOutColumn.parse(source.option("holdout-by")).name());
+    return CommonTypes.formats(
+        files,
+        TableOptions.of(features),
+        known,
+        i -> {
+          TableFormat format = files.get(i).ownFormat(TableOptions.of(spec[0]), null);
+          if (i == 0) {
+            spec[0] = source.with("header", format.hasHeader() ? "yes" : "no");
+            if (known == null
+                && format.hasLists()
+                && source.option("target").isEmpty()
+                && format.lastColumn() < format.columns() - 1) {
+              target = format.nameOf(TableColumns.target(format, TableOptions.of(source), name));
+            }
+          }
+          return format;
+        });
+  }
+
   /** Appends the rows of one site's table. */
-  public void addTable(Path path, TableInput file, String site, boolean isTest) {
-    SourceSpec spec = columns == null ? source : source.with("header", hasHeader ? "yes" : "no");
-    TableFormat format = file.format(TableOptions.of(spec), null);
+  public void addTable(
+      Path path, TableInput file, TableFormat format, String site, boolean isTest) {
+    storage = format.storage();
     haveOwnMissingMarks &= format.hasOwnMissingMark();
     List<String> own = IntStream.range(0, width(format)).mapToObj(format::nameOf).toList();
-    if (columns == null) {
-      hasHeader = format.hasHeader();
-    }
+
     int[] places = places(path, own);
     format.categorical().forEach(column -> categorical.add(columns.indexOf(own.get(column))));
     format.indices().forEach(column -> indices.add(columns.indexOf(own.get(column))));
@@ -146,7 +177,7 @@ public final class JoinedTable extends TableInput {
     }
     TableFormat format =
         TableFormat.declared(null, names, categorical, haveOwnMissingMarks, warnings);
-    return format.joined(indices, options.reading().has(Change.CHECKED_QUOTES));
+    return format.joined(indices, options.reading().has(Change.CHECKED_QUOTES), storage);
   }
 
   /** Passes on all rows, whichever are selected, since the tables of sites are never sharded. */
@@ -342,7 +373,7 @@ public final class JoinedTable extends TableInput {
 
   /** Returns the options with which this table must be read. */
   public SourceSpec options() {
-    return source
+    return (target.isEmpty() ? source : source.with("target", target))
         .with("header", "yes")
         .with("decimal", "point")
         .excluding(siteColumn())

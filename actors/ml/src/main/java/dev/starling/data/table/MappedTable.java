@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
@@ -69,7 +70,9 @@ public final class MappedTable implements AutoCloseable {
    */
   public MappedTable(
       Path path, Map<String, ColumnMapping> mappings, String header, Predicate<String> isUsed) {
-    TableInput file = TableInput.of(path, TextFile::of);
+    // A site's stored runs name no reading version, and depend on the order of the rows.
+    TableInput file =
+        TableInput.of(path, TextFile::of, ReadingVersion.before(Change.NUMBERED_PARTS));
     TableOptions options =
         TableOptions.of(
             new SourceSpec(path.toString(), "csv", path.toString(), Map.of("header", header)));

@@ -19,6 +19,7 @@ import dev.starling.data.table.block.BlockStore;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.encoding.ColumnEncoder;
+import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.table.survey.ColumnSurvey;
 import dev.starling.data.table.survey.TableSurvey;
@@ -270,7 +271,11 @@ public final class ScanSurvey {
   public Result result() {
     if (cells == null) {
       return result(
-          table.known, List.of(), Arrays.stream(samplesOfSets), samplesOfClasses, new int[0]);
+          table.known,
+          table.format.warnings().stream().filter(TableFormat::isWarning).toList(),
+          Arrays.stream(samplesOfSets),
+          samplesOfClasses,
+          new int[0]);
     }
     try (Table training =
         new Table(

@@ -98,7 +98,8 @@ public final class TableFile implements AutoCloseable {
     List<ColumnEncoder> encoders =
         new TableColumns(file.name(), format, survey, options, target, notes).features();
     DataSchema schema =
-        TableSamples.unscaled(encoders, Target.ofClasses(format.nameOf(target), labels.classes()));
+        TableSamples.unscaled(
+            format, encoders, Target.ofClasses(format.nameOf(target), labels.classes()));
     return new TableSamples(table, encoders, target, labels, schema);
   }
 
@@ -131,7 +132,10 @@ public final class TableFile implements AutoCloseable {
     if (format.columns() < 2) {
       throw new DataException(
           file.name()
-              + ": rows have one column; at least a feature and a target are needed, separated by commas, semicolons, tabs, | or spaces");
+              + ": rows have one column; at least a feature and a target are needed"
+              + (format.listAdvice().isEmpty()
+                  ? ", separated by commas, semicolons, tabs, | or spaces"
+                  : format.listAdvice()));
     }
   }
 
@@ -221,6 +225,11 @@ public final class TableFile implements AutoCloseable {
             || isFeature.test(column)
             || named.contains(format.nameOf(column))
             || named.contains(Integer.toString(column + 1));
+  }
+
+  /** Returns the notes on the format; none before the samples are opened. */
+  public List<String> notes() {
+    return table == null ? List.of() : table.notes();
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.starling.data.parquet.ParquetType;
 import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.PredictionInput;
+import dev.starling.data.sample.PredictionInput.Block;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.encoding.ColumnEncoder;
@@ -17,6 +18,7 @@ import dev.starling.data.table.encoding.UnknownCategories;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.text.NormalCell;
 import dev.starling.data.text.NumberText;
 import java.util.AbstractList;
 import java.util.Arrays;
@@ -102,7 +104,11 @@ public final class TableRows implements PredictionInput {
     return Optional.of(
         new Block(
             rows.unlabelled(file.name(), samples, block.lines()),
-            IntStream.range(0, block.width()).mapToObj(block::column).map(this::cells).toList()));
+            IntStream.range(0, block.width())
+                .mapToObj(block::column)
+                .map(Column::original)
+                .map(this::cells)
+                .toList()));
   }
 
   private void requireColumns(ColumnBlock.Irregular row) {
@@ -137,13 +143,14 @@ public final class TableRows implements PredictionInput {
   }
 
   private Cell cell(Column column, int entry) {
-    double number = column.number(entry);
-    String text = column.text(entry);
+    String original = column.text(entry);
+    String text = column.isText(entry) ? NormalCell.of(original) : original;
+    double number = text.equals(original) ? column.number(entry) : numbers.of(text);
     boolean isNumber = !Double.isNaN(number);
     return new Cell(
         isNumber && column.isText(entry) && !isPlain(text) ? Labels.nameOf(number) : text,
         isNumber,
-        text);
+        original);
   }
 
   /**

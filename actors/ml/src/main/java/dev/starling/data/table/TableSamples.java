@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * The samples of a table. Rows without a target are skipped, and optionally rows with any missing
@@ -74,8 +75,12 @@ final class TableSamples implements SampleFile {
   }
 
   /** Returns the unfitted schema, without scales or imputation values. */
-  static DataSchema unscaled(List<ColumnEncoder> encoders, Target target) {
-    return new DataSchema(encoders.stream().map(ColumnEncoder::unfitted).toList(), target);
+  static DataSchema unscaled(TableFormat format, List<ColumnEncoder> encoders, Target target) {
+    return new DataSchema(
+        encoders.stream().map(ColumnEncoder::unfitted).toList(),
+        target,
+        format.unitsOf(
+            Stream.concat(encoders.stream().map(ColumnEncoder::name), Stream.of(target.name()))));
   }
 
   List<ColumnEncoder> encoders() {
@@ -163,7 +168,7 @@ final class TableSamples implements SampleFile {
             .map(all -> all.categories() == null ? all : counts.get(all.column()).encoder(options))
             .toList();
     TableColumns.recountCategories(format, options, fitted, notes);
-    DataSchema own = unscaled(fitted, schema.target());
+    DataSchema own = unscaled(format, fitted, schema.target());
     int fewer = schema.features() - own.features();
     if (fewer > 0) {
       notes.add(

@@ -5,6 +5,7 @@ import dev.starling.data.HeapFullException;
 import dev.starling.data.ShareableText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A stream that refuses a line that is too long to parse, before any reader has stored it. Used by
@@ -22,6 +23,7 @@ final class LineLimit extends InputStream {
   private final long limitBytes;
   private long line = 1;
   private long length;
+  private boolean hasBackslash;
 
   LineLimit(String name, InputStream in, long heapBytes) {
     this.name = name;
@@ -50,6 +52,12 @@ final class LineLimit extends InputStream {
         lineStart = i + 1;
       }
     }
+    // String's search is vectorized.
+    hasBackslash =
+        hasBackslash
+            || new String(buffer, offset, Math.max(0, count), StandardCharsets.ISO_8859_1)
+                    .indexOf('\\')
+                >= 0;
     length += Math.max(0, offset + count - lineStart);
     if (length > limitBytes) {
       throw tooLong(length + restOfLine());
@@ -60,6 +68,10 @@ final class LineLimit extends InputStream {
   /** Returns the number of lines read so far, counting line feeds only. */
   long lines() {
     return line;
+  }
+
+  boolean hasBackslash() {
+    return hasBackslash;
   }
 
   private static boolean isLineEnd(byte b) {

@@ -24,9 +24,15 @@ import java.util.Optional;
  * @param name the name that the user gave
  * @param certain false if the charset is a guess
  * @param scannedLines the number of lines that detecting the encoding has read; possibly 0
+ * @param mayHaveBackslash false if detecting the encoding has shown that there is none
  */
 public record TextFile(
-    String name, Opener opener, Charset charset, boolean certain, long scannedLines) {
+    String name,
+    Opener opener,
+    Charset charset,
+    boolean certain,
+    long scannedLines,
+    boolean mayHaveBackslash) {
   private static final int MARK = '\uFEFF';
   private static final int BUFFER_CHARS = 1 << 16;
 
@@ -59,14 +65,15 @@ public record TextFile(
 
   public static TextFile of(String name, Opener opener, String encoding, ReadingVersion reading) {
     if (!encoding.isEmpty()) {
-      return new TextFile(name, opener, charset(name, encoding), true, 0);
+      return new TextFile(name, opener, charset(name, encoding), true, 0, true);
     }
     try (LineLimit in = limited(name, opener)) {
       Encodings.Found found = Encodings.of(in, reading);
       // UTF-16 is detected from the start of the text alone.
       long lines = found.charset().name().startsWith("UTF-16") ? 0 : in.lines();
       LoadProgress.report(0, 0);
-      return new TextFile(name, opener, found.charset(), found.isCertain(), lines);
+      return new TextFile(
+          name, opener, found.charset(), found.isCertain(), lines, lines == 0 || in.hasBackslash());
     } catch (IOException e) {
       throw DataFile.unreadable(name, e);
     }
@@ -87,7 +94,7 @@ public record TextFile(
 
   /** Like {@link #from(Opener)}, under another name. */
   public TextFile from(String newName, Opener bytes) {
-    return new TextFile(newName, bytes, charset, certain, 0);
+    return new TextFile(newName, bytes, charset, certain, 0, true);
   }
 
   /** Returns this text, or the one in the {@link EarlierEncoding} if {@code schema} needs that. */

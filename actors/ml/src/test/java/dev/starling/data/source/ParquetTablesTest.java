@@ -74,6 +74,14 @@ class ParquetTablesTest {
         "int64 x (TIMESTAMP(MICROS,true))|-500000|1969-12-31T23:59:59.500Z",
         "int32 x (UINT_32)|-1|4294967295",
         "float x|0.1|0.1",
+        "int64 x (UINT_64)|-1|18446744073709551615",
+        "int64 x (DECIMAL(18,1))|123456789012345678|12345678901234567.8",
+        "fixed_len_byte_array(2) x (DECIMAL(4,3))|ffff|-0.001",
+        "fixed_len_byte_array(2) x (FLOAT16)|00be|-1.5",
+        "fixed_len_byte_array(2) x (FLOAT16)|0100|5.9604645E-8",
+        "fixed_len_byte_array(2) x (FLOAT16)|007c|Infinity",
+        "int96 x|01000000000000008b3d2500|1969-12-31T00:00:00.000000001Z",
+        "int96 x|00000000000000002cfe5100|9999-12-31T00:00:00Z",
         "double x|NaN|''"
       })
   void shouldTakeTypesFromTheFile(String field, String stored, String cell) throws IOException {

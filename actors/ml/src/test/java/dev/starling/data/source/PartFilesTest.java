@@ -14,6 +14,7 @@ import dev.starling.data.parquet.ParquetFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,14 @@ class PartFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"part-0000#.csv,true", "part-0000#,false", "00000#_0,false", "a#.parquet,true"})
+  @CsvSource({
+    "part-0000#.csv,true",
+    "part-0000#,false",
+    "00000#_0,false",
+    "a#.parquet,true",
+    "no-extension#-parquet,true",
+    "20240131_101500_00007_ab3de_bucket-0000#,false"
+  })
   void shouldGiveTheFeaturesOfTheSameRowsInOneFile(String pattern, boolean hasHeader)
       throws IOException {
     Path whole = parts(pattern, hasHeader ? HEADER : "", ROWS);
@@ -116,8 +124,8 @@ class PartFilesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "size,kind/1,k0/|part-00003 lacks the column 'colour'",
-        "size,colour,kind,z/|part-00003 has a column 'z'",
+        "size,hue,kind/1,c0,k0/|part-00003 has a column 'hue'",
+        "1,c0,k0/|part-00003 has a column '1'",
         "size,colour,kind/1,c0/|part-00003: row 2 is truncated",
         "size,colour,kind/1,c0,k|part-00003 seems truncated",
         "size,colour,kind/oops,c0,k0/|row 2 of part-00003"
@@ -129,20 +137,61 @@ class PartFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"part-0000#.csv,true,z", "part-0000#,false,4", "part-0000#.parquet,true,z"})
-  void shouldBlameTheLargestPartIfItAloneHasAnExtraColumn(
-      String pattern, boolean hasHeader, String column) throws IOException {
-    parts(pattern, hasHeader ? HEADER : "", ROWS);
-    Path odd = folder.resolve(pattern.replace('#', '3'));
-    List<String> rows = ROWS.stream().map(row -> row + ",1").toList();
+  @CsvSource({
+    "part-0000#.csv,60",
+    "part-0000#.csv,9",
+    "part-0000#.parquet,60",
+    "part-0000#.parquet,9"
+  })
+  void shouldLetPartsGainAColumnThatIsNotTheDefaultTarget(String pattern, int count)
+      throws IOException {
+    parts(pattern, HEADER, ROWS);
+    Path later = folder.resolve(pattern.replace('#', '3'));
+    List<String> rows = ROWS.stream().limit(count).map(row -> row + ",new").toList();
     if (pattern.endsWith("parquet")) {
-      ParquetFiles.write(odd, FIELDS + " optional double z;", "{}", rows);
+      ParquetFiles.write(later, FIELDS + " optional binary z;", "{}", rows);
     } else {
-      write(odd, hasHeader ? "size,colour,kind,z\n" : "", rows);
+      write(later, "size,colour,kind,z\n", rows);
     }
+    DataSplit data = open("");
+    assertThat(data.schema().target().name()).isEqualTo("kind");
+    assertThat(data.schema().columns().get(2).categories()).containsExactly("new", "");
+    assertThat(data.notes())
+        .contains("some parts lack columns, which are missing values there: z")
+        .anyMatch(note -> note.contains("60 in column 'z'"));
+  }
+
+  @Test
+  void shouldOrderPartsByTheirNumbersUnlessARunIsStored() throws IOException {
+    List<String> byName = new ArrayList<>();
+    for (int i : new int[] {0, 1, 10, 11, 2, 3, 4, 5, 6, 7, 8, 9}) {
+      ParquetFiles.write(
+          folder.resolve("part." + i + ".parquet"), FIELDS, "{}", ROWS.subList(5 * i, 5 * i + 5));
+      byName.addAll(ROWS.subList(5 * i, 5 * i + 5));
+    }
+    assertSameFeatures(folder, write(other.resolve("whole"), HEADER, ROWS));
+    assertThat(open("?reading=5").test().featureArray())
+        .isEqualTo(
+            DataSources.open(write(other.resolve("stored"), HEADER, byName) + "?reading=5", 1)
+                .test()
+                .featureArray());
+  }
+
+  @Test
+  void shouldKeepPyarrowsTextPartsAsClientsAndSaySo() throws IOException {
+    parts("part-#.csv", HEADER, ROWS);
+    assertThat(open("").sites().names()).hasSize(3);
+    assertThat(open("").notes()).anyMatch(note -> note.contains("add an empty file _SUCCESS"));
+  }
+
+  @Test
+  void shouldBlameTheLargestPartIfItAloneHasAnExtraColumnWithoutAName() throws IOException {
+    parts("part-0000#", "", ROWS);
+    Path odd =
+        write(folder.resolve("part-00003"), "", ROWS.stream().map(row -> row + ",1").toList());
 
     assertThatThrownBy(() -> open(""))
-        .hasMessageStartingWith(odd + " has a column '" + column + "'")
+        .hasMessageStartingWith(odd + " has a column '4'")
         .satisfies(
             error -> assertThat(ShareableText.of(error).orElseThrow()).startsWith("part 4 of 4"));
   }

@@ -127,7 +127,7 @@ class TableTest {
     TableOptions options = TableOptions.of(SPEC);
     return Table.parse(
         TableInput.of(text),
-        TableFormatGuess.of(text, options),
+        TableFormatGuess.of(text, options, null),
         options,
         column -> true,
         block -> {},

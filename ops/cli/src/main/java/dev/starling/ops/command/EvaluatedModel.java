@@ -145,11 +145,12 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     if (isTable) {
       source = DataSources.with(source, Map.of(ReadingVersion.OPTION, reading.optionValue()));
     }
+    List<String> warnings = new ArrayList<>();
     DataSet samples =
         wanted.part() == null && isTable
-            ? DataSources.like(source, known)
+            ? DataSources.like(source, known, warnings::add)
             : wanted.partOrTest().of(DataSources.like(source, run.dataSeed(), null, known));
-    List<String> warnings = new ArrayList<>(DataSources.unknownCategories(source, known));
+    warnings.addAll(DataSources.unknownCategories(source, known));
     if (wanted.part() != null && isTable) {
       warnings.add(newSplitWarning(wanted.data()));
     }

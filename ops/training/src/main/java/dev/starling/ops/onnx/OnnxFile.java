@@ -54,6 +54,11 @@ public final class OnnxFile {
             "pass '%s' as seconds since 1970-01-01 UTC, because ONNX cannot parse dates"
                 .formatted(column.name()));
       }
+      if (model.data().units().containsKey(column.name())) {
+        lines.add(
+            "pass the duration '%s' in %s"
+                .formatted(column.name(), model.data().units().get(column.name())));
+      }
       if (outputs.contains(column.name())) {
         lines.add(
             "the output '%s' is named '%s_', because an input has that name"

@@ -3,12 +3,16 @@ package dev.starling.data.table.block;
 import dev.starling.data.DateOrder;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.Spelling;
 import dev.starling.data.text.TimeText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The cells of one column in one block, dictionary-encoded: each row has the code of an entry.
@@ -29,7 +33,15 @@ public final class Column {
   /** Null for each typed value. */
   private final String[] texts;
 
+  /** Null unless these cells were derived from others. Selecting and writing drop it. */
+  private final Column original;
+
   Column(ValueType type, char[] codes, long[] values, String[] texts) {
+    this(type, codes, values, texts, null);
+  }
+
+  private Column(ValueType type, char[] codes, long[] values, String[] texts, Column original) {
+    this.original = original;
     this.type = type;
     this.codes = codes;
     this.values = values;
@@ -80,8 +92,44 @@ public final class Column {
     return isText(entry) ? texts[entry] : type.text(values[entry]);
   }
 
+  /** Returns the {@link Spelling} of a number, a boolean or the empty cell; null for others. */
+  public String spelling(int entry) {
+    return entry == EMPTY ? "" : Spelling.of(text(entry), number(entry), type != ValueType.DECIMAL);
+  }
+
+  /** Returns the cells as the file has them, which {@code predict} passes through. */
+  public Column original() {
+    return original == null ? this : original;
+  }
+
+  /** Returns a column with another text for each entry, and the same {@link #original}. */
+  public Column readAs(IntFunction<String> textOfEntry, NumberText numbers) {
+    Column read = rebuilt(textOfEntry, numbers);
+    return new Column(read.type, read.codes, read.values, read.texts, original());
+  }
+
+  /** Like {@link #readAs}, for a translation that seldom changes a text and never a typed value. */
+  public Column withTexts(UnaryOperator<String> translation, NumberText numbers) {
+    for (String text : texts) {
+      if (text != null && !translation.apply(text).equals(text)) {
+        return readAs(entry -> translation.apply(text(entry)), numbers);
+      }
+    }
+    return this;
+  }
+
   public String textInRow(int row) {
     return text(codes[row]);
+  }
+
+  /** Reads the extreme values by which DuckDB and PostgreSQL mean an infinite time as missing. */
+  public Column withFiniteTimes(NumberText numbers) {
+    long infinity = type == ValueType.DAYS ? Integer.MAX_VALUE : Long.MAX_VALUE;
+    IntPredicate isInfinite =
+        entry -> !isText(entry) && (values[entry] == infinity || values[entry] <= -infinity);
+    return type.isTime() && IntStream.range(0, entries()).anyMatch(isInfinite)
+        ? readAs(entry -> isInfinite.test(entry) ? "" : text(entry), numbers)
+        : this;
   }
 
   /** Returns NaN unless the entry is a time. */
@@ -101,12 +149,16 @@ public final class Column {
 
   /** Returns a column with translated cells. */
   public Column mapped(UnaryOperator<String> translation, NumberText numbers) {
+    return rebuilt(entry -> translation.apply(text(entry)), numbers);
+  }
+
+  private Column rebuilt(IntFunction<String> textOfEntry, NumberText numbers) {
     ColumnBuilder mapped = new ColumnBuilder(ValueType.DECIMAL, numbers);
     int[] entries = new int[entries()];
     Arrays.fill(entries, -1);
     for (char code : codes) {
       if (entries[code] < 0) {
-        entries[code] = mapped.entryOf(translation.apply(text(code)));
+        entries[code] = mapped.entryOf(textOfEntry.apply(code));
       }
       mapped.add(entries[code]);
     }

@@ -35,6 +35,19 @@ public final class ColumnBuilder {
     codes[rows++] = (char) entry;
   }
 
+  /** Returns the entry of a value in a column of floats, doubles or integers; NaN is empty. */
+  public int entryOfNumber(double value) {
+    if (!Double.isFinite(value) || (type == ValueType.INTEGER && value >= 0x1p63)) {
+      return Double.isNaN(value) ? Column.EMPTY : entryOf(Double.toString(value));
+    }
+    return entryOf(
+        switch (type) {
+          case FLOAT -> ValueType.bitsOf((float) value);
+          case INTEGER -> (long) value;
+          default -> Double.doubleToRawLongBits(value);
+        });
+  }
+
   /** Returns the entry of a typed value. */
   public int entryOf(long bits) {
     int slot = slotOf(bits);
@@ -53,7 +66,7 @@ public final class ColumnBuilder {
     return entryOf(text, 0, text.length);
   }
 
-  /** Returns the entry of a {@link NormalCell}. */
+  /** Returns the entry of a cell, which it does not normalize. */
   public int entryOf(char[] text, int from, int to) {
     if (from == to) {
       return Column.EMPTY;

@@ -3,6 +3,7 @@ package dev.starling.data.table.block;
 import ch.randelshofer.fastdoubleparser.JavaDoubleParser;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -15,6 +16,8 @@ import java.util.stream.DoubleStream;
 public enum ValueType {
   /** Signed digits, followed by four bits for the number of decimals: −1.50 is −150 and 2. */
   DECIMAL,
+  /** A decimal that the file declares as such, with the same layout. */
+  FIXED_POINT,
   INTEGER,
   DOUBLE,
   /** The double that is nearest to a float's shortest decimal. */
@@ -25,13 +28,15 @@ public enum ValueType {
   MICROS,
   NANOS;
 
-  static final long NO_DECIMAL = Long.MIN_VALUE;
+  public static final long NO_DECIMAL = Long.MIN_VALUE;
 
   /** A double holds 15 digits exactly. */
   private static final int MAX_DIGITS = 15;
 
+  /** All that a double holds exactly. */
   private static final double[] POWERS_OF_TEN =
-      DoubleStream.iterate(1, power -> 10 * power).limit(MAX_DIGITS).toArray();
+      DoubleStream.iterate(1, power -> 10 * power).limit(23).toArray();
+
   private static final Instant YEAR_0 = Instant.ofEpochSecond(-62_167_219_200L);
   private static final Instant YEAR_10000 = Instant.ofEpochSecond(253_402_300_800L);
 
@@ -62,7 +67,34 @@ public enum ValueType {
         : ((first > from ? -digits : digits) << 4) | decimals;
   }
 
+  /** Returns a {@link #FIXED_POINT}, or {@link #NO_DECIMAL} if there are too many digits. */
+  public static long bitsOf(BigInteger digits, int decimals) {
+    return digits.bitLength() <= 53 && decimals >= 0 && decimals <= MAX_DIGITS
+        ? (digits.longValue() << 4) | decimals
+        : NO_DECIMAL;
+  }
+
+  /**
+   * Returns a {@link #FLOAT}. As in Schubfach (Giulietti, 2020), the shortest decimal is a multiple
+   * of the power of ten just above the float's ulp, or else of the one below. The range is the one
+   * in which rounding errors change no result.
+   */
   public static long bitsOf(float finite) {
+    int exponent = Math.getExponent(finite);
+    if (finite == 0) {
+      return Double.doubleToRawLongBits(finite);
+    }
+    if (Math.abs(exponent) <= 40) {
+      int most = -(((exponent - 23) * 1233) >> 12); // 1233 / 4096 is log10(2).
+      for (int decimals = most - 1; decimals <= most; decimals++) {
+        double power = POWERS_OF_TEN[Math.abs(decimals)];
+        double rounded =
+            decimals < 0 ? Math.rint(finite / power) * power : Math.rint(finite * power) / power;
+        if ((float) rounded == finite) {
+          return Double.doubleToRawLongBits(rounded);
+        }
+      }
+    }
     return Double.doubleToRawLongBits(
         JavaDoubleParser.parseDouble(NumberOutput.toString(finite, true)));
   }
@@ -74,7 +106,7 @@ public enum ValueType {
   double number(long bits) {
     return switch (this) {
       // Both operands are exact, so the quotient is the correctly rounded value (Clinger, 1990).
-      case DECIMAL -> (bits >> 4) / POWERS_OF_TEN[(int) (bits & 15)];
+      case DECIMAL, FIXED_POINT -> (bits >> 4) / POWERS_OF_TEN[(int) (bits & 15)];
       case INTEGER -> (double) bits;
       case DOUBLE, FLOAT -> Double.longBitsToDouble(bits) + 0.0; // turns −0 into 0
       default -> Double.NaN;
@@ -95,7 +127,7 @@ public enum ValueType {
 
   String text(long bits) {
     return switch (this) {
-      case DECIMAL -> BigDecimal.valueOf(bits >> 4, (int) (bits & 15)).toPlainString();
+      case DECIMAL, FIXED_POINT -> BigDecimal.valueOf(bits >> 4, (int) (bits & 15)).toPlainString();
       case INTEGER -> Long.toString(bits);
       // Jackson writes the shortest decimal, whereas the JDK's digits depend on its version.
       case DOUBLE -> NumberOutput.toString(Double.longBitsToDouble(bits), true);

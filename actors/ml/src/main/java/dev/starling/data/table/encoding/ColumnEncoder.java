@@ -12,8 +12,10 @@ import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.Spelling;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Encodes the cells of one column as unscaled features, for training and for inference. Immutable.
@@ -25,6 +27,7 @@ import java.util.List;
  * @param isPooled see {@link FeatureColumn#isPooled}
  * @param time null unless the column holds times
  * @param mayListMarkers whether a text such as NA is a category if it is among the categories
+ * @param bySpelling finds a category that a later file stores in another type
  */
 public record ColumnEncoder(
     int column,
@@ -33,7 +36,8 @@ public record ColumnEncoder(
     boolean isPooled,
     TimeFeatures time,
     NumberText numbers,
-    boolean mayListMarkers) {
+    boolean mayListMarkers,
+    Map<String, Integer> bySpelling) {
   /** The value of a cell that does not have the type of its column. */
   static final double INVALID = Double.POSITIVE_INFINITY;
 
@@ -48,19 +52,20 @@ public record ColumnEncoder(
         known.isPooled(),
         known.time(),
         numbers,
-        reading.has(Change.OWN_MISSING_MARKS));
+        reading.has(Change.OWN_MISSING_MARKS),
+        reading.has(Change.STORED_TYPES) ? Spelling.indicesOf(known.categories()) : Map.of());
   }
 
   /** Returns the encoder of times, or of numbers if {@code time} is null. */
   public static ColumnEncoder ofNumbers(
       int column, String name, TimeFeatures time, NumberText numbers) {
-    return new ColumnEncoder(column, name, null, false, time, numbers, false);
+    return new ColumnEncoder(column, name, null, false, time, numbers, false, Map.of());
   }
 
   /** Returns a one-hot encoder of the same column. */
   public ColumnEncoder with(List<String> newCategories, boolean poolsOthers) {
     return new ColumnEncoder(
-        column, name, CategoryIndex.of(newCategories), poolsOthers, null, numbers, true);
+        column, name, CategoryIndex.of(newCategories), poolsOthers, null, numbers, true, Map.of());
   }
 
   /** Returns the column's description for a model, without scales or an imputation value. */
@@ -103,6 +108,9 @@ public record ColumnEncoder(
     boolean isMissing = isMissing(cells, entry);
     if (categories != null) {
       int index = categories.find(isMissing ? FeatureColumn.MISSING : cells.text(entry));
+      if (index < 0 && !bySpelling.isEmpty()) {
+        index = bySpelling.getOrDefault(cells.spelling(entry), -1);
+      }
       return index < 0 && isPooled ? categories.size() : index;
     }
     if (isMissing) {

@@ -7,6 +7,7 @@ import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.Spelling;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
@@ -97,10 +98,14 @@ public record Labels(
     return value;
   }
 
-  /** Returns the class of a numeric label in another spelling, such as 1.0 for 1. */
+  /** Returns the class of a label in another spelling, such as 1.0 or True for 1. */
   private double classOfOtherSpelling(String text, long line) {
     double value = numbers.of(text);
     int index = Double.isNaN(value) ? -1 : classes.indexOf(nameOf(value));
+    index =
+        index < 0
+            ? Spelling.indicesOf(classes).getOrDefault(Spelling.of(text, value, false), -1)
+            : index;
     if (index < 0) {
       throw ShareableText.attach(
           new DataException(

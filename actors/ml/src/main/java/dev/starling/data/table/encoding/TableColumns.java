@@ -3,6 +3,7 @@ package dev.starling.data.table.encoding;
 import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.TableFormat;
@@ -96,7 +97,9 @@ public final class TableColumns {
    */
   public List<ColumnEncoder> features() {
     for (int column = 0; column < format.columns(); column++) {
-      if (column != target && !without.contains(column)) {
+      if (column != target
+          && !without.contains(column)
+          && !(format.indices().contains(column) && format.isOfList(format.nameOf(column)))) {
         add(column);
       }
     }
@@ -212,6 +215,11 @@ public final class TableColumns {
 
   private void addCategorical(int column, String name, ColumnSurvey cells) {
     boolean hasTooMany = cells.hasManyValues();
+    if (hasTooMany && ParquetFile.TIME_OF_DAY.equals(format.storage().get(name))) {
+      throw new DataException(
+          "%s: %s holds times of day; write them as seconds since midnight, or name the column in --without or --categorical"
+              .formatted(file, format.describe(column)));
+    }
     if (options.reading().has(Change.MORE_TIME_FORMS)
         && cells.texts().categories().stream()
             .limit(TableSurvey.FEW_CATEGORIES)
@@ -303,12 +311,14 @@ public final class TableColumns {
     if (encoders.isEmpty() && !highCardinality.isEmpty()) {
       throw new DataException(
           "%s has no feature: the values of %s hardly repeat; a column of numbers, dates or categories is needed"
-              .formatted(file, ColumnNames.listed(highCardinality)));
+                  .formatted(file, ColumnNames.listed(highCardinality))
+              + format.listAdvice());
     }
     if (encoders.isEmpty()) {
       throw new DataException(
           "%s has no feature column besides %s; at least a feature and a target are needed"
-              .formatted(file, format.nameOf(target)));
+                  .formatted(file, format.nameOf(target))
+              + format.listAdvice());
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.starling.data.table.format;
 
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.Spelling;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -12,8 +13,12 @@ import java.util.regex.Pattern;
  * Delimited rows in which a stray quote is an error. FastCSV closes an open quote at the end of the
  * text, so that all later rows become one cell. A marker line after the text reveals that: it must
  * arrive as a row of its own.
+ *
+ * @param hasBackslashes whether the text must pass through {@link BackslashQuotes} first
+ * @param hasHiveNulls whether {@link Spelling#HIVE_NULL} is a missing value
  */
-record CheckedQuotes(Separator separator) implements RowSyntax.Delimited {
+record CheckedQuotes(Separator separator, boolean hasBackslashes, boolean hasHiveNulls)
+    implements RowSyntax.Delimited {
   /** A Unicode noncharacter. */
   private static final char MARKER = '\uFFFF';
 

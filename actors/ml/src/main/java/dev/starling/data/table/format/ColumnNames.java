@@ -4,15 +4,26 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Makes column names unique, so that a model finds each of its columns again. */
 public final class ColumnNames {
   private static final int MAX_LISTED = 20;
 
+  /** Common names of a row index column. */
+  private static final Pattern ROW_INDEX_NAMES =
+      Pattern.compile(
+          "|unnamed: \\d+|index|id|row|rows|row.?names?|row.?id|no\\.?|nr\\.?|#|\\.\\.\\.1");
+
   private ColumnNames() {}
+
+  public static boolean isOfRowIndex(String name) {
+    return ROW_INDEX_NAMES.matcher(name.toLowerCase(Locale.ROOT)).matches();
+  }
 
   /** Lists the first names for a message. */
   public static String listed(List<String> names) {

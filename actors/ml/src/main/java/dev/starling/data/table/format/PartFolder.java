@@ -1,6 +1,8 @@
 package dev.starling.data.table.format;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.ShareableText;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.text.Compression;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The part files of one table, as Spark, Hive and pandas lay them out. Listing reads no content.
+ * The part files of one table, as Spark, Hive and pandas lay them out.
  *
  * @param parts in the same order on every machine
  * @param skipped subfolders that are not named key=value
@@ -35,13 +37,17 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
   /** The names that Spark and MapReduce give their parts. */
   private static final Pattern PART = Pattern.compile("part-([mr]-)?\\d{5,}([-._].*)?");
 
+  /** The names of Hive, Athena and Trino, pyarrow, and Dask. */
   private static final Pattern OTHER_PART =
-      Pattern.compile("(?i)\\d{6}_\\d+(_copy_\\d+)?|part[-._]?\\d+|.*\\.(libsvm|svm|part)");
+      Pattern.compile(
+          "(?i)\\d{6}_\\d+(_copy_\\d+)?|\\d{8}_\\d{6}_\\d{5}_\\w{5}[-\\w]*|part[-._]?\\d+(\\.csv)?|.*\\.(libsvm|svm|part)");
+
   private static final Pattern NO_DATA =
       Pattern.compile(
           "(?i)\\..*|_[^=]*|(readme|licen[cs]e)(\\.(txt|rst|html|pdf))?|[^=]*\\.(md|crc)|.*_\\$folder\\$");
   private static final Pattern HELD_OUT =
       Pattern.compile("(?i)(.*[-._])?(test|valid|validation)([-._].*)?");
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
   private static final String NULL = "__HIVE_DEFAULT_PARTITION__";
 
   /**
@@ -51,19 +57,29 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
    */
   public record Part(Path path, Map<String, String> partition) {}
 
-  /** Lists a folder; anything else has no parts. */
+  /** Lists a folder in the order of the names; anything else has no parts. */
   public static PartFolder of(Path path) {
+    return of(path, ReadingVersion.before(Change.NUMBERED_PARTS));
+  }
+
+  /** Lists a folder in the order of the table's rows. */
+  public static PartFolder of(Path path, ReadingVersion reading) {
     List<Part> parts = new ArrayList<>();
     List<Path> skipped = new ArrayList<>();
     if (Files.isDirectory(path)) {
-      collect(path, Map.of(), parts, skipped);
+      collect(path, Map.of(), parts, skipped, reading);
     }
     return new PartFolder(path, List.copyOf(parts), List.copyOf(skipped));
   }
 
   private static void collect(
-      Path folder, Map<String, String> partition, List<Part> parts, List<Path> skipped) {
-    for (Path entry : entries(folder)) {
+      Path folder,
+      Map<String, String> partition,
+      List<Part> parts,
+      List<Path> skipped,
+      ReadingVersion reading) {
+    for (Path entry :
+        reading.has(Change.NUMBERED_PARTS) ? byNumber(entries(folder)) : entries(folder)) {
       String[] keyAndValue = nameOf(entry).split("=", 2);
       if (!Files.isDirectory(entry)) {
         parts.add(new Part(entry, partition));
@@ -72,7 +88,7 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
         inner.put(
             unescaped(keyAndValue[0]),
             keyAndValue[1].equals(NULL) ? "" : unescaped(keyAndValue[1]));
-        collect(entry, inner, parts, skipped);
+        collect(entry, inner, parts, skipped, reading);
       } else {
         skipped.add(entry);
       }
@@ -90,11 +106,33 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
     }
   }
 
-  private static String nameOf(Path file) {
+  /** Puts part.2 before part.10, as Dask does, if the names of the files differ only in numbers. */
+  private static List<Path> byNumber(List<Path> entries) {
+    if (entries.stream()
+            .filter(Files::isRegularFile)
+            .map(file -> NUMBER.matcher(nameOf(file)).replaceAll("0"))
+            .distinct()
+            .count()
+        != 1) {
+      return entries;
+    }
+    return entries.stream()
+        .sorted(
+            Comparator.comparing(
+                entry ->
+                    NUMBER
+                        .matcher(nameOf(entry))
+                        .replaceAll(
+                            digits ->
+                                "0".repeat(Math.max(0, 20 - digits.group().length())) + "$0")))
+        .toList();
+  }
+
+  static String nameOf(Path file) {
     return file.getFileName().toString();
   }
 
-  private static String unescaped(String text) {
+  static String unescaped(String text) {
     return URLDecoder.decode(
         text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
   }
@@ -108,18 +146,22 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
                     || Files.exists(path.resolve("_SUCCESS")));
   }
 
-  /** Returns whether the folder is marked, or all its files look like parts. */
+  /** Returns whether the folder is marked, is the root of a table format, or has only parts. */
   public boolean isTable() {
     return isMarked()
-        || (!parts.isEmpty()
-            && parts.stream()
-                .allMatch(
-                    part ->
-                        !part.partition().isEmpty()
-                            || ParquetFile.hasExtension(part.path())
-                            || OTHER_PART
-                                .matcher(Compression.withoutExtension(nameOf(part.path())))
-                                .matches()));
+        || DeadFiles.formatOf(path).isPresent()
+        || (!parts.isEmpty() && parts.stream().allMatch(PartFolder::looksLikePart));
+  }
+
+  private static boolean looksLikePart(Part part) {
+    String name = Compression.withoutExtension(nameOf(part.path()));
+    return !part.partition().isEmpty()
+        || ParquetFile.hasExtension(part.path())
+        || OTHER_PART.matcher(name).matches()
+        || (!name.contains(".")
+            && Files.isRegularFile(part.path())
+            && Files.isReadable(part.path())
+            && ParquetFile.isParquet(part.path()));
   }
 
   /**
@@ -157,10 +199,13 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
   }
 
   private void requirePlainFolder() {
-    if (Files.exists(path.resolve("_delta_log")) || Files.exists(path.resolve(".hoodie"))) {
-      throw refused(
-          "is a Delta Lake or Hudi table, whose files may hold deleted rows; export it as plain Parquet");
-    }
+    DeadFiles.formatOf(path)
+        .ifPresent(
+            format -> {
+              throw refused(
+                  "is %s, whose files may hold deleted rows; %s"
+                      .formatted(format, DeadFiles.ADVICE));
+            });
     if (Files.exists(path.resolve("_temporary")) && !Files.exists(path.resolve("_SUCCESS"))) {
       throw refused(
           "has _temporary but no _SUCCESS, so parts may be missing; let the job that writes it finish");

@@ -1,12 +1,15 @@
 package dev.starling.data.table.format;
 
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.ShareableText;
 import dev.starling.data.parquet.ParquetType;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.block.Selection;
+import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -26,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -36,8 +40,9 @@ import java.util.stream.Stream;
 
 /**
  * Streams part files as one table, followed by the columns of their key=value folders. The largest
- * part gives the format, since a small one is too little evidence. Rows are numbered through all
- * parts, and {@link #withOwnRows} translates the numbers back. Used by one thread.
+ * part gives the format, since a small one is too little evidence. Columns that only some parts
+ * have are missing in the others. Rows are numbered through all parts, and {@link #withOwnRows}
+ * translates the numbers back. Used by one thread.
  */
 public final class PartTable extends TableInput {
   private static final Pattern ROW = Pattern.compile("\\b(row|line) (\\d{1,18})\\b(?! of )");
@@ -64,6 +69,9 @@ public final class PartTable extends TableInput {
   /** The keys of the folders, apart from those that the files have as columns. */
   private List<String> keys;
 
+  /** The keys whose folders spell their values in several types. */
+  private Set<String> mixedKeys;
+
   /**
    * @param asText opens a part that is not Parquet
    */
@@ -72,7 +80,9 @@ public final class PartTable extends TableInput {
     this.asText = asText;
     notes.add("the folder is read as one table; part files: %,d".formatted(folder.parts().size()));
     for (PartFolder.Part part : folder.checkedParts(notes)) {
-      inputs.put(part, folder.reading(part, () -> TableInput.of(part.path(), asText)));
+      inputs.put(
+          part,
+          folder.reading(part, () -> TableInput.of(part.path(), asText, ReadingVersion.LATEST)));
     }
     parts = List.copyOf(inputs.keySet());
 
@@ -91,37 +101,83 @@ public final class PartTable extends TableInput {
 
   @Override
   public TableFormat format(TableOptions options, DataSchema known) {
-    TableFormat model = folder.reading(largest, () -> inputs.get(largest).format(options, known));
-    inputs
-        .keySet()
-        .forEach(
-            part ->
-                formats.put(
-                    part, folder.reading(part, () -> formatOf(part, model, options, known))));
     List<String> warnings = new ArrayList<>(notes);
+    DeadFiles.check(
+            folder.path(), parts.stream().map(PartFolder.Part::path).toList(), options.reading())
+        .ifPresent(warnings::add);
+    TableFormat text =
+        inputs.get(largest) instanceof ParquetInput
+            ? null
+            : folder.reading(largest, () -> textFormat(options, known));
+    List<TableFormat> all =
+        CommonTypes.formats(
+            List.copyOf(inputs.values()),
+            options,
+            known,
+            i -> folder.reading(parts.get(i), () -> formatOf(parts.get(i), text, options, known)));
+    IntStream.range(0, all.size()).forEach(i -> formats.put(parts.get(i), all.get(i)));
+    TableFormat model = text == null ? formats.get(largest) : text;
     warnings.addAll(model.warnings());
     columns =
         new ArrayList<>(
             model.hasHeader()
                 ? model.names()
                 : IntStream.range(0, model.columns()).mapToObj(model::nameOf).toList());
-    if (model.syntax() instanceof JsonLines) {
-      addKeysOfAllParts(warnings);
-    }
+    int last = model.hasHeader() ? addColumnsOfAllParts(model, warnings) : model.lastColumn();
     keys = largest.partition().keySet().stream().filter(key -> !columns.contains(key)).toList();
+    boolean hasTypes = options.reading().has(Change.STORED_TYPES);
+    mixedKeys =
+        keys.stream()
+            .filter(
+                key ->
+                    hasTypes
+                        && CommonTypes.differ(
+                            CommonTypes.typesOf(
+                                parts.stream().map(part -> part.partition().get(key)),
+                                options.numbers(model))))
+            .collect(Collectors.toSet());
     List<String> names = Stream.concat(columns.stream(), keys.stream()).toList();
+    List<TableFormat> declaring = hasTypes ? all : List.of(model);
     return TableFormatBuilder.builder(model)
         .syntax(null)
         .columns(names.size())
+        .lastColumn(last)
         .names(model.hasHeader() || !keys.isEmpty() ? names : List.of())
         .headerLine(0)
         .warnings(warnings)
+        .categorical(declared(declaring, TableFormat::categorical))
+        .indices(declared(declaring, TableFormat::indices))
+        .conversions(Map.of())
         .build();
   }
 
+  private Set<Integer> declared(
+      List<TableFormat> all, Function<TableFormat, Set<Integer>> positions) {
+    return all.stream()
+        .flatMap(own -> positions.apply(own).stream().map(own::nameOf))
+        .map(columns::indexOf)
+        .collect(Collectors.toSet());
+  }
+
+  /** Any part may have the only escaped quote. */
+  private TableFormat textFormat(TableOptions options, DataSchema known) {
+    TableFormat model = inputs.get(largest).format(options, known);
+    return model.syntax() instanceof CheckedQuotes syntax
+            && options.reading().has(Change.BACKSLASHES)
+            && !syntax.hasBackslashes()
+            && inputs.values().stream().anyMatch(TableInput::hasBackslashQuotes)
+        ? TableFormatBuilder.builder(model)
+            .syntax(new CheckedQuotes(syntax.separator(), true, syntax.hasHiveNulls()))
+            .build()
+        : model;
+  }
+
+  /**
+   * @param model the format of the largest text; null for Parquet
+   */
   private TableFormat formatOf(
       PartFolder.Part part, TableFormat model, TableOptions options, DataSchema known) {
-    if (model.syntax() instanceof JsonLines) {
+    if (model != null && model.syntax() instanceof JsonLines) {
       TextFile text = asText.apply(part.path());
       try {
         return JsonLines.format(text, false, model.hasOwnMissingMark(), List.of());
@@ -129,27 +185,51 @@ public final class PartTable extends TableInput {
         throw text.unreadable(error);
       }
     }
-    return model.isDelimited() ? model : inputs.get(part).format(options, known);
+    if (model == null || !model.isDelimited()) {
+      return inputs.get(part).ownFormat(options, known);
+    }
+    List<String> names = model.hasHeader() ? inputs.get(part).columns(model) : List.of();
+    return names.isEmpty()
+        ? model
+        : TableFormatBuilder.builder(model)
+            .names(names)
+            .columns(names.size())
+            .lastColumn(model.lastColumn() + names.size() - model.columns())
+            .build();
   }
 
-  /** Spark's JSON omits the keys of nulls, so a sound part may lack a column. */
-  private void addKeysOfAllParts(List<String> warnings) {
-    columns =
-        Stream.concat(
-                columns.stream(),
-                inputs.keySet().stream().flatMap(part -> formats.get(part).names().stream()))
-            .distinct()
-            .toList();
-    List<String> lacking =
-        inputs.keySet().stream()
-            .filter(part -> formats.get(part).columns() < columns.size())
-            .map(part -> part.path().toString())
-            .toList();
-    if (!lacking.isEmpty()) {
-      warnings.add(
-          "parts that lack keys of other parts, which become missing values: "
-              + ColumnNames.listed(lacking));
+  /**
+   * Adds the columns that the largest part lacks, and returns the default target. One part must
+   * have all columns, or else some were renamed. Spark's JSON omits the keys of nulls, and is
+   * exempt.
+   */
+  private int addColumnsOfAllParts(TableFormat model, List<String> warnings) {
+    boolean isJson = model.syntax() instanceof JsonLines;
+    PartFolder.Part widest =
+        Collections.max(
+            parts,
+            Comparator.comparingInt((PartFolder.Part part) -> formats.get(part).columns())
+                .thenComparing(PartFolder.BY_SIZE));
+    Set<String> inAny = new HashSet<>(columns);
+    Set<String> inAll = new HashSet<>(columns);
+    for (PartFolder.Part part : parts) {
+      List<String> names = formats.get(part).names();
+      if (!isJson) {
+        requireAmong(part, names, widest, formats.get(widest).names());
+      }
+      names.stream().filter(inAny::add).forEach(columns::add);
+      inAll.retainAll(Set.copyOf(names));
     }
+    if (inAll.size() < inAny.size()) {
+      warnings.add(
+          "some parts lack columns, which are missing values there: "
+              + ColumnNames.listed(
+                  columns.stream().filter(name -> !inAll.contains(name)).toList()));
+    }
+    return IntStream.rangeClosed(0, model.lastColumn())
+        .filter(i -> isJson || inAll.contains(columns.get(i)))
+        .max()
+        .orElse(model.lastColumn());
   }
 
   @Override
@@ -175,7 +255,7 @@ public final class PartTable extends TableInput {
     }
   }
 
-  /** Returns empty unless all parts agree. */
+  /** Returns empty unless all parts with the column agree. */
   @Override
   public Optional<ParquetType> declaredType(int column) {
     if (column >= columns.size()) {
@@ -185,7 +265,9 @@ public final class PartTable extends TableInput {
     inputs.forEach(
         (part, input) -> {
           int place = formats.get(part).names().indexOf(columns.get(column));
-          types.add(place < 0 ? Optional.empty() : input.declaredType(place));
+          if (place >= 0) {
+            types.add(input.declaredType(place));
+          }
         });
     return types.size() == 1 ? types.iterator().next() : Optional.empty();
   }
@@ -202,7 +284,10 @@ public final class PartTable extends TableInput {
       Consumer<Supplier<ColumnBlock>> tasks) {
     TableInput input = inputs.get(part);
     TableFormat own = formats.get(part);
-    int[] places = placesIn(part);
+    int[] places =
+        !own.hasHeader() || own.names().equals(columns)
+            ? IntStream.range(0, columns.size()).toArray()
+            : columns.stream().mapToInt(own.names()::indexOf).toArray();
     Set<Integer> used =
         IntStream.range(0, places.length)
             .filter(ofTable.columns())
@@ -221,38 +306,38 @@ public final class PartTable extends TableInput {
                 Arrays.stream(block.lines()).map(line -> linesBefore + line).toArray(),
                 places.length + keys.size(),
                 column ->
-                    column < places.length
+                    column < places.length && places[column] >= 0
                         ? block.column(places[column])
-                        : Column.repeating(
-                            part.partition().get(keys.get(column - places.length)),
-                            block.rows(),
-                            ofTable.numbers()));
+                        : ofFolder(part, column, block.rows(), ofTable.numbers()));
     Consumer<Supplier<ColumnBlock>> ownTasks =
         task ->
-            tasks.accept(() -> arranged.apply(requireWholeRows(part, folder.reading(part, task))));
+            tasks.accept(
+                () ->
+                    arranged.apply(
+                        own.converted(requireWholeRows(part, folder.reading(part, task)))));
     return folder.reading(
         part, () -> input.submit(own.isDelimited() ? own.ofPart() : own, ofPart, ownTasks));
   }
 
-  /** Returns where a part has each column; −1 for a key that its JSON lacks. */
-  private int[] placesIn(PartFolder.Part part) {
-    List<String> names = formats.get(part).hasHeader() ? columnsOf(part) : columns;
-    if (names.isEmpty() || names.equals(columns)) {
-      return IntStream.range(0, columns.size()).toArray();
-    }
-    if (!(formats.get(part).syntax() instanceof JsonLines)
-        && !Set.copyOf(names).equals(Set.copyOf(columns))) {
-      requireCommonColumnsInLargest();
-      requireSameColumns(part, names, largest, columns);
-    }
-    return columns.stream().mapToInt(names::indexOf).toArray();
+  /**
+   * Returns a column that a part does not have: the value of its key=value folder, or else empty.
+   */
+  private Column ofFolder(PartFolder.Part part, int column, int rows, NumberText numbers) {
+    boolean isKey = column >= columns.size();
+    String name = isKey ? keys.get(column - columns.size()) : columns.get(column);
+    boolean isNull = !isKey && formats.get(part).syntax() instanceof JsonLines;
+    Column cells =
+        Column.repeating(isNull ? "" : part.partition().getOrDefault(name, ""), rows, numbers);
+    return mixedKeys.contains(name) ? CommonTypes.respelled(cells, numbers) : cells;
   }
 
   private ColumnBlock requireWholeRows(PartFolder.Part part, ColumnBlock block) {
     TableFormat own = formats.get(part);
     for (ColumnBlock.Irregular row : block.irregular()) {
       if (row.cells() <= own.lastColumn() || row.cells() > own.columns()) {
-        requireCommonColumnsInLargest();
+        if (!own.hasHeader()) {
+          requireCommonColumnsInLargest();
+        }
         throw folder.numbered(
             part,
             RowErrors.of(
@@ -276,7 +361,7 @@ public final class PartTable extends TableInput {
         Collections.max(byColumns.values(), Comparator.comparingInt(List::size));
     List<String> own = columnsOf(largest);
     if (most.size() > byColumns.get(Set.copyOf(own)).size()) {
-      requireSameColumns(largest, own, most.get(0), columnsOf(most.get(0)));
+      requireAmong(largest, own, most.get(0), columnsOf(most.get(0)));
     }
   }
 
@@ -284,29 +369,22 @@ public final class PartTable extends TableInput {
     return folder.reading(part, () -> inputs.get(part).columns(formats.get(part)));
   }
 
-  private void requireSameColumns(
-      PartFolder.Part part, List<String> names, PartFolder.Part model, List<String> expected) {
-    requireAll(expected, names, "%s lacks the column '%s' of %s", part, model);
-    requireAll(names, expected, "%s has a column '%s', unlike %s", part, model);
-  }
-
-  private void requireAll(
-      List<String> wanted,
-      List<String> present,
-      String message,
-      PartFolder.Part part,
-      PartFolder.Part model) {
-    for (String name : wanted) {
-      if (!present.contains(name)) {
-        throw folder.numbered(
-            part,
-            ShareableText.attach(
-                new DataException(
-                    message.formatted(part.path(), name, model.path())
-                        + "; all parts need the same columns"),
-                "the file differs in its columns from another part; all parts need the same columns"));
-      }
-    }
+  private void requireAmong(
+      PartFolder.Part part, List<String> names, PartFolder.Part other, List<String> allowed) {
+    String rule = "; parts with a header may gain columns, but one of them must have all";
+    names.stream()
+        .filter(Predicate.not(Set.copyOf(allowed)::contains))
+        .findFirst()
+        .ifPresent(
+            name -> {
+              throw folder.numbered(
+                  part,
+                  ShareableText.attach(
+                      new DataException(
+                          "%s has a column '%s', unlike %s%s"
+                              .formatted(part.path(), name, other.path(), rule)),
+                      "the file differs in its columns from another part" + rule));
+            });
   }
 
   /**
@@ -314,7 +392,9 @@ public final class PartTable extends TableInput {
    *
    * @param allNotes receives notes on how the folder is read
    */
-  public TextFile lines(List<String> allNotes) {
+  public TextFile lines(List<String> allNotes, ReadingVersion reading) {
+    DeadFiles.check(folder.path(), parts.stream().map(PartFolder.Part::path).toList(), reading)
+        .ifPresent(allNotes::add);
     allNotes.addAll(notes);
     if (!largest.partition().isEmpty()) {
       allNotes.add("key=value folders give no feature in LIBSVM format");

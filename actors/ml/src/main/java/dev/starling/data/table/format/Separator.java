@@ -16,7 +16,9 @@ enum Separator implements RowSyntax.Delimited {
   BAR('|'),
   COMMA(','),
   /** Runs of spaces and tabs. */
-  BLANKS('\t');
+  BLANKS('\t'),
+  /** Hive's Ctrl-A, which is recognized without a score. */
+  HIVE('\u0001');
 
   /**
    * Maximum cell length in characters. A longer cell means a missing quote, or that the file is not

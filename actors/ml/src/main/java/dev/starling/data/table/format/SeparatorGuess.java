@@ -6,6 +6,7 @@ import dev.starling.data.text.NumberText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ record SeparatorGuess(Separator separator, List<SampleRow> rows, int columns, do
    */
   public static SeparatorGuess of(String name, String head) throws IOException {
     SeparatorGuess best = null;
-    for (Separator candidate : Separator.values()) {
+    for (Separator candidate : EnumSet.range(Separator.TAB, Separator.BLANKS)) {
       SeparatorGuess guess = tried(candidate, name, head);
       if (guess != null && guess.columns > 1 && (best == null || guess.score > best.score)) {
         best = guess;

@@ -1,7 +1,10 @@
 package dev.starling.data.table.format;
 
 import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
 import dev.starling.data.NearestName;
+import dev.starling.data.table.block.Column;
+import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.text.TextCell;
 import dev.starling.data.text.TextFile;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -9,8 +12,12 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The syntax and layout of a table.
@@ -24,9 +31,12 @@ import java.util.stream.IntStream;
  * @param headerLine the line of the header; 0 if the names do not come from one row
  * @param warnings notes on uncertain inferences, each with the option that overrides it
  * @param categorical zero-based columns that the file itself declares categorical
- * @param indices zero-based columns that the file itself declares a row index
+ * @param indices zero-based columns that the file itself declares a row index, or the type or size
+ *     of a vector
  * @param hasOwnMissingMark whether the syntax yields every missing value as an empty cell, so that
  *     texts such as NA are values
+ * @param storage how columns and lists are stored, by name; see {@link CommonTypes}
+ * @param conversions translate the cells of some columns to the form of the whole table
  */
 @RecordBuilder
 public record TableFormat(
@@ -41,8 +51,12 @@ public record TableFormat(
     NonSamples nonSamples,
     Set<Integer> categorical,
     Set<Integer> indices,
-    boolean hasOwnMissingMark) {
+    boolean hasOwnMissingMark,
+    Map<String, String> storage,
+    Map<Integer, UnaryOperator<Column>> conversions) {
 
+  static final String LIST_ADVICE =
+      "a list of numbers gives features if all rows have one length and the data source has keep=NAME";
   private static final int NEAREST_NAMES_WIDTH = 200;
 
   public TableFormat {
@@ -70,7 +84,9 @@ public record TableFormat(
         NonSamples.NONE,
         categorical,
         Set.of(),
-        hasOwnMissingMark);
+        hasOwnMissingMark,
+        Map.of(),
+        Map.of());
   }
 
   public TableFormat withNames(List<String> newNames) {
@@ -80,10 +96,12 @@ public record TableFormat(
   /**
    * Returns the format of several sites' joined tables, which may have totals as a CSV file may.
    */
-  public TableFormat joined(Set<Integer> rowIndices, boolean mayHaveTotals) {
+  public TableFormat joined(
+      Set<Integer> rowIndices, boolean mayHaveTotals, Map<String, String> common) {
     return TableFormatBuilder.builder(this)
-        .syntax(mayHaveTotals ? new CheckedQuotes(Separator.COMMA) : null)
+        .syntax(mayHaveTotals ? new CheckedQuotes(Separator.COMMA, false, false) : null)
         .indices(rowIndices)
+        .storage(common)
         .build();
   }
 
@@ -100,24 +118,67 @@ public record TableFormat(
    * the cells in its first row. Reads no further.
    */
   List<String> columnsIn(TextFile file) {
-    List<String> cells = new ArrayList<>();
-    int[] toSkip = {hasHeader() ? skippedRows : 0};
-    try (Reader text = file.open()) {
-      syntax.forEachRow(
-          file.name(),
-          text,
-          row -> {
-            if (toSkip[0]-- == 0) {
-              cells.addAll(row.cells());
-            }
-            return cells.isEmpty();
-          });
-    } catch (IOException error) {
-      throw file.unreadable(error);
-    }
+    List<String> cells =
+        rowsIn(file, hasHeader() ? skippedRows : 0, 1).stream().findFirst().orElse(List.of());
     return hasHeader()
         ? ColumnNames.unique(cells)
         : IntStream.rangeClosed(1, cells.size()).mapToObj(Integer::toString).toList();
+  }
+
+  /** Returns up to {@code count} rows of a text, after skipping some. */
+  List<List<String>> rowsIn(TextFile file, int skipped, int count) {
+    List<List<String>> rows = new ArrayList<>();
+    try (Reader text = open(file)) {
+      syntax.forEachRow(
+          file.name(), text, row -> rows.add(row.cells()) && rows.size() < skipped + count);
+    } catch (IOException error) {
+      throw file.unreadable(error);
+    }
+    return rows.subList(Math.min(skipped, rows.size()), rows.size());
+  }
+
+  Reader open(TextFile file) throws IOException {
+    return syntax instanceof CheckedQuotes quotes && quotes.hasBackslashes()
+        ? new BackslashQuotes(file.open())
+        : file.open();
+  }
+
+  ColumnBlock converted(ColumnBlock block) {
+    if (conversions.isEmpty()) {
+      return block;
+    }
+    return block.withColumns(
+        IntStream.range(0, block.width())
+                .mapToObj(i -> conversions.getOrDefault(i, same -> same).apply(block.column(i)))
+                .toList()
+            ::get);
+  }
+
+  /** Returns the units of those columns that hold durations. */
+  public Map<String, String> unitsOf(Stream<String> wanted) {
+    return wanted
+        .distinct()
+        .filter(name -> DataSchema.UNITS.contains(storage.getOrDefault(name, "")))
+        .collect(Collectors.toMap(name -> name, storage::get));
+  }
+
+  /** Returns whether a name is that of a list or map, or of the type or size of Spark's vector. */
+  public boolean isOfList(String name) {
+    return CommonTypes.LIST.equals(storage.get(name.replaceFirst("\\.(type|size)$", "")));
+  }
+
+  /** Returns the end of an error about too few features; "" unless the table has lists. */
+  public String listAdvice() {
+    return hasLists() ? "; " + LIST_ADVICE : "";
+  }
+
+  /** Returns whether a note says that the rows may be wrong, rather than how they were read. */
+  public static boolean isWarning(String note) {
+    return note.contains("warning: ");
+  }
+
+  public boolean hasLists() {
+    return storage.containsValue(CommonTypes.LIST);
   }
 
   boolean isDelimited() {
@@ -143,6 +204,10 @@ public record TableFormat(
     if (named >= 0) {
       return named;
     }
+    if (CommonTypes.LIST.equals(storage.get(wanted))) {
+      throw new DataException(
+          "%s: '%s' is a list; a column of single values is needed".formatted(file, wanted));
+    }
     for (int column = 0; column < columns; column++) {
       if (wanted.equals(Integer.toString(column + 1))) {
         return column;
@@ -159,8 +224,19 @@ public record TableFormat(
                 columns));
   }
 
+  /**
+   * Like {@link #columnOf}; the name of a list stands for those of its elements that are columns.
+   */
   public List<Integer> columnsOf(List<String> wanted, String file) {
-    return wanted.stream().map(name -> columnOf(name, file)).toList();
+    return wanted.stream()
+        .flatMap(
+            name ->
+                isOfList(name) && !names.contains(name)
+                    ? IntStream.range(0, names.size())
+                        .filter(i -> names.get(i).startsWith(name + "."))
+                        .boxed()
+                    : Stream.of(columnOf(name, file)))
+        .toList();
   }
 
   /** Returns a phrase for the error about a missing column: the header's row and closest names. */

@@ -6,13 +6,16 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.Spelling;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Infers a table's format from the start of the file and the user's options. */
 public final class TableFormatGuess {
@@ -36,50 +39,50 @@ public final class TableFormatGuess {
   private static final Pattern GROUPED_POINT_DECIMALS =
       Pattern.compile(COMMA_THOUSANDS.pattern() + "\\.\\d+");
 
+  private static final Pattern HIVE_NULL =
+      Pattern.compile("\\\\N(?<![^\\s,;|\\x01]..)(?![^\\s,;|\\x01])");
+
   private final TextFile file;
   private final TableOptions options;
   private final List<String> known;
   private final boolean isTraining;
+  private final boolean hasHiveNulls;
   private final ReadingVersion reading;
   private final List<String> warnings = new ArrayList<>();
 
-  private TableFormatGuess(
-      TextFile file, TableOptions options, List<String> known, boolean isTraining) {
-    this.isTraining = isTraining;
+  private TableFormatGuess(TextFile file, TableOptions options, DataSchema schema) {
+    isTraining = schema == null;
     reading = options.reading();
     this.file = file;
     this.options = options;
-    this.known = known;
+    known =
+        isTraining || !schema.isNamed()
+            ? List.of()
+            : schema.columns().stream().map(FeatureColumn::name).toList();
+    hasHiveNulls =
+        reading.has(Change.BACKSLASHES)
+            && (isTraining
+                || Stream.concat(
+                        Stream.of(schema.target().classes()),
+                        schema.columns().stream().map(FeatureColumn::categories))
+                    .noneMatch(values -> values.contains(Spelling.HIVE_NULL)));
     file.warning().ifPresent(warnings::add);
   }
 
   /**
+   * @param schema its column names help to recognize the header; null if one is to be inferred
    * @throws DataException if the file is empty or not a table
    */
-  public static TableFormat of(TextFile file, TableOptions options) {
-    return of(file, options, List.of(), true);
-  }
-
-  /** Like {@link #of}, but uses the column names of {@code schema} to recognize the header. */
   public static TableFormat of(TextFile file, TableOptions options, DataSchema schema) {
-    return of(
-        file,
-        options,
-        schema.isNamed() ? schema.columns().stream().map(FeatureColumn::name).toList() : List.of(),
-        false);
-  }
-
-  private static TableFormat of(
-      TextFile file, TableOptions options, List<String> known, boolean isTraining) {
     try {
-      return new TableFormatGuess(file, options, known, isTraining).read();
+      return new TableFormatGuess(file, options, schema).read();
     } catch (IOException error) {
       throw file.unreadable(error);
     }
   }
 
   private TableFormat read() throws IOException {
-    String head = head();
+    String head = head(false);
     if (head.isBlank()) {
       throw new DataException(file.name() + " is empty; at least one row of numbers is needed");
     }
@@ -91,11 +94,21 @@ public final class TableFormatGuess {
     if (reading.has(Change.ARFF) && Arff.isLikely(head)) {
       return Arff.format(file, hasOwnMissingMark, warnings);
     }
+    boolean hasBackslashes = reading.has(Change.BACKSLASHES) && BackslashQuotes.areIn(file);
+    head = hasBackslashes ? head(true) : head;
+    // The guesses take NA for a missing value, and would take a first row with other text for a
+    // header.
+    head = hasHiveNulls ? HIVE_NULL.matcher(head).replaceAll("NA") : head;
+    boolean isHive =
+        reading.has(Change.BACKSLASHES)
+            && head.lines().limit(2).allMatch(line -> line.indexOf(Separator.HIVE.mark()) >= 0);
     int lineEnd = head.indexOf('\n');
     Separator declared = SeparatorGuess.declared(lineEnd < 0 ? head : head.substring(0, lineEnd));
     SeparatorGuess guess =
         declared == null
-            ? SeparatorGuess.of(file.name(), head)
+            ? (isHive
+                ? SeparatorGuess.by(Separator.HIVE, file.name(), head)
+                : SeparatorGuess.of(file.name(), head))
             : SeparatorGuess.by(declared, file.name(), head.substring(lineEnd + 1));
     if (guess.rows().isEmpty()) {
       throw new DataException(file.name() + " is empty; at least one row of numbers is needed");
@@ -111,7 +124,7 @@ public final class TableFormatGuess {
     int separatorLines = declared == null ? 0 : 1;
     return new TableFormat(
         reading.has(Change.CHECKED_QUOTES)
-            ? new CheckedQuotes(guess.separator())
+            ? new CheckedQuotes(guess.separator(), hasBackslashes, hasHiveNulls)
             : guess.separator(),
         decimalComma,
         titles + separatorLines,
@@ -125,16 +138,18 @@ public final class TableFormatGuess {
         nonSamples,
         Set.of(),
         Set.of(),
-        false);
+        false,
+        Map.of(),
+        Map.of());
   }
 
   /** Returns the head of the file as complete lines: two at least, however long they are. */
-  private String head() throws IOException {
+  private String head(boolean hasBackslashes) throws IOException {
     StringBuilder head = new StringBuilder();
     char[] chunk = new char[HEAD_CHARS];
     int lines = 0;
     int end = 0;
-    try (Reader reader = file.open()) {
+    try (Reader reader = hasBackslashes ? new BackslashQuotes(file.open()) : file.open()) {
       do {
         int length = fill(chunk, reader);
         for (int i = 0; i < length; i++) {

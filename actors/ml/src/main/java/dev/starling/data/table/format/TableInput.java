@@ -3,16 +3,16 @@ package dev.starling.data.table.format;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Parallel;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.parquet.ParquetType;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.block.Selection;
-import dev.starling.data.text.NormalCell;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -38,16 +38,17 @@ public abstract class TableInput {
   }
 
   public static TableInput of(ParquetFile file) {
-    return new Parquet(file);
+    return new ParquetInput(file);
   }
 
   /**
    * Opens a file or a folder of parts in the form that its content shows.
    *
    * @param asText opens a file that is not Parquet
+   * @param order decides the order of the parts
    */
-  public static TableInput of(Path path, Function<Path, TextFile> asText) {
-    PartFolder folder = PartFolder.of(path);
+  public static TableInput of(Path path, Function<Path, TextFile> asText, ReadingVersion order) {
+    PartFolder folder = PartFolder.of(path, order);
     if (folder.isTable()) {
       return new PartTable(folder, asText);
     }
@@ -77,6 +78,20 @@ public abstract class TableInput {
    * @param known the schema under which the table is read; null if one is to be inferred
    */
   public abstract TableFormat format(TableOptions options, DataSchema known);
+
+  /** Returns the format of this input as one of several, for {@link CommonTypes#formats}. */
+  public TableFormat ownFormat(TableOptions options, DataSchema known) {
+    return format(options, known);
+  }
+
+  /** Returns how this input stores each column; a text infers that from its first rows. */
+  Map<String, String> storage(TableFormat format) {
+    return format.storage();
+  }
+
+  boolean hasBackslashQuotes() {
+    return false;
+  }
 
   /** Submits a task for each block of rows below the header, and returns the last line. */
   protected abstract long submit(
@@ -135,7 +150,7 @@ public abstract class TableInput {
                 decoding ->
                     tasks.accept(
                         () -> {
-                          ColumnBlock block = decoding.get();
+                          ColumnBlock block = format.converted(decoding.get());
                           T result = work.apply(block);
                           return () -> sink.accept(block, result);
                         })),
@@ -167,15 +182,23 @@ public abstract class TableInput {
 
     @Override
     public TableFormat format(TableOptions options, DataSchema known) {
-      return known == null
-          ? TableFormatGuess.of(head, options)
-          : TableFormatGuess.of(head, options, known);
+      return TableFormatGuess.of(head, options, known);
     }
 
     @Override
     protected long submit(
         TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks) {
       return new TextBlocks(all, format, selection, tasks).submit(isStream());
+    }
+
+    @Override
+    Map<String, String> storage(TableFormat format) {
+      return CommonTypes.ofText(head, format);
+    }
+
+    @Override
+    boolean hasBackslashQuotes() {
+      return BackslashQuotes.areIn(head);
     }
 
     @Override
@@ -186,68 +209,6 @@ public abstract class TableInput {
     @Override
     public List<String> columns(TableFormat format) {
       return format.isDelimited() ? format.columnsIn(head) : format.names();
-    }
-  }
-
-  private static final class Parquet extends TableInput {
-    private final ParquetFile file;
-
-    Parquet(ParquetFile file) {
-      this.file = file;
-    }
-
-    @Override
-    public String name() {
-      return file.name();
-    }
-
-    @Override
-    public long expectedRows() {
-      return file.rows();
-    }
-
-    @Override
-    public TableFormat format(TableOptions options, DataSchema known) {
-      List<String> notes = new ArrayList<>();
-      if (!file.repeated().isEmpty()) {
-        notes.add(
-            "lists and maps are not read: %s (write each element as a column to use them)"
-                .formatted(ColumnNames.listed(file.repeated())));
-      }
-      List<String> names =
-          ColumnNames.unique(file.names().stream().map(NormalCell::of).toList(), notes);
-      TableLimits.requireColumns(name(), 1, names.size());
-      // With a schema, the categories of the model decide whether NA is one.
-      return new TableFormat(
-          null,
-          false,
-          0,
-          names.size(),
-          names.size() - 1,
-          names,
-          0,
-          notes,
-          NonSamples.NONE,
-          file.categorical(),
-          file.indices(),
-          known == null);
-    }
-
-    @Override
-    protected long submit(
-        TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks) {
-      file.read(selection, block -> tasks.accept(() -> block));
-      return file.rows();
-    }
-
-    @Override
-    public int slices() {
-      return file.rowGroups();
-    }
-
-    @Override
-    public Optional<ParquetType> declaredType(int column) {
-      return Optional.of(file.typeOf(column));
     }
   }
 }

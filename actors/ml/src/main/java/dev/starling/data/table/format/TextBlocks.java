@@ -5,6 +5,7 @@ import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.block.ColumnBuilder;
 import dev.starling.data.table.block.Selection;
 import dev.starling.data.table.block.ValueType;
+import dev.starling.data.text.Spelling;
 import dev.starling.data.text.TextFile;
 import java.io.CharArrayReader;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -48,7 +50,7 @@ final class TextBlocks {
   /** Submits all blocks, and returns the number of lines. */
   long submit(boolean isStream) {
     int maxRows = ColumnBlock.maxRows(format.columns());
-    try (Reader text = file.open()) {
+    try (Reader text = format.open(file)) {
       return !isStream
               && format.syntax() instanceof RowSyntax.Delimited syntax
               && syntax.separator() != Separator.BLANKS
@@ -149,7 +151,13 @@ final class TextBlocks {
     }
 
     ColumnBlock build() {
-      List<Column> built = Stream.of(columns).map(ColumnBuilder::build).toList();
+      boolean hasNulls = format.syntax() instanceof CheckedQuotes syntax && syntax.hasHiveNulls();
+      UnaryOperator<String> nulls = cell -> cell.equals(Spelling.HIVE_NULL) ? "" : cell;
+      List<Column> built =
+          Stream.of(columns)
+              .map(ColumnBuilder::build)
+              .map(column -> hasNulls ? column.withTexts(nulls, selection.numbers()) : column)
+              .toList();
       return new ColumnBlock(lines.build().toArray(), built.size(), built::get, irregular, headers);
     }
   }

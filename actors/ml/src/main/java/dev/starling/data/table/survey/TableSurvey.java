@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.Parallel;
 import dev.starling.data.ShareableText;
 import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableLimits;
 import dev.starling.data.table.format.TableOptions;
@@ -35,11 +36,6 @@ public final class TableSurvey {
 
   /** An integer target with more distinct values means regression. */
   public static final int GUESSED_CLASSES_MAX = 100;
-
-  /** Common names of a row index column. */
-  private static final Pattern ROW_INDEX_NAMES =
-      Pattern.compile(
-          "|unnamed: \\d+|index|id|row|rows|row.?names?|row.?id|no\\.?|nr\\.?|#|\\.\\.\\.1");
 
   private static final Pattern NAMELESS = Pattern.compile("|unnamed: \\d+|\\.\\.\\.1");
 
@@ -198,7 +194,7 @@ public final class TableSurvey {
     boolean isNameless = format.hasHeader() && NAMELESS.matcher(name).matches();
     boolean isLong = format.hasHeader() || cells.rows() >= LEAST_COUNTED_ROWS;
     return format.indices().contains(column)
-        || (isLong && cells.isRowIndex() && ROW_INDEX_NAMES.matcher(name).matches())
+        || (isLong && cells.isRowIndex() && ColumnNames.isOfRowIndex(name))
         || (column == 0 && isNameless && (cells.holdsWholeNumbers() || cells.isIdentifier()));
   }
 

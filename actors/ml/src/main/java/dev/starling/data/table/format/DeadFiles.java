@@ -1,0 +1,260 @@
+package dev.starling.data.table.format;
+
+import static dev.starling.data.table.format.PartFolder.nameOf;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.starling.change.Change;
+import dev.starling.data.DataException;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.ShareableText;
+import dev.starling.data.text.DataFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Looks for files that are no longer, or never were, part of their table. The JSON logs of the
+ * table formats serve as evidence, and never to select files. Stateless.
+ */
+public final class DeadFiles {
+  static final String ADVICE =
+      "read the table with the engine that wrote it, and export it to a new folder, as with Spark's df.write.parquet(\"export\")";
+
+  private static final String DELTA = "a Delta Lake table";
+  private static final String HUDI = "a Hudi table";
+  private static final String ICEBERG = "an Iceberg table";
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern TRANSACTION = Pattern.compile("-tid-(\\d+)-");
+
+  private enum Evidence {
+    ALIVE,
+    UNKNOWN,
+    DEAD
+  }
+
+  private interface Log {
+    Evidence read(Path root, List<Path> files) throws IOException;
+  }
+
+  private DeadFiles() {}
+
+  /** Names the table format whose root a folder is. */
+  static Optional<String> formatOf(Path folder) {
+    if (Files.exists(folder.resolve("_delta_log"))) {
+      return Optional.of(DELTA);
+    }
+    if (Files.exists(folder.resolve(".hoodie"))) {
+      return Optional.of(HUDI);
+    }
+    return Files.isDirectory(folder.resolve("data")) && !icebergVersions(folder).isEmpty()
+        ? Optional.of(ICEBERG)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns a warning if the files of {@code source} may hold dead rows.
+   *
+   * @throws DataException if they do, unless a stored run has read them so
+   */
+  public static Optional<String> check(Path source, List<Path> files, ReadingVersion reading) {
+    Map<Path, List<Path>> below = new TreeMap<>();
+    for (Path file : files) {
+      Path real = real(file);
+      for (Path folder = real.getParent(); folder != null; folder = folder.getParent()) {
+        below.computeIfAbsent(folder, any -> new ArrayList<>()).add(real);
+      }
+    }
+    Map<Evidence, String> found = new EnumMap<>(Evidence.class);
+    below.forEach(
+        (root, own) -> {
+          formatOf(root)
+              .ifPresent(
+                  format ->
+                      found.put(
+                          read(
+                              switch (format) {
+                                case DELTA -> DeadFiles::delta;
+                                case HUDI -> (any, all) -> hudi(all);
+                                default -> DeadFiles::iceberg;
+                              },
+                              root,
+                              own),
+                          format));
+          if (Files.isDirectory(root.resolve("_spark_metadata"))) {
+            found.put(read(DeadFiles::stream, root, own), "a Spark stream (_spark_metadata)");
+          }
+          List<Path> direct = own.stream().filter(file -> root.equals(file.getParent())).toList();
+          if (!direct.isEmpty() && !list(root, "_(committed|started)_.*").isEmpty()) {
+            found.put(read(DeadFiles::commits, root, direct), "Databricks' commits (_committed_*)");
+          }
+        });
+    boolean isDead = found.containsKey(Evidence.DEAD);
+    Optional<String> reason =
+        Optional.ofNullable(found.get(isDead ? Evidence.DEAD : Evidence.UNKNOWN))
+            .map(
+                format ->
+                    " has files of %s that %s deleted, replaced or uncommitted rows; %s"
+                        .formatted(format, isDead ? "hold" : "may hold", ADVICE));
+    if (isDead && reading.has(Change.DEAD_FILES)) {
+      throw ShareableText.attach(
+          new DataException(source + reason.orElseThrow()), "the folder" + reason.orElseThrow());
+    }
+    return reason.map(text -> "warning: " + source + text);
+  }
+
+  private static Evidence read(Log log, Path root, List<Path> files) {
+    try {
+      return log.read(root, files);
+    } catch (IOException | IllegalArgumentException unreadable) {
+      return Evidence.UNKNOWN;
+    }
+  }
+
+  /** Replays the commits. A file that only a checkpoint lists stays unknown. */
+  private static Evidence delta(Path root, List<Path> files) throws IOException {
+    Map<String, Evidence> states = new HashMap<>();
+    for (Path commit : list(root.resolve("_delta_log"), "\\d+\\.json")) {
+      List<JsonNode> actions = lines(commit);
+      actions.forEach(action -> states.put(pathOf(action.path("remove")), Evidence.DEAD));
+      actions.stream()
+          .map(action -> action.path("add"))
+          .forEach(
+              add ->
+                  states.put(
+                      pathOf(add),
+                      add.hasNonNull("deletionVector") ? Evidence.DEAD : Evidence.ALIVE));
+    }
+    return worst(
+        files,
+        file ->
+            states.getOrDefault(
+                root.relativize(file).toString().replace('\\', '/'), Evidence.UNKNOWN));
+  }
+
+  /** Looks for two versions of a file group, which are named GROUP_TOKEN_INSTANT. */
+  private static Evidence hudi(List<Path> files) {
+    return files.stream()
+                .map(file -> file.toString().replaceFirst("_[-\\d]+_\\d+\\.parquet$", ""))
+                .distinct()
+                .count()
+            < files.size()
+        ? Evidence.DEAD
+        : Evidence.UNKNOWN;
+  }
+
+  /** Compares the number of files with that of the current snapshot; the manifests are in Avro. */
+  private static Evidence iceberg(Path root, List<Path> files) throws IOException {
+    Path newest =
+        Collections.max(
+            icebergVersions(root),
+            Comparator.comparing(
+                file -> new BigInteger(nameOf(file).replaceFirst("\\D*(\\d*).*", "0$1"))));
+    long data = files.stream().filter(file -> file.startsWith(root.resolve("data"))).count();
+    try (InputStream in = DataFile.open(newest)) {
+      JsonNode table = JSON.readTree(in);
+      for (JsonNode snapshot : table.path("snapshots")) {
+        if (snapshot.path("snapshot-id").equals(table.path("current-snapshot-id"))
+            && data > snapshot.path("summary").path("total-data-files").asLong(data)) {
+          return Evidence.DEAD;
+        }
+      }
+    }
+    return data == 0 ? Evidence.ALIVE : Evidence.UNKNOWN;
+  }
+
+  private static List<Path> icebergVersions(Path root) {
+    return list(root.resolve("metadata"), "(v\\d+|\\d+-.*)(\\.gz)?\\.metadata\\.json(\\.gz)?");
+  }
+
+  /**
+   * A streaming sink lists every valid file. Its paths are absolute, so a copy has only the names.
+   */
+  private static Evidence stream(Path root, List<Path> files) throws IOException {
+    Set<String> valid = new HashSet<>();
+    for (Path batch : list(root.resolve("_spark_metadata"), "\\d+(\\.compact)?")) {
+      lines(batch).forEach(entry -> valid.add(pathOf(entry).replaceFirst(".*/", "")));
+    }
+    // A subfolder that is no partition holds another table.
+    return worst(
+        files,
+        file ->
+            valid.contains(nameOf(file))
+                    || !(root.equals(file.getParent())
+                        || nameOf(root.relativize(file).getName(0)).contains("="))
+                ? Evidence.ALIVE
+                : valid.isEmpty() ? Evidence.UNKNOWN : Evidence.DEAD);
+  }
+
+  /** A file is dead if a commit has removed it, or if its transaction has not added it. */
+  private static Evidence commits(Path root, List<Path> files) throws IOException {
+    Map<String, Evidence> states = new HashMap<>();
+    for (Path marker : list(root, "_committed_.*")) {
+      JsonNode commit = JSON.readTree(marker.toFile());
+      commit.path("added").forEach(name -> states.putIfAbsent(name.asText(), Evidence.ALIVE));
+      commit.path("removed").forEach(name -> states.put(name.asText(), Evidence.DEAD));
+    }
+    return worst(
+        files,
+        file -> {
+          Matcher id = TRANSACTION.matcher(nameOf(file));
+          boolean isLogged =
+              id.find()
+                  && Stream.of("_started_", "_committed_")
+                      .anyMatch(marker -> Files.exists(root.resolve(marker + id.group(1))));
+          return states.getOrDefault(nameOf(file), isLogged ? Evidence.DEAD : Evidence.UNKNOWN);
+        });
+  }
+
+  private static Evidence worst(List<Path> files, Function<Path, Evidence> state) {
+    return Collections.max(files.stream().map(state).toList());
+  }
+
+  private static List<JsonNode> lines(Path log) throws IOException {
+    List<JsonNode> entries = new ArrayList<>();
+    for (String line : Files.readAllLines(log)) {
+      if (line.startsWith("{")) {
+        entries.add(JSON.readTree(line));
+      }
+    }
+    return entries;
+  }
+
+  private static String pathOf(JsonNode entry) {
+    return PartFolder.unescaped(entry.path("path").asText());
+  }
+
+  private static List<Path> list(Path folder, String names) {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.filter(entry -> nameOf(entry).matches(names)).sorted().toList();
+    } catch (IOException absent) {
+      return List.of();
+    }
+  }
+
+  /** Resolves links among the folders, so that the log above a linked partition is found. */
+  private static Path real(Path file) {
+    try {
+      return file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());
+    } catch (IOException error) {
+      throw DataFile.unreadable(file.toString(), error);
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package dev.starling.data.source;
+
+import static dev.starling.data.source.ParquetTablesTest.features;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.parquet.ParquetFile;
+import dev.starling.data.parquet.ParquetFiles;
+import dev.starling.data.sample.PredictionInput;
+import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.SchemaJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoredTypesTest {
+  /** What pyarrow stores for one duration called x, up to the unit. */
+  private static final String DURATION =
+      "/////3AAAAAQAAAAAAAKAAwABgAFAAgACgAAAAABBAAMAAAACAAIAAAABAAIAAAABAAAAAEAAAAUAAAAEAAUAAgABgAHAAwAAAAQABAAAAAAAAESEAAAABgAAAAEAAAAAAAAAAEAAAB4";
+
+  private static final Map<String, String> ARROW =
+      Map.of(
+          "s",
+          DURATION + "AAYACAAGAAYAAAAAAAAA",
+          "ms",
+          DURATION + "AAAABAAEAAQAAAAAAAAA",
+          "ns",
+          DURATION + "AAYACAAGAAYAAAAAAAMA",
+          "category",
+          "/////5AAAAAQAAAAAAAKAAwABgAFAAgACgAAAAABBAAEAAAAvP///wQAAAABAAAAFAAAABAAGAAIAAYABwAMABAAFAAQAAAAAAABBRQAAABAAAAAHAAAAAQAAAAAAAAAAQAAAHgAAAAIAAgAAAAEAAgAAAAMAAAACAAMAAgABwAIAAAAAAAAASAAAAAEAAQABAAAAAAAAAA=");
+
+  @TempDir Path folder;
+
+  /** Writes 120 rows, in which x cycles through some values. Without a field, writes CSV. */
+  private String write(String name, String field, String arrow, String... values)
+      throws IOException {
+    List<String> rows =
+        IntStream.range(0, 120).mapToObj(i -> values[i % values.length] + "," + i / 60).toList();
+    return (field == null
+            ? Files.writeString(
+                folder.resolve(name + ".csv"), "x,y\n" + String.join("\n", rows) + "\n")
+            : ParquetFiles.write(
+                folder.resolve(name + ".parquet"),
+                "optional " + field + "; required int32 y;",
+                Map.of("ARROW:schema", ARROW.getOrDefault(arrow, arrow)),
+                rows))
+        .toString();
+  }
+
+  private static DataSchema schema(String source) {
+    return DataSources.open(source, 1).schema();
+  }
+
+  private static List<String> categories(String source) {
+    return schema(source).columns().get(0).categories();
+  }
+
+  private static PredictionInput.Cell firstCell(String file, DataSchema schema) {
+    List<PredictionInput.Cells> blocks = new ArrayList<>();
+    PredictionInputs.open(file, schema).forEachBlock(block -> blocks.add(block.columns().get(0)));
+    return blocks.get(0).values().get(blocks.get(0).codes()[0]);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "int64 x|10000000 7|double x|1e7 7|10000000 7",
+        "boolean x|false true|int32 x|0 1|0 1",
+        "int32 x (DECIMAL(3,2))|150 200|float x|1.5 2|1.5 2",
+        "binary x|3 7|double x|3 7|3 7",
+        "|3 7||3.0 7.0|3 7",
+        "|False True||false true|0 1"
+      })
+  void shouldGiveAValueOneMeaningInPartsClientsAndLaterFiles(
+      String field, String values, String otherField, String otherValues, String names)
+      throws IOException {
+    String one = write("part-00000", field, "", values.split(" ", -1));
+    String other = write("part-00001", otherField, "", otherValues.split(" ", -1));
+    for (String reading : List.of("?parts=table", "?parts=clients")) {
+      assertThat(categories(folder + reading + "&categorical=x"))
+          .containsExactly(names.split(" ", -1));
+      assertThat(schema(folder + reading + "&target=x&task=classification").target().classes())
+          .hasSize(2);
+    }
+    assertThat(categories(folder + "?categorical=x&reading=5")).hasSize(4);
+    for (String trained : List.of(one, other, folder.toString())) {
+      DataSchema model = schema(trained + "?categorical=x");
+      assertThat(features(PredictionInputs.open(one, model)))
+          .isEqualTo(features(PredictionInputs.open(other, model)));
+      assertThat(DataSources.unknownCategories(folder.toString(), model)).isEmpty();
+      DataSet labelled =
+          DataSources.like(folder.toString(), schema(trained + "?target=x&task=classification"));
+      assertThat(labelled.target(0))
+          .isEqualTo(labelled.target(120))
+          .isNotEqualTo(labelled.target(121));
+    }
+  }
+
+  @Test
+  void shouldKeepTheSpellingOfAConsistentColumnBesideAPartOfNulls() throws IOException {
+    write("a", "double x", "", "3", "7");
+    write("b", "float x", "", "7");
+    write("c", "int32 x", "", "");
+    assertThat(categories(folder + "?categorical=x")).containsExactly("3.0", "7.0", "");
+  }
+
+  @Test
+  void shouldKeepCodesOfOneTextApart() throws IOException {
+    DataSchema model = schema(write("a", null, "", "250", "250.0", "3.1", "7") + "?categorical=x");
+    assertThat(model.features()).isEqualTo(4);
+    assertThat(DataSources.unknownCategories(write("b", null, "", "250.00", "3.10", "007"), model))
+        .singleElement()
+        .asString()
+        .contains("120 rows");
+  }
+
+  @Test
+  void shouldConvertDurationsToTheUnitOfTheModel() throws IOException {
+    String seconds = write("a", "int64 x", "s", "1", "4", "");
+    String millis = write("b", "int64 x", "ms", "1000", "4000", "");
+    String nanos = write("c", "int64 x", "ns", "1000000000", "4000000000", "");
+    String interval =
+        write(
+            "d",
+            "fixed_len_byte_array(12) x (INTERVAL)",
+            "",
+            "0000000000000000e8030000",
+            "0000000000000000a00f0000",
+            "");
+    DataSchema model = schema(millis);
+    assertThat(model.units()).isEqualTo(Map.of("x", "ms"));
+    assertThat(SchemaJson.read(SchemaJson.write(AgreedSchema.of(model))).data()).isEqualTo(model);
+    for (String later : List.of(seconds, nanos, interval)) {
+      assertThat(features(PredictionInputs.open(later, model)))
+          .isEqualTo(features(PredictionInputs.open(millis, model)));
+    }
+    assertThat(firstCell(seconds, model).text()).isEqualTo("1");
+    for (String reading : List.of("?parts=table", "?parts=clients")) {
+      assertThat(schema(folder + reading).units()).isEqualTo(Map.of("x", "ns"));
+      assertThat(categories(folder + reading + "&categorical=x"))
+          .containsExactly("1000000000", "4000000000", "");
+      assertThat(DataSources.like(folder + reading, model).feature(0, 0))
+          .isEqualTo(DataSources.like(millis, model).feature(0, 0));
+    }
+    DataSchema regression = schema(seconds + "?target=x&task=regression");
+    assertThat(DataSources.like(nanos, regression).target(1))
+        .isEqualTo(DataSources.like(seconds, regression).target(1));
+    assertThat(PredictionInputs.open(nanos, schema(millis + "?reading=5")).notes())
+        .singleElement()
+        .asString()
+        .contains("the model records no unit");
+  }
+
+  @Test
+  void shouldTakeArrowsCategoriesInNewRuns() throws IOException {
+    String file = write("a", "binary x", "category", "1", "2");
+    assertThat(categories(file)).containsExactly("1", "2");
+    assertThat(categories(file + "?reading=5")).isEmpty();
+  }
+
+  @Test
+  void shouldOpenAFileWhateverByteOfArrowsSchemaIsDamaged() throws IOException {
+    byte[] sound = Base64.getDecoder().decode(ARROW.get("ns"));
+    for (int i = 0; i < 2 * sound.length; i++) {
+      byte[] damaged = sound.clone();
+      damaged[i / 2] = (byte) (i % 2 == 0 ? 0x7F : 0xFC);
+      Path file =
+          ParquetFiles.write(
+              folder.resolve("a" + i),
+              "required int64 x;",
+              Map.of("ARROW:schema", Base64.getEncoder().encodeToString(damaged)),
+              List.of("1"));
+      assertThat(ParquetFile.of(file).storageOf(0).orElseThrow())
+          .isIn("integer", "s", "ms", "us", "ns");
+    }
+  }
+
+  @Test
+  void shouldReadInfiniteDatesAsMissing() throws IOException {
+    assertThat(schema(write("a", "int32 x (DATE)", "", "1", "40", "2147483647", "-2147483647")))
+        .isEqualTo(schema(write("b", "int32 x (DATE)", "", "1", "40", "", "")));
+  }
+
+  @Test
+  void shouldNameTimesOfDayAsTheCauseOfARefusal() throws IOException {
+    String file =
+        write(
+            "a",
+            "int32 x (TIME_MILLIS)",
+            "",
+            IntStream.range(0, 120).mapToObj(i -> i + "000").toArray(String[]::new));
+    assertThatThrownBy(() -> schema(file)).hasMessageContaining("column 'x' holds times of day");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"504152452a000000cc", "504152451504154015", "504152312a000000ff"})
+  void shouldNameEncryptionAsTheCauseOfARefusal(String start) throws IOException {
+    Path file = Files.write(folder.resolve("a"), HexFormat.of().parseHex(start));
+    assertThatThrownBy(() -> schema(file.toString()))
+        .hasMessageContaining("is an encrypted Parquet file");
+  }
+
+  @Test
+  void shouldPassStringsThroughUntrimmed() throws IOException {
+    DataSchema model = schema(write("a", "binary x", "", " a ", "a", "b"));
+    assertThat(model.columns().get(0).categories()).containsExactly("a", "b");
+    assertThat(firstCell(folder.toString(), model))
+        .isEqualTo(new PredictionInput.Cell("a", false, " a "));
+  }
+
+  @Test
+  void shouldPassOnATypeThatAllPartsDeclare() throws IOException {
+    write("a", "int32 x (DATE)", "", "1", "40");
+    String part = write("b", "int32 x (DATE)", "", "2", "50");
+    assertThat(PredictionInputs.open(folder.toString(), schema(part)).declaredType(0)).isPresent();
+  }
+}
