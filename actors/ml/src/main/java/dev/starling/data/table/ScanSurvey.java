@@ -172,15 +172,21 @@ public final class ScanSurvey {
     Parallel.forEach(moments.length, i -> moments[i].add(numbers(block.column(i), training)));
   }
 
-  /** Counts and samples the rows. Returns 1 for each training sample, and 0 for other rows. */
+  /** Returns 1 for each training sample, and 0 for other rows. */
+  private static byte[] isTraining(byte[] sets, IntPredicate hasTarget) {
+    byte[] flags = new byte[sets.length];
+    for (int row = 0; row < sets.length; row++) {
+      flags[row] = (byte) (sets[row] == StratifiedHoldOut.TRAIN && hasTarget.test(row) ? 1 : 0);
+    }
+    return flags;
+  }
+
+  /** Counts and samples the rows, and returns {@link #isTraining}. */
   private byte[] addRows(ColumnBlock block, byte[] sets, IntPredicate hasTarget) {
-    byte[] isTraining = new byte[sets.length];
+    byte[] isTraining = isTraining(sets, hasTarget);
     for (int row = 0; row < sets.length; row++) {
       rowsOfSets[sets[row]]++;
-      if (hasTarget.test(row)) {
-        samplesOfSets[sets[row]]++;
-        isTraining[row] = (byte) (sets[row] == StratifiedHoldOut.TRAIN ? 1 : 0);
-      }
+      samplesOfSets[sets[row]] += hasTarget.test(row) ? 1 : 0;
     }
     if (table.weights >= 0) {
       trainingWeights.add(
@@ -277,6 +283,9 @@ public final class ScanSurvey {
           samplesOfClasses,
           new int[0]);
     }
+    if (cells.restartUndercounted()) {
+      recount();
+    }
     try (Table training =
         new Table(
             table.input,
@@ -295,6 +304,18 @@ public final class ScanSurvey {
       return infer(training);
     } catch (DataException error) {
       throw table.input.withOwnRows(error);
+    }
+  }
+
+  /** Reads the table once more, since no chunk alone knows whether its numbers are categories. */
+  private void recount() {
+    for (int chunk = 0; chunk < table.chunks(); chunk++) {
+      table.read(
+          chunk,
+          line -> true,
+          table.isUsed,
+          block -> isTraining(scan.setsOf(block), table.hasTarget(block)),
+          cells::add);
     }
   }
 

@@ -123,6 +123,23 @@ class TableTest {
     }
   }
 
+  @Test
+  void shouldCountTheNumericCodesOfAShardedTable() {
+    StringBuilder text = new StringBuilder("code,y\n");
+    for (int i = 0; i < 5000; i++) {
+      text.append(i < 4000 ? "" + (100 + i % 200) : "V" + i).append(i % 3 == 0 ? ",a\n" : ",b\n");
+    }
+    byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+    TableInput input = TableInput.of(TextFile.of("f", () -> new ByteArrayInputStream(bytes), ""));
+    ChunkedTable table = new ChunkedTable(input, SourceSpec.parse("csv:f"), null);
+    TableScan scan = new TableScan(table, 1, table.splitPoints(1));
+    ScanSurvey merged = new ScanSurvey(scan);
+
+    merged.merge(new ScanSurvey(scan).read(0).toBytes());
+
+    assertThat(merged.result().schema().columns().get(0).categories()).hasSize(200);
+  }
+
   private static Table parse(TextFile text, long valuesPerRow) {
     TableOptions options = TableOptions.of(SPEC);
     return Table.parse(
