@@ -40,7 +40,8 @@ public final class DataSet {
    *     the message counts rows and columns from 1
    */
   public DataSet(String name, int features, int classes, float[] featureArray, float[] targets) {
-    this(name, RowLayout.plain(features), classes, featureArray, targets, featureArray.length);
+    this(name, RowLayout.plain(features), classes, featureArray, null, targets);
+    requireValid(featureArray.length);
   }
 
   /**
@@ -49,31 +50,23 @@ public final class DataSet {
    * @param stored row-major in {@code layout}; may have room for more rows than there are targets
    */
   public DataSet(String name, RowLayout layout, int classes, float[] stored, float[] targets) {
-    this(
-        name,
-        layout,
-        classes,
-        stored,
-        targets,
-        (long) Math.min(targets.length, stored.length / layout.values()) * layout.features());
+    this(name, layout, classes, stored, null, targets);
+    requireValid((long) Math.min(targets.length, stored.length / layout.values()) * features);
   }
 
   private DataSet(
       String name,
       RowLayout layout,
       int classes,
-      float[] featureArray,
-      float[] targets,
-      long featureCount) {
-    requireShape(name, layout.features(), classes, featureCount, targets);
-    requireFinite(name, layout, featureArray);
-    requireTargets(name, classes, targets);
+      float[] dense,
+      SparseRows sparse,
+      float[] targets) {
     this.name = name;
     this.layout = layout;
     features = layout.features();
     this.classes = classes;
-    this.featureArray = featureArray;
-    sparseRows = null;
+    featureArray = dense;
+    sparseRows = sparse;
     this.targets = targets;
     weights = null;
     missing = null;
@@ -81,18 +74,8 @@ public final class DataSet {
 
   /** Creates a sparse data set, under the same conditions as a dense one. */
   public DataSet(String name, int classes, SparseRows rows, float[] targets) {
-    requireShape(name, rows.width(), classes, (long) rows.rows() * rows.width(), targets);
-    requireFinite(name, rows);
-    requireTargets(name, classes, targets);
-    this.name = name;
-    features = rows.width();
-    layout = RowLayout.plain(features);
-    this.classes = classes;
-    featureArray = null;
-    sparseRows = rows;
-    this.targets = targets;
-    weights = null;
-    missing = null;
+    this(name, RowLayout.plain(rows.width()), classes, null, rows, targets);
+    requireValid((long) rows.rows() * features);
   }
 
   private DataSet(DataSet samples, float[] weights, BitSet missing) {
@@ -254,15 +237,19 @@ public final class DataSet {
 
   /** Like {@link #subset(int[])}, with a new name. */
   public DataSet subset(String newName, int[] rows) {
-    float[] chosenTargets = new float[rows.length];
-    for (int i = 0; i < rows.length; i++) {
-      chosenTargets[i] = targets[rows[i]];
-    }
+    float[] chosenTargets = select(targets, 1, rows);
     DataSet chosen =
         isSparse()
             ? new DataSet(newName, classes, sparseRows.subset(rows), chosenTargets)
-            : new DataSet(newName, layout, classes, featuresOf(rows), chosenTargets);
-    return chosen.withWeights(weightsOf(rows)).withMissing(missingOf(rows));
+            : new DataSet(
+                newName,
+                layout,
+                classes,
+                select(featureArray, layout.values(), rows),
+                chosenTargets);
+    return chosen
+        .withWeights(weights == null ? null : select(weights, 1, rows))
+        .withMissing(missingOf(rows));
   }
 
   private BitSet missingOf(int[] rows) {
@@ -277,22 +264,10 @@ public final class DataSet {
     return chosen;
   }
 
-  private float[] featuresOf(int[] rows) {
-    int width = layout.values();
+  private static float[] select(float[] all, int width, int[] rows) {
     float[] chosen = new float[Math.multiplyExact(rows.length, width)];
     for (int i = 0; i < rows.length; i++) {
-      System.arraycopy(featureArray, rows[i] * width, chosen, i * width, width);
-    }
-    return chosen;
-  }
-
-  private float[] weightsOf(int[] rows) {
-    if (weights == null) {
-      return null;
-    }
-    float[] chosen = new float[rows.length];
-    for (int i = 0; i < rows.length; i++) {
-      chosen[i] = weights[rows[i]];
+      System.arraycopy(all, rows[i] * width, chosen, i * width, width);
     }
     return chosen;
   }
@@ -303,8 +278,7 @@ public final class DataSet {
     return name + " (" + size() + " samples, " + features + " features, " + kind + ")";
   }
 
-  private static void requireShape(
-      String name, int features, int classes, long values, float[] targets) {
+  private void requireValid(long values) {
     if (targets.length == 0) {
       throw new DataException(name + " has no samples; at least one is needed");
     }
@@ -320,34 +294,39 @@ public final class DataSet {
           "%s has %s values, but %s samples × %s features need %s"
               .formatted(name, values, targets.length, features, (long) targets.length * features));
     }
+    if (isSparse()) {
+      requireFinite(sparseRows);
+    } else {
+      requireFinite(featureArray);
+    }
+    requireTargets();
   }
 
-  private static void requireFinite(String name, RowLayout layout, float[] values) {
+  private void requireFinite(float[] values) {
     for (int i = 0; i < values.length; i++) {
       if (!Float.isFinite(values[i])) {
-        throw notFinite(
-            name, values[i], i / layout.values(), layout.firstFeature(i % layout.values()));
+        throw notFinite(values[i], i / layout.values(), layout.firstFeature(i % layout.values()));
       }
     }
   }
 
-  private static void requireFinite(String name, SparseRows rows) {
+  private void requireFinite(SparseRows rows) {
     for (int row = 0; row < rows.rows(); row++) {
       for (int entry = rows.start(row); entry < rows.start(row + 1); entry++) {
         if (!Float.isFinite(rows.value(entry))) {
-          throw notFinite(name, rows.value(entry), row, rows.column(entry));
+          throw notFinite(rows.value(entry), row, rows.column(entry));
         }
       }
     }
   }
 
-  private static DataException notFinite(String name, float value, int row, int column) {
+  private DataException notFinite(float value, int row, int column) {
     return new DataException(
         "%s holds %s in row %s, column %s; all values must be finite"
             .formatted(name, value, row + 1, column + 1));
   }
 
-  private static void requireTargets(String name, int classes, float[] targets) {
+  private void requireTargets() {
     for (int i = 0; i < targets.length; i++) {
       float target = targets[i];
       if (!Float.isFinite(target)) {

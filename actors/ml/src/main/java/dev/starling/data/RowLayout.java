@@ -5,21 +5,11 @@ import java.util.Arrays;
 /**
  * The stored form of a dense row. A numeric feature takes one value. A one-hot column takes one
  * value too: the index of the feature that is 1, or −1 if there is none. Immutable.
+ *
+ * @param starts stored value i stands for the features from {@code starts[i]} to before {@code
+ *     starts[i + 1]}; null if each is one feature
  */
-public final class RowLayout {
-  /**
-   * Stored value i stands for the features from {@code starts[i]} to before {@code starts[i + 1]};
-   * null if each is one feature.
-   */
-  private final int[] starts;
-
-  private final int features;
-
-  private RowLayout(int features, int[] starts) {
-    this.features = features;
-    this.starts = starts;
-  }
-
+public record RowLayout(int features, int[] starts) {
   /** Returns the layout that stores each feature. */
   public static RowLayout plain(int features) {
     return new RowLayout(features, null);
@@ -40,10 +30,6 @@ public final class RowLayout {
       }
     }
     return new RowLayout(features, values == features ? null : Arrays.copyOf(starts, values + 1));
-  }
-
-  public int features() {
-    return features;
   }
 
   /** Returns the number of stored values per row. */

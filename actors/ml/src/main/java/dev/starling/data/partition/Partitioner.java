@@ -17,19 +17,10 @@ import java.util.stream.IntStream;
  * partitions are replicated, and each learner gets at least one sample. The same data, learner
  * count and seed give the same partitions on every machine.
  */
-public final class Partitioner {
-  private final String spec;
-  private final Strategy strategy;
-  private final int copies;
+public record Partitioner(String spec, Strategy strategy, int copies) {
 
   Partitioner(String spec, Strategy strategy) {
     this(spec, strategy, 1);
-  }
-
-  private Partitioner(String spec, Strategy strategy, int copies) {
-    this.spec = spec;
-    this.strategy = strategy;
-    this.copies = copies;
   }
 
   /** Returns the partitioner that gives each site's samples to one learner. */

@@ -12,7 +12,7 @@ public interface SampleFile extends SampleBlock.Source {
   /** Returns the display name. */
   String name();
 
-  /** Returns the number of samples , at least 0. */
+  /** Returns the number of samples, at least 0. */
   int size();
 
   /** Returns the unfitted schema: columns and target, without scales or imputation values. */

@@ -100,7 +100,7 @@ public final class TableFile implements AutoCloseable {
     DataSchema schema =
         TableSamples.unscaled(
             format, encoders, Target.ofClasses(format.nameOf(target), labels.classes()));
-    return new TableSamples(table, encoders, target, labels, schema);
+    return TableSamples.of(table, encoders, target, labels, schema);
   }
 
   /** Surveys the table while its text is parsed, and again if that survey has included totals. */

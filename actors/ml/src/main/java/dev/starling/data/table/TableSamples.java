@@ -31,38 +31,44 @@ import java.util.stream.Stream;
 /**
  * The samples of a table. Rows without a target are skipped, and optionally rows with any missing
  * value.
+ *
+ * @param dropped the rows of the table that are not samples
  */
-final class TableSamples implements SampleFile {
-  private final Table table;
-  private final TableFormat format;
-  private final TableOptions options;
-  private final List<ColumnEncoder> encoders;
-  private final int targetColumn;
-  private final Labels labels;
-  private final DataSchema schema;
+record TableSamples(
+    Table table,
+    List<ColumnEncoder> encoders,
+    int targetColumn,
+    Labels labels,
+    DataSchema schema,
+    BitSet dropped,
+    int size)
+    implements SampleFile {
+  TableSamples {
+    TableLimits.requireSamples(table.name(), size, schema);
+  }
 
-  /** The rows of the table that are not samples. */
-  private final BitSet dropped = new BitSet();
-
-  private int rows;
-  private final int size;
-
-  TableSamples(
-      Table table,
-      List<ColumnEncoder> encoders,
-      int targetColumn,
-      Labels labels,
-      DataSchema schema) {
-    this.table = table;
-    format = table.format();
-    options = table.options();
-    this.encoders = encoders;
-    this.targetColumn = targetColumn;
-    this.labels = labels;
-    this.schema = schema;
-    table.forEachBlock(this::findSamples);
-    size = rows - dropped.cardinality();
-    TableLimits.requireSamples(name(), size, schema);
+  /** Finds the samples, in one pass. */
+  static TableSamples of(
+      Table table, List<ColumnEncoder> encoders, int target, Labels labels, DataSchema schema) {
+    TableOptions.Missing policy = table.options().missing();
+    List<ColumnEncoder> needed = policy == TableOptions.Missing.FILL ? List.of() : encoders;
+    BitSet dropped = new BitSet();
+    int[] rows = {0};
+    table.forEachBlock(
+        block -> {
+          double[] targets = labels.of(block.column(target), block.lines(), false);
+          ColumnEncoder[] missing = ColumnEncoder.firstMissing(needed, block);
+          for (int row = 0; row < targets.length; row++) {
+            boolean hasTarget = !Double.isNaN(targets[row]);
+            if (hasTarget && missing[row] != null && policy == TableOptions.Missing.REFUSE) {
+              throw missingValue(table.name(), block.lines()[row], missing[row].name());
+            }
+            dropped.set(rows[0], !hasTarget || missing[row] != null);
+            rows[0] = Math.incrementExact(rows[0]);
+          }
+        });
+    int size = rows[0] - dropped.cardinality();
+    return new TableSamples(table, encoders, target, labels, schema, dropped, size);
   }
 
   /** Returns the samples of a table under an existing {@code schema}. */
@@ -71,7 +77,7 @@ final class TableSamples implements SampleFile {
     Labels labels =
         Labels.known(
             table.name(), table.format().describe(target), schema.target(), table.numbers());
-    return new TableSamples(table, encoders, target, labels, schema);
+    return of(table, encoders, target, labels, schema);
   }
 
   /** Returns the unfitted schema, without scales or imputation values. */
@@ -83,27 +89,9 @@ final class TableSamples implements SampleFile {
             Stream.concat(encoders.stream().map(ColumnEncoder::name), Stream.of(target.name()))));
   }
 
-  List<ColumnEncoder> encoders() {
-    return encoders;
-  }
-
-  Labels labels() {
-    return labels;
-  }
-
   @Override
   public String name() {
     return table.name();
-  }
-
-  @Override
-  public int size() {
-    return size;
-  }
-
-  @Override
-  public DataSchema schema() {
-    return schema;
   }
 
   @Override
@@ -122,12 +110,12 @@ final class TableSamples implements SampleFile {
 
   @Override
   public boolean hasColumn(String column) {
-    return OptionColumns.has(format, column);
+    return OptionColumns.has(table.format(), column);
   }
 
   @Override
   public List<String> cells(String column) {
-    int index = OptionColumns.ofSplit(name(), format, targetColumn, column);
+    int index = OptionColumns.ofSplit(name(), table.format(), targetColumn, column);
     List<String> cells = new ArrayList<>(size);
     Map<String, String> distinct = new HashMap<>();
     forEachOfSamples(
@@ -165,16 +153,20 @@ final class TableSamples implements SampleFile {
     counting.accept(List.copyOf(counts.values()));
     List<ColumnEncoder> fitted =
         encoders.stream()
-            .map(all -> all.categories() == null ? all : counts.get(all.column()).encoder(options))
+            .map(
+                all ->
+                    all.categories() == null
+                        ? all
+                        : counts.get(all.column()).encoder(table.options()))
             .toList();
-    TableColumns.recountCategories(format, options, fitted, notes);
-    DataSchema own = unscaled(format, fitted, schema.target());
+    TableColumns.recountCategories(table.format(), table.options(), fitted, notes);
+    DataSchema own = unscaled(table.format(), fitted, schema.target());
     int fewer = schema.features() - own.features();
     if (fewer > 0) {
       notes.add(
           "categories with too few training rows for a feature of their own: %,d".formatted(fewer));
     }
-    return new TableSamples(table, fitted, targetColumn, labels, own);
+    return new TableSamples(table, fitted, targetColumn, labels, own, dropped, size);
   }
 
   @Override
@@ -186,15 +178,17 @@ final class TableSamples implements SampleFile {
 
   @Override
   public boolean hasRobustScaling() {
-    return options.hasRobustScaling();
+    return table.options().hasRobustScaling();
   }
 
   @Override
   public double[] weights() {
-    if (options.sampleWeights().isEmpty()) {
+    if (table.options().sampleWeights().isEmpty()) {
       return null;
     }
-    int column = OptionColumns.ofWeights(name(), format, targetColumn, options.sampleWeights());
+    int column =
+        OptionColumns.ofWeights(
+            name(), table.format(), targetColumn, table.options().sampleWeights());
     DoubleBuffer weights = DoubleBuffer.allocate(size);
     forEachOfSamples(
         any -> true,
@@ -216,25 +210,12 @@ final class TableSamples implements SampleFile {
     return labels.of(block.column(targetColumn), block.lines(), false);
   }
 
-  private void findSamples(ColumnBlock block) {
-    double[] targets = targetsOf(block);
-    ColumnEncoder[] missing =
-        ColumnEncoder.firstMissing(
-            options.missing() == TableOptions.Missing.FILL ? List.of() : encoders, block);
-    for (int row = 0; row < targets.length; row++) {
-      boolean hasTarget = !Double.isNaN(targets[row]);
-      if (hasTarget && missing[row] != null && options.missing() == TableOptions.Missing.REFUSE) {
-        throw ShareableText.attach(
-            new DataException(
-                "%s: row %d, %s has a missing value (use --missing fill to impute it, or --missing drop to skip the row)"
-                    .formatted(name(), block.lines()[row], missing[row].name())),
-            "row %d has a missing value; use --missing fill or drop",
-            block.lines()[row]);
-      }
-      if (!hasTarget || missing[row] != null) {
-        dropped.set(rows);
-      }
-      rows = Math.incrementExact(rows);
-    }
+  private static DataException missingValue(String file, long line, String column) {
+    return ShareableText.attach(
+        new DataException(
+            "%s: row %d, %s has a missing value (use --missing fill to impute it, or --missing drop to skip the row)"
+                .formatted(file, line, column)),
+        "row %d has a missing value; use --missing fill or drop",
+        line);
   }
 }
