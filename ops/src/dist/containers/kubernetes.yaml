@@ -66,9 +66,6 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: DOMAIN
               value: starling.$(NAMESPACE).svc.cluster.local
-            # Limits the Java heap; models need off-heap memory in addition.
-            - name: STARLING_JAVA_OPTS
-              value: -Xmx2g
           ports:
             - {name: control, containerPort: 25520, protocol: TCP}
             - {name: data-tcp, containerPort: 25571, protocol: TCP}
@@ -91,6 +88,7 @@ spec:
             failureThreshold: 6
           # Java counts cores by the limit and ignores the request. A node runs one lane (worker thread)
           # per core but one, so two here. Without a limit it would use the whole host.
+          # The Java heap gets half of the memory limit.
           resources:
             requests: {cpu: "2", memory: 4Gi}
             limits: {cpu: "3", memory: 4Gi}

@@ -91,6 +91,51 @@ class StartScriptTest {
   }
 
   @Test
+  void shouldGiveTheHeapHalfOfAContainersMemoryUnlessItIsStated() throws Exception {
+    mockControlGroups("0::/pod/node");
+    limit("pod/node/memory.max", "max");
+    assertThat(start(Map.of(), "node")).doesNotContain("-Xmx");
+
+    limit("pod/memory.max", 4L << 30);
+    assertThat(start(Map.of(), "node")).contains(" -Xmx2048m ");
+    assertThat(start(Map.of(), "local")).doesNotContain("-Xmx");
+    for (String stated : List.of("-Xmx1g", "-Xms3g", "-XX:MaxRAMPercentage=70", "@options")) {
+      assertThat(start(Map.of("JDK_JAVA_OPTIONS", stated), "node")).doesNotContain("-Xmx");
+    }
+  }
+
+  @Test
+  void shouldReadTheLimitOfAVersion1ControlGroupThatIsMountedAsTheRoot() throws Exception {
+    mockControlGroups("5:cpu,cpuacct:/docker/1\n4:memory:/docker/1\n0::/");
+    for (long beyondTheMachine : new long[] {Long.MAX_VALUE - 4095, 32L << 30}) {
+      limit("memory/memory.limit_in_bytes", beyondTheMachine);
+      assertThat(start(Map.of(), "node")).doesNotContain("-Xmx");
+    }
+
+    limit("memory/memory.limit_in_bytes", 1L << 30);
+    assertThat(start(Map.of(), "node")).contains(" -Xmx512m ");
+  }
+
+  /** Points the script at the files of a machine with 16 GiB. */
+  private void mockControlGroups(String groups) throws IOException {
+    Path script = folder.resolve("bin/starling");
+    Files.writeString(folder.resolve("groups"), groups + "\n");
+    Files.writeString(folder.resolve("meminfo"), "MemTotal:   16777216 kB\n");
+    Files.writeString(
+        script,
+        Files.readString(script)
+            .replace("/proc/self/cgroup", folder + "/groups")
+            .replace("/proc/meminfo", folder + "/meminfo")
+            .replace("/sys/fs/cgroup", folder + "/cgroup"));
+  }
+
+  private void limit(String name, Object value) throws IOException {
+    Path file = folder.resolve("cgroup").resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, value + "\n");
+  }
+
+  @Test
   void shouldShowHelpInColoursWhereTheyAreWanted() throws Exception {
     String page = "\u001b[1mstarling\u001b[0m trains\n";
     Files.createDirectory(folder.resolve("lib/help"));
