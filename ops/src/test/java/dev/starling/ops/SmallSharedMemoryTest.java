@@ -29,11 +29,11 @@ class SmallSharedMemoryTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldFinishARunOnThreeNodesWithTheLanesThatDoctorAnnounces() throws Exception {
+  void shouldFinishARunOnThreeNodesWithTheLanesThatFit() throws Exception {
     assumeTrue(run(List.of("true")) == 0, "platform: needs the right to make a mount namespace");
 
     run(starling("doctor"));
-    assertThat(output()).containsPattern("warning +driver directory .* a node runs 6 lanes");
+    assertThat(output()).containsPattern("ok +driver directory .* a node runs 64 lanes");
 
     int exit =
         run(
@@ -41,7 +41,7 @@ class SmallSharedMemoryTest {
                 "local --jvms 3 --learners 20 --data digits --model softmax --updates 50"
                     + " --no-bounds --set output.report=false --out run"));
     assertThat(exit).as(output()).isZero();
-    assertThat(output()).contains("3 JVMs with 6 lanes each", "using 6 of 20 possible lanes");
+    assertThat(output()).contains("3 JVMs with 18 lanes each", "using 18 of 20 possible lanes");
     assertThat(folder.resolve("run/summary.json")).exists();
   }
 

@@ -69,7 +69,7 @@ public final class DataPlane implements AutoCloseable {
   private String lastFailure = "";
   private long openedNs;
   private volatile boolean closed;
-  private volatile boolean usesExtraLanes;
+  private volatile int lanesInUse;
 
   /**
    * Connects to the media driver, subscribes every lane and opens the node's streams to itself. The
@@ -87,6 +87,7 @@ public final class DataPlane implements AutoCloseable {
     this.udpMtuBytes = UdpMtu.require(udpMtuBytes);
     this.clock = clock;
     this.faults = faults;
+    lanesInUse = local.use().lanes();
     gates = new LaneGates(local.lanes());
     streams = connect();
     try {
@@ -117,7 +118,7 @@ public final class DataPlane implements AutoCloseable {
     if (routes.isWanted(route)) {
       return routes.indexOf(route);
     }
-    if (!driver.isReplaceable() && !route.equals(local)) {
+    if (!driver.isReplaceable() && !route.isSameNode(local)) {
       throw new DataPlaneException(
           "a node with an embedded media driver cannot reach another node: " + route.node(), null);
     }
@@ -131,7 +132,7 @@ public final class DataPlane implements AutoCloseable {
 
   /** Closes the streams to another node. Must not be called on a lane. */
   public synchronized void removeRoute(Route route) {
-    if (!routes.isWanted(route) || route.equals(local)) {
+    if (!routes.isWanted(route) || route.isSameNode(local)) {
       return;
     }
     streams.retire(routes.indexOf(route));
@@ -142,8 +143,17 @@ public final class DataPlane implements AutoCloseable {
     routes.remove(route);
   }
 
-  /** Adds the {@code wanted} routes and removes all others except this node's own. */
+  /**
+   * Adds the {@code wanted} routes and removes all others except this node's own. Streams to
+   * another node stay open from run to run while the {@link LaneUse} of both ends stays the same.
+   */
   public synchronized void setRoutes(Collection<Route> wanted) {
+    Route before = routes.get(LOCAL);
+    Route own = wanted.stream().filter(local::isSameNode).findAny().orElse(before);
+    if (!own.equals(before)) {
+      routes.wanted().forEach(this::removeRoute);
+      routes.replace(before, own);
+    }
     routes.wanted().stream().filter(route -> !wanted.contains(route)).forEach(this::removeRoute);
     Collection<Route> cluster = withKnownRoutes(wanted);
     wanted.forEach(route -> addRoute(route, cluster));
@@ -210,7 +220,7 @@ public final class DataPlane implements AutoCloseable {
       RemoteLink link = links.get(route);
       if (link != null) {
         all.add(link.status());
-      } else if (!route.equals(local) && route.sharesDriverWith(local)) {
+      } else if (!route.isSameNode(local) && route.sharesDriverWith(local)) {
         all.add(new LinkStatus(route, LinkTransport.SHARED_MEMORY, -1, false, 0, 0));
       }
     }
@@ -281,22 +291,23 @@ public final class DataPlane implements AutoCloseable {
    * @return null for {@link Directory#UNKNOWN} and for a node without a route
    */
   public SendStream streamTo(int node, int learner, int sendingLane) {
-    return streams.to(node, learner, sendingLane, usesExtraLanes);
+    return routes.has(node) ? streams.to(node, laneOf(node, learner), sendingLane) : null;
   }
 
-  /** Sets whether the next run has learners on the nodes' extra lanes. Call between two runs. */
-  public void useExtraLanes(boolean isUsed) {
-    usesExtraLanes = isUsed;
+  /** Sets how many of this node's lanes the next run uses. Call between two runs. */
+  public void useLanes(int lanes) {
+    lanesInUse = lanes;
+    streams.recallInboxes();
   }
 
   /** Returns the number of this node's lanes that the current run uses. */
   public int lanesInUse() {
-    return local.lanesInUse(usesExtraLanes);
+    return lanesInUse;
   }
 
   /** Returns the lane that runs {@code learner} in the current run, if {@code node} hosts it. */
   public int laneOf(int node, int learner) {
-    return routes.get(node).laneOf(learner, usesExtraLanes);
+    return node == LOCAL ? Math.floorMod(learner, lanesInUse) : routes.get(node).laneOf(learner);
   }
 
   /** Returns the route with the index {@code node}. */

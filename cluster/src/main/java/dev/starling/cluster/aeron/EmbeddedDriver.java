@@ -21,8 +21,10 @@ public final class EmbeddedDriver extends NodeDriver {
   static final long LIVENESS_NS = 60_000_000_000L;
 
   private final MediaDriver driver;
+  private final LogPlan logs;
 
-  private EmbeddedDriver(MediaDriver driver) {
+  private EmbeddedDriver(MediaDriver driver, LogPlan logs) {
+    this.logs = logs;
     this.driver = driver;
   }
 
@@ -30,15 +32,16 @@ public final class EmbeddedDriver extends NodeDriver {
    * Starts a driver.
    *
    * @param parent directory for the driver's files, preferably in memory
-   * @param lanes the node's number of lanes; the number of streams is its square
+   * @param lanes the node's number of lanes
    * @throws DataPlaneException if the directory cannot hold the streams' log buffers
    */
   public static EmbeddedDriver launch(Path parent, String node, int lanes, ErrorHandler faults) {
     DriverDirectory.requireUsable(parent);
     DriverDirectory.removeLeftovers(parent);
     TransportBudget budget = TransportBudget.ofEmbeddedDriver(parent);
-    budget.require(parent, 1, lanes);
-    int termBytes = budget.termBytes(1, lanes);
+    budget.require(parent, lanes);
+    LogPlan logs = budget.standaloneLogs(lanes);
+    int termBytes = logs.termBytes();
     Path directory = DriverDirectory.ofProcess(parent, node, ProcessHandle.current().pid());
     MediaDriver.Context context =
         new MediaDriver.Context()
@@ -59,7 +62,7 @@ public final class EmbeddedDriver extends NodeDriver {
             .errorHandler(faults)
             .warnIfDirectoryExists(false);
     try {
-      return new EmbeddedDriver(MediaDriver.launch(context));
+      return new EmbeddedDriver(MediaDriver.launch(context), logs);
     } catch (RuntimeException fault) {
       throw new DataPlaneException(
           "the media driver could not start in " + directory + ": " + fault.getMessage(), fault);
@@ -87,8 +90,8 @@ public final class EmbeddedDriver extends NodeDriver {
   }
 
   @Override
-  int termBytes(Route local, Route target, long tcpRoundTripNs, Collection<Route> cluster) {
-    return driver.context().ipcTermBufferLength();
+  LogPlan planLogs(Route local, Route target, long tcpRoundTripNs, Collection<Route> cluster) {
+    return logs;
   }
 
   /** Returns empty windows, since this driver reaches no other machine. */

@@ -19,6 +19,10 @@ final class KnownRoutes {
     return routes.indexOf(route);
   }
 
+  boolean has(int node) {
+    return node >= 0 && node < routes.size();
+  }
+
   Route get(int node) {
     return routes.get(node);
   }
@@ -47,6 +51,12 @@ final class KnownRoutes {
     wanted = with(wanted, route);
     missing.set(node);
     return node;
+  }
+
+  /** Puts {@code next} in the place of a wanted route, whose index and streams it keeps. */
+  void replace(Route route, Route next) {
+    routes = routes.stream().map(each -> each.equals(route) ? next : each).toList();
+    wanted = wanted.stream().map(each -> each.equals(route) ? next : each).toList();
   }
 
   /** Marks a route as no longer wanted. The route keeps its index. */

@@ -149,8 +149,9 @@ public final class LinkProbe implements AutoCloseable {
    */
   public boolean send(Route receiver, long ticket, Plan plan) {
     int termBytes =
-        TransportBudget.termBytes(
-            local, receiver, plan.isTcp() ? plan.roundTripNs() : -1, List.of(local, receiver));
+        ClusterLogs.between(
+                local, receiver, plan.isTcp() ? plan.roundTripNs() : -1, List.of(local, receiver))
+            .termBytes();
     String channel = receiver.channelOver(plan.transport(), local.mtuBytes(), termBytes);
     try (ExclusivePublication publication =
         aeron.addExclusivePublication(channel, streamOf(ticket))) {
@@ -162,14 +163,14 @@ public final class LinkProbe implements AutoCloseable {
         idle.idle();
       }
       fill(
-          new SendStream(publication, plan.transport(), 0, () -> 0, clock),
+          new SendLog(publication, plan.transport(), 0, () -> 0, clock),
           TAIL_NS + (plan.isMeasured() ? plan.warmUpNs() + MEASURING_NS : 0));
       return true;
     }
   }
 
   /** Commits frames without writing to them, because Aeron's logs hold zeros. */
-  private void fill(SendStream stream, long durationNs) {
+  private void fill(SendLog stream, long durationNs) {
     BufferClaim claim = new BufferClaim();
     long startNs = clock.nanoTime();
     do {

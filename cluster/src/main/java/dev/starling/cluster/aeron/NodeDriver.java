@@ -34,13 +34,14 @@ public abstract sealed class NodeDriver implements AutoCloseable
   abstract Aeron connect(Aeron.Context context);
 
   /**
-   * Returns the term length in bytes for streams from {@code local} to {@code target} opened now.
+   * Plans the logs for streams from {@code local} to {@code target} opened now.
    *
    * @param tcpRoundTripNs the measured round-trip time of streams over TCP; otherwise negative
    * @param cluster all nodes, including these two
    * @throws DataPlaneException if the cluster's logs do not fit at either node
    */
-  abstract int termBytes(Route local, Route target, long tcpRoundTripNs, Collection<Route> cluster);
+  abstract LogPlan planLogs(
+      Route local, Route target, long tcpRoundTripNs, Collection<Route> cluster);
 
   /** Returns the flow-control windows of a UDP stream with this term length. */
   abstract UdpWindows udpWindows(int termBytes);

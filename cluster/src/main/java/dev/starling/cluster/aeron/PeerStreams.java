@@ -1,28 +1,23 @@
 package dev.starling.cluster.aeron;
 
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The streams from each lane of this node to each lane of one node, over one transport.
  *
- * @param byLanes indexed by the target lane, then by the sending lane
+ * @param byLanes indexed by the target lane, then by the sending lane; null for unused lanes
  */
-record PeerStreams(Route route, LinkTransport transport, int termBytes, SendStream[][] byLanes) {
-  /** Returns the stream from {@code sendingLane} to the lane of {@code learner}. */
-  SendStream to(int learner, int sendingLane, boolean usesExtraLanes) {
-    return byLanes[route.laneOf(learner, usesExtraLanes)][sendingLane];
-  }
+record PeerStreams(
+    LinkTransport transport, int termBytes, List<SendLog> logs, SendStream[][] byLanes) {
 
   /** Returns whether every stream has a subscriber. */
   boolean isConnected() {
-    return all().stream().allMatch(SendStream::hasSubscriber);
+    return logs.stream().allMatch(SendLog::hasSubscriber);
   }
 
   /** Returns the number of bytes that have been written. */
   long position() {
-    return all().stream().mapToLong(SendStream::claimedPosition).sum();
+    return logs.stream().mapToLong(SendLog::claimedPosition).sum();
   }
 
   /** Samples streams to another machine. */
@@ -31,7 +26,7 @@ record PeerStreams(Route route, LinkTransport transport, int termBytes, SendStre
     boolean hasUnacknowledged = false;
     boolean wasWanted = false;
     boolean wasFull = false;
-    for (SendStream stream : all()) {
+    for (SendLog stream : logs) {
       long acknowledged = stream.acknowledgedPosition();
       acknowledgedBytes += acknowledged;
       hasUnacknowledged |= stream.claimedPosition() > acknowledged;
@@ -43,16 +38,11 @@ record PeerStreams(Route route, LinkTransport transport, int termBytes, SendStre
 
   /** Stops all sending. */
   void retire() {
-    all().forEach(SendStream::retire);
+    logs.forEach(SendLog::retire);
   }
 
   /** Frees the log buffers. No lane may still be using them. */
   void close() {
-    all().forEach(SendStream::close);
-  }
-
-  /** Leaves out the streams that are missing after a failure to open them. */
-  private List<SendStream> all() {
-    return Arrays.stream(byLanes).flatMap(Arrays::stream).filter(Objects::nonNull).toList();
+    logs.forEach(SendLog::close);
   }
 }

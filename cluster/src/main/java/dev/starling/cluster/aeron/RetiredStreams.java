@@ -42,7 +42,7 @@ final class RetiredStreams {
       long position = old.streams().position();
       if (position != old.position()) {
         draining.set(i, new Draining(old.streams(), position, nowNs));
-      } else if (nowNs - old.advancedNs() > SendStream.STUCK_NS) {
+      } else if (nowNs - old.advancedNs() > SendLog.STUCK_NS) {
         retire(draining.remove(i).streams());
       }
     }

@@ -23,7 +23,7 @@ import java.util.Set;
  * @param mtuBytes largest UDP payload that the node accepts
  * @param tcpPort TCP port for frames from other machines, or {@link #NO_PORT}
  * @param transport the transports that the node allows between itself and other machines
- * @param extraLanes how many of the lanes, the last ones, serve only runs that use every core
+ * @param use the node's lanes in a run; outside of one, all but its extra lanes
  */
 public record Route(
     String node,
@@ -38,7 +38,7 @@ public record Route(
     int mtuBytes,
     int tcpPort,
     TransportChoice transport,
-    int extraLanes) {
+    LaneUse use) {
   /** Exclusive upper bound of stream bases; leaves room above it for the ids of all lanes. */
   public static final int STREAM_BASES = 1 << 30;
 
@@ -69,9 +69,9 @@ public record Route(
     if (lanes < 1) {
       throw new IllegalArgumentException("a node has at least 1 lane, not " + lanes);
     }
-    if (extraLanes < 0 || extraLanes >= lanes) {
+    if (use.lanes() > lanes) {
       throw new IllegalArgumentException(
-          "a node with " + lanes + " lanes cannot have " + extraLanes + " extra lanes");
+          "a node with " + lanes + " lanes cannot use " + use.lanes());
     }
   }
 
@@ -100,7 +100,7 @@ public record Route(
         mtuBytes,
         NO_PORT,
         TransportChoice.UDP,
-        0);
+        LaneUse.of(Math.max(1, lanes)));
   }
 
   /** Creates the route of a node without port forwarding that accepts packets of any size. */
@@ -144,11 +144,20 @@ public record Route(
         mtuBytes,
         tcp,
         choice,
-        extraLanes);
+        use);
   }
 
-  /** Returns a copy in which {@code extra} of the lanes are extra lanes. */
+  /** Returns a copy whose last {@code extra} lanes serve only runs that use every core. */
   public Route withExtraLanes(int extra) {
+    if (extra < 0 || extra >= lanes) {
+      throw new IllegalArgumentException(
+          "a node with " + lanes + " lanes cannot have " + extra + " extra lanes");
+    }
+    return withUse(LaneUse.of(lanes - extra));
+  }
+
+  /** Returns this node's route in a run. */
+  public Route withUse(LaneUse inRun) {
     return new Route(
         node,
         host,
@@ -162,7 +171,7 @@ public record Route(
         mtuBytes,
         tcpPort,
         transport,
-        extra);
+        inRun);
   }
 
   /** Returns the TCP port to which other machines connect; {@link #tcpPort} without forwarding. */
@@ -170,19 +179,29 @@ public record Route(
     return advertisedPort == port || tcpPort == NO_PORT ? tcpPort : TcpPort.beside(advertisedPort);
   }
 
-  /** Returns the number of lanes that a run uses. */
-  public int lanesInUse(boolean usesExtraLanes) {
-    return usesExtraLanes ? lanes : lanes - extraLanes;
+  /** Returns whether both routes lead to one node, in whichever runs. */
+  public boolean isSameNode(Route other) {
+    return lanes == other.lanes && equals(other.withUse(use));
   }
 
   /** Returns the lane that runs {@code learner} if this node hosts it. */
-  public int laneOf(int learner, boolean usesExtraLanes) {
-    return Math.floorMod(learner, lanesInUse(usesExtraLanes));
+  public int laneOf(int learner) {
+    return Math.floorMod(learner, use.lanes());
   }
 
   /** Returns the stream id of a lane. */
   public int streamOf(int lane) {
     return streamBase + lane;
+  }
+
+  /** Returns the stream id of the {@link NodeInbox}. */
+  int inboxStream() {
+    return streamBase + lanes;
+  }
+
+  /** Returns whether the two nodes communicate through the delegates of their machines. */
+  boolean exchangesWith(Route other) {
+    return use.exchanges() && !sharesDriverWith(other);
   }
 
   /** Returns whether the node also receives frames from other machines and other local drivers. */
@@ -262,7 +281,7 @@ public record Route(
     };
   }
 
-  /** Lets the log hold half a term of unsent bytes; {@link SendStream} keeps to a lower limit. */
+  /** Lets the log hold half a term of unsent bytes; {@link SendLog} keeps to a lower limit. */
   static String tcpChannel(String host, int port, int udpMtuBytes, int termBytes) {
     String sizes = sizes(NodeDriver.IPC_MTU_BYTES, termBytes) + "|pub-wnd=" + termBytes / 2;
     return TcpTransport.overTcp(udpChannel(host, port), udpMtuBytes) + "|" + sizes;

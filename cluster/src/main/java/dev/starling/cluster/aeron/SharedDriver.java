@@ -30,9 +30,6 @@ public final class SharedDriver extends NodeDriver {
   private static final long POLL_MS = 20;
   private static final int MAX_LOG_CHARS = 500;
 
-  /** The logs for one more node take at most an eighth of the space that is still free. */
-  private static final int FREE_SPACE_PER_ROUTE = 8;
-
   /**
    * Keeps Ctrl-C in the terminal of the node that started the driver from killing it while others
    * use it. The JVM installs no handler for a signal that is ignored at its start.
@@ -160,18 +157,19 @@ public final class SharedDriver extends NodeDriver {
    */
   public TransportBudget requireBudget() {
     TransportBudget budget = TransportBudget.ofSharedDriver(parent, cluster, host);
-    budget.require(parent, TransportBudget.PLANNED_NODES, lanes);
+    budget.require(parent, lanes);
     return budget;
   }
 
-  /** Shortens the budgeted terms further if the directory has filled up since the node started. */
   @Override
-  int termBytes(Route local, Route target, long tcpRoundTripNs, Collection<Route> nodes) {
-    long logs = (long) local.lanes() * target.lanes() * (local.sharesDriverWith(target) ? 1 : 2);
-    return TransportBudget.shortenedTermBytes(
-        TransportBudget.termBytes(local, target, tcpRoundTripNs, nodes),
-        logs,
-        DriverDirectory.usableBytes(parent) / FREE_SPACE_PER_ROUTE);
+  LogPlan planLogs(Route local, Route target, long tcpRoundTripNs, Collection<Route> nodes) {
+    LogPlan budgeted =
+        local.isSameNode(target)
+            ? new TransportBudget(local.availableBytes()).ownLogs(local.lanes())
+            : ClusterLogs.between(local, target, tcpRoundTripNs, nodes);
+    // Another machine's streams to this node need room here too.
+    return budgeted.within(
+        DriverDirectory.usableBytes(parent) / (local.sharesDriverWith(target) ? 1 : 2));
   }
 
   @Override
@@ -213,7 +211,7 @@ public final class SharedDriver extends NodeDriver {
     endPredecessor();
     DriverDirectory.remove(directory);
     DriverDirectory.removeLeftovers(parent);
-    int termBytes = requireBudget().termBytes(TransportBudget.PLANNED_NODES, lanes);
+    int termBytes = requireBudget().ownTermBytes(lanes);
     Path log = DriverDirectory.beside(directory, DriverDirectory.LOG_SUFFIX);
     Process process = launch(log, termBytes);
     long beganNs = clock.nanoTime();

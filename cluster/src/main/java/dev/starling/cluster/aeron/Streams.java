@@ -4,11 +4,12 @@ import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.ErrorCode;
 import io.aeron.ExclusivePublication;
-import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.FragmentHandler;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -16,21 +17,28 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * One Aeron client of a node with all its streams: an IPC subscription per lane, a subscription per
- * lane for other machines if the node has a port, and a publication from each lane to each lane of
- * each known node. The instance is replaced as a whole when its client closes. A closed instance
- * sends and receives nothing, so lanes may keep using it until they see its replacement.
+ * One Aeron client of a node with all its streams: the subscriptions for IPC, those for other
+ * machines if the node has a port, and the publications to each known node. The instance is
+ * replaced as a whole when its client closes. A closed instance sends and receives nothing, so
+ * lanes may keep using it until they see its replacement.
  */
 final class Streams implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Streams.class);
+
   private final NodeDriver driver;
   private final Aeron aeron;
   private final Route local;
   private final int udpMtuBytes;
   private final NanoClock clock;
-  private final Subscription[] ipc;
-  private final Subscription[] udp;
+  private final LaneSubscriptions ipc;
+
+  /** Null for a node without a port. */
+  private final LaneSubscriptions udp;
+
   private final AtomicCounter toleratedDelay;
 
   private final RetiredStreams retired;
@@ -64,7 +72,7 @@ final class Streams implements AutoCloseable {
     try {
       toleratedDelay = DelayTolerance.addCounter(aeron);
       ipc = subscribe(Route.IPC);
-      udp = local.hasUdp() ? subscribe(local.listeningChannel()) : new Subscription[0];
+      udp = local.hasUdp() ? subscribe(local.listeningChannel()) : null;
     } catch (RuntimeException fault) {
       CloseHelper.quietClose(aeron);
       throw fault;
@@ -86,7 +94,7 @@ final class Streams implements AutoCloseable {
    * @return the number of fragments received
    */
   int pollIpc(int lane, FragmentHandler handler, int maxFragments) {
-    return ipc[lane].poll(handler, maxFragments);
+    return ipc.poll(lane, handler, maxFragments);
   }
 
   /**
@@ -95,16 +103,23 @@ final class Streams implements AutoCloseable {
    * @return the number of fragments received
    */
   int pollRemote(int lane, FragmentHandler handler, int maxFragments) {
-    return udp.length == 0 ? 0 : udp[lane].poll(handler, maxFragments);
+    return udp == null ? 0 : udp.poll(lane, handler, maxFragments);
+  }
+
+  /** See {@link NodeInbox#recall}. */
+  void recallInboxes() {
+    ipc.recallInbox();
+    if (udp != null) {
+      udp.recallInbox();
+    }
   }
 
   /**
-   * Returns the stream from {@code sendingLane} to the lane of {@code learner} on {@code node}, or
-   * null if none is open.
+   * Returns the stream from {@code sendingLane} to a lane of {@code node}, or null if none is open.
    */
-  SendStream to(int node, int learner, int sendingLane, boolean usesExtraLanes) {
+  SendStream to(int node, int targetLane, int sendingLane) {
     PeerStreams streams = at(node);
-    return streams == null ? null : streams.to(learner, sendingLane, usesExtraLanes);
+    return streams == null ? null : streams.byLanes()[targetLane][sendingLane];
   }
 
   private PeerStreams at(int node) {
@@ -114,7 +129,11 @@ final class Streams implements AutoCloseable {
 
   /** Returns the term length of TCP streams to a node that were opened now. */
   int termBytes(Route route, long roundTripNs, Collection<Route> cluster) {
-    return driver.termBytes(local, route, roundTripNs, cluster);
+    return driver.planLogs(ownRouteIn(cluster), route, roundTripNs, cluster).termBytes();
+  }
+
+  private Route ownRouteIn(Collection<Route> cluster) {
+    return cluster.stream().filter(local::isSameNode).findAny().orElseThrow();
   }
 
   /**
@@ -125,31 +144,40 @@ final class Streams implements AutoCloseable {
    */
   PeerStreams open(
       Route route, LinkTransport transport, long roundTripNs, Collection<Route> cluster) {
-    int termBytes = termBytes(route, transport == LinkTransport.TCP ? roundTripNs : -1, cluster);
+    Route own = ownRouteIn(cluster);
+    LogPlan plan =
+        driver.planLogs(own, route, transport == LinkTransport.TCP ? roundTripNs : -1, cluster);
+    if (plan.usesInbox() && !own.exchangesWith(route)) {
+      LOG.warn(
+          "All streams from {} to {} share one log buffer, which is slow: enlarge /dev/shm or"
+              + " --aeron-directory of these nodes",
+          own.node(),
+          route.node());
+    }
+    int termBytes = plan.termBytes();
     String channel = route.channelOver(transport, udpMtuBytes, termBytes);
     int udpBytesUnderWay =
         transport == LinkTransport.UDP ? driver.udpWindows(termBytes).bytesUnderWay() : 0;
-    PeerStreams opened =
-        new PeerStreams(route, transport, termBytes, new SendStream[route.lanes()][local.lanes()]);
+    List<SendLog> logs = new ArrayList<>();
+    SendStream[][] byLanes = new SendStream[route.lanes()][local.lanes()];
     try {
-      for (int target = 0; target < route.lanes(); target++) {
-        for (int sender = 0; sender < local.lanes(); sender++) {
-          ExclusivePublication publication =
-              aeron.addExclusivePublication(channel, route.streamOf(target));
-          opened.byLanes()[target][sender] =
-              new SendStream(
-                  publication,
-                  transport,
-                  udpBytesUnderWay,
-                  acknowledged(publication, transport),
-                  clock);
+      for (int target = 0; target < plan.receivingLanes(); target++) {
+        int streamId = plan.usesInbox() ? route.inboxStream() : route.streamOf(target);
+        for (int sender = 0; sender < plan.sendingLanes(); sender++) {
+          int index = plan.layout().logOf(sender, target, plan.sendingLanes());
+          if (index == logs.size()) {
+            ExclusivePublication publication = aeron.addExclusivePublication(channel, streamId);
+            LongSupplier acknowledged = acknowledged(publication, transport);
+            logs.add(new SendLog(publication, transport, udpBytesUnderWay, acknowledged, clock));
+          }
+          byLanes[target][sender] = new SendStream(logs.get(index), plan.isShared(), target);
         }
       }
     } catch (RuntimeException fault) {
-      opened.close();
+      logs.forEach(SendLog::close);
       throw asDataPlaneException(channel, fault);
     }
-    return opened;
+    return new PeerStreams(transport, termBytes, logs, byLanes);
   }
 
   /** Returns the reader of a publication's acknowledged position, or closes the publication. */
@@ -231,16 +259,12 @@ final class Streams implements AutoCloseable {
     CloseHelper.close(aeron);
   }
 
-  private Subscription[] subscribe(String channel) {
-    Subscription[] subscriptions = new Subscription[local.lanes()];
+  private LaneSubscriptions subscribe(String channel) {
     try {
-      for (int lane = 0; lane < subscriptions.length; lane++) {
-        subscriptions[lane] = aeron.addSubscription(channel, local.streamOf(lane));
-      }
+      return new LaneSubscriptions(aeron, channel, local);
     } catch (RuntimeException fault) {
       throw asDataPlaneException(channel, fault);
     }
-    return subscriptions;
   }
 
   /** Returns the streams that the node had before, or null. */

@@ -1,22 +1,23 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.run.NodeCapacity;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
  * Sizes Aeron's log buffers, and the default number of lanes, to the space in the media driver's
  * directory. Pure: nodes and {@code doctor} call the same methods with the same measurement.
  *
- * <p>Each ordered pair of lanes has a stream, and each stream has a log of three terms, so the
- * number of logs grows with the square of the lanes. The logs get half of the space that the
- * driver's own files leave, and at most 4 GiB. The other half is for logs that linger after a node
- * has left, for nodes that join later (open streams keep their term length), and for other
- * programs. To stay within the budget, the term length is halved, down to Aeron's minimum of 64
- * KiB. Only logs of that minimum may exceed the budget, up to the available space.
+ * <p>A log has three terms. Few lanes have a log for each ordered pair, and many have one for each
+ * receiving lane; see {@link LogLayout}. The logs get half of the space that the driver's own files
+ * leave, and at most 4 GiB. The other half is for logs that linger after a run or a node, for nodes
+ * that join later (open streams keep their term length), and for other programs. To stay within the
+ * budget, the term length is halved, down to Aeron's minimum of 64 KiB. Only logs of that minimum
+ * may exceed the budget, up to the available space.
  *
  * <p>The term length does not limit the size of a model, which travels in as many frames as it
  * needs. It limits how far a sender can be ahead of its receiver: half a term.
@@ -25,10 +26,10 @@ import java.util.function.Predicate;
  */
 public record TransportBudget(long availableBytes) {
   /**
-   * A cluster node opens its streams to itself before it knows the cluster. It plans for this many
-   * nodes of its size on one media driver, which also covers twice as many on separate machines.
+   * A cluster node opens its streams to itself before it knows the cluster. It leaves room for this
+   * many nodes of its size on one media driver.
    */
-  public static final int PLANNED_NODES = 4;
+  private static final int PLANNED_NODES = 4;
 
   private static final int KIB = 1024;
   private static final int MIB = 1024 * KIB;
@@ -39,23 +40,19 @@ public record TransportBudget(long availableBytes) {
   static final long MAX_LOG_BUDGET_BYTES = 4096L * MIB;
   static final int MIN_TERM_BYTES = LogBufferDescriptor.TERM_MIN_LENGTH;
 
-  /**
-   * The default lane count keeps terms at least this long, so that the cluster can grow to four
-   * times the planned logs within the budget.
-   */
-  static final int DEFAULT_LANES_TERM_BYTES = 4 * MIN_TERM_BYTES;
-
-  /** Preferred term length for up to 64 logs, and for streams to nearby machines. */
+  /** Preferred term length. */
   static final int TERM_BYTES = 4 * MIB;
 
-  /** Its window of 16 MiB exceeds what Linux lets a TCP connection have in flight by default. */
-  static final int MAX_TCP_TERM_BYTES = 32 * MIB;
+  /** Pairs of lanes have logs of their own only with terms at least this long. */
+  private static final int PAIR_TERM_BYTES = 4 * MIN_TERM_BYTES;
 
-  /** Terms over TCP are sized for 1 Gbit/s. */
-  private static final long PLANNED_BYTES_PER_MS = 125_000;
+  /** The driver visits every log in each duty cycle, and a lane every log that leads to it. */
+  private static final int MAX_PAIR_LOGS = 64;
 
-  private static final int MAX_LOGS_WITH_ORDINARY_TERMS = 64;
-  private static final int MANY_LOGS_TERM_BYTES = MIB;
+  /**
+   * By default, there are only as many lanes as can have a shared log with terms of this length.
+   */
+  private static final int LANE_TERM_BYTES = MIB;
 
   /**
    * Preferred for one-lane nodes where space is plentiful. A driver process advances a sender's
@@ -78,7 +75,7 @@ public record TransportBudget(long availableBytes) {
    * @throws DataPlaneException if {@code parent} does not exist or cannot be read
    */
   public static TransportBudget ofEmbeddedDriver(Path parent) {
-    return new TransportBudget(DriverDirectory.availableBytes(parent, entry -> false));
+    return measure(parent, entry -> false);
   }
 
   /**
@@ -89,7 +86,7 @@ public record TransportBudget(long availableBytes) {
    */
   public static TransportBudget ofSharedDriver(Path parent, String cluster, String host) {
     Path shared = DriverDirectory.ofHost(parent, cluster, host);
-    return new TransportBudget(DriverDirectory.availableBytes(parent, shared::equals));
+    return measure(parent, shared::equals);
   }
 
   /**
@@ -99,39 +96,117 @@ public record TransportBudget(long availableBytes) {
    * @throws DataPlaneException if {@code parent} does not exist or cannot be read
    */
   public static TransportBudget ofAnySharedDriver(Path parent) {
-    return new TransportBudget(DriverDirectory.availableBytes(parent, DriverDirectory::isShared));
+    return measure(parent, DriverDirectory::isShared);
   }
 
-  /** Returns the most lanes, from 1 to {@code wanted}, to give each of {@code nodes} by default. */
+  private static TransportBudget measure(Path parent, Predicate<Path> isShared) {
+    return of(
+        DriverDirectory.availableBytes(parent, isShared),
+        NodeCapacity.ofThisMachine(0, 0).memoryBytes());
+  }
+
+  /**
+   * Counts at most half of the memory as available, which is Linux's default size of {@code
+   * /dev/shm}. A container may see a larger directory, but its files count toward the container's
+   * limit.
+   */
+  static TransportBudget of(long directoryBytes, long memoryBytes) {
+    return new TransportBudget(Math.min(directoryBytes, memoryBytes / 2));
+  }
+
+  /**
+   * Returns the default lanes, from 1 to {@code wanted}, for each of {@code nodes} on one driver.
+   */
   public int defaultLanes(int nodes, int wanted) {
-    int fitting = lanesIn(logBudgetBytes(), nodes, DEFAULT_LANES_TERM_BYTES);
-    return Math.max(1, Math.min(wanted, fitting));
+    int lanes = wanted;
+    while (lanes > 1 && defaultLogBytes(nodes, lanes) > logBudgetBytes()) {
+      lanes--;
+    }
+    return lanes;
   }
 
-  /** Returns the most lanes per node that fit with the shortest terms; 0 if not even one does. */
-  public int maxLanes(int nodes) {
-    return lanesIn(availableBytes - FIXED_BYTES, nodes, MIN_TERM_BYTES);
+  private static long defaultLogBytes(int nodes, int lanes) {
+    return (long) nodes
+        * nodes
+        * lanes
+        * Math.min(logBytes(LANE_TERM_BYTES), lanes * logBytes(PAIR_TERM_BYTES));
   }
 
-  /** Returns the term length in bytes for {@code nodes} of {@code lanes} each on one driver. */
-  public int termBytes(int nodes, int lanes) {
-    long logs = logs(nodes, lanes);
-    return shortenedTermBytes(preferredTermBytes(nodes, lanes), logs, logBudgetBytes());
+  /** Returns the most lanes with which a node can start; 0 if not even one fits. */
+  public int maxLanes() {
+    return (int) Math.min(Integer.MAX_VALUE, spaceBytes() / logBytes(MIN_TERM_BYTES));
   }
 
-  /** Returns the size of the driver's files for {@code nodes} of {@code lanes} each. */
-  public long plannedBytes(int nodes, int lanes) {
-    return FIXED_BYTES + logs(nodes, lanes) * logBytes(termBytes(nodes, lanes));
+  /**
+   * Returns a node's lanes in a run, reduced until its streams to other nodes of its size fit the
+   * budget. They are never reduced below the most that version 0.5 accepted in this space, which
+   * was a log for each pair of the lanes of {@link #PLANNED_NODES}.
+   *
+   * @param nodeLanes all lanes of the node
+   * @param localNodes the nodes on its machine, including itself
+   * @param remoteNodes the nodes on other machines
+   */
+  public LaneUse fit(LaneUse wanted, int nodeLanes, int localNodes, int remoteNodes) {
+    long logsPerLane = localNodes * (localNodes - 1 + (wanted.exchanges() ? 0 : 2L * remoteNodes));
+    if (logsPerLane == 0) {
+      return wanted;
+    }
+    long bytes = logBudgetBytes(bytesBesideOwnLogs(Collections.nCopies(localNodes, nodeLanes)));
+    int least = Math.max(1, (int) Math.sqrt(maxLanes()) / PLANNED_NODES);
+    int lanes = (int) Math.max(least, bytes / logBytes(MIN_TERM_BYTES) / logsPerLane);
+    return lanes >= wanted.occupied()
+        ? wanted
+        : new LaneUse(lanes, lanes, wanted.lanes() - lanes, wanted.exchanges());
+  }
+
+  /** Plans the logs of a node with an embedded driver. */
+  LogPlan standaloneLogs(int lanes) {
+    return logsAmong(lanes, lanes == 1 ? SINGLE_LOG_TERM_BYTES : TERM_BYTES, logBudgetBytes());
+  }
+
+  /** Plans the logs between a cluster node's own lanes, which last as long as the node. */
+  LogPlan ownLogs(int lanes) {
+    return logsAmong(lanes, longestTermBytes(lanes), logBudgetBytes() / PLANNED_NODES);
+  }
+
+  private static LogPlan logsAmong(int lanes, int termBytes, long bytes) {
+    LogLayout layout =
+        allowsPairs((long) lanes * lanes, bytes) ? LogLayout.PER_PAIR : LogLayout.PER_LANE;
+    return new LogPlan(
+        layout, lanes, lanes, shortenedTermBytes(termBytes, layout.logs(lanes, lanes), bytes));
+  }
+
+  static boolean allowsPairs(long logs, long bytes) {
+    return logs <= MAX_PAIR_LOGS && logs * logBytes(PAIR_TERM_BYTES) <= bytes;
+  }
+
+  /** Returns the term length in bytes between a cluster node's own lanes. */
+  public int ownTermBytes(int lanes) {
+    return ownLogs(lanes).termBytes();
+  }
+
+  /** Returns the size of the driver's files for one cluster node before its first run. */
+  public long idleBytes(int lanes) {
+    return FIXED_BYTES + ownLogs(lanes).bytes();
+  }
+
+  /** Returns the space that is left after nodes with these lanes have started; may be negative. */
+  long bytesBesideOwnLogs(List<Integer> lanesByNode) {
+    long leftBytes = availableBytes - FIXED_BYTES;
+    for (int lanes : lanesByNode) {
+      leftBytes -= ownLogs(lanes).within(leftBytes).bytes();
+    }
+    return leftBytes;
   }
 
   /** Returns the space below which {@link #require} refuses these lanes. */
-  public static long minimumBytes(int nodes, int lanes) {
-    return FIXED_BYTES + logs(nodes, lanes) * logBytes(MIN_TERM_BYTES);
+  public static long minimumBytes(int lanes) {
+    return FIXED_BYTES + lanes * logBytes(MIN_TERM_BYTES);
   }
 
   /** Returns the space from which {@link #defaultLanes} grants these lanes, if any space does. */
   public static long recommendedBytes(int nodes, int lanes) {
-    return FIXED_BYTES + 2 * logs(nodes, lanes) * logBytes(DEFAULT_LANES_TERM_BYTES);
+    return FIXED_BYTES + 2 * defaultLogBytes(nodes, lanes);
   }
 
   /** Converts bytes to MiB, rounding up so that an advised size is enough. */
@@ -140,13 +215,13 @@ public record TransportBudget(long availableBytes) {
   }
 
   /**
-   * Checks that {@code nodes} of {@code lanes} each fit with the shortest terms.
+   * Checks that the {@code lanes} of a node fit with the shortest terms.
    *
    * @param parent the measured directory, for the message
    * @throws DataPlaneException if they do not fit
    */
-  public void require(Path parent, int nodes, int lanes) {
-    int maxLanes = maxLanes(nodes);
+  public void require(Path parent, int lanes) {
+    int maxLanes = maxLanes();
     if (lanes > maxLanes) {
       throw new DataPlaneException(
           String.format(
@@ -157,30 +232,22 @@ public record TransportBudget(long availableBytes) {
               parent,
               availableBytes / MIB,
               lanes == 1 ? "1 lane needs" : lanes + " lanes need",
-              ceilMib(minimumBytes(nodes, lanes)),
+              ceilMib(minimumBytes(lanes)),
               maxLanes == 0 ? "" : "set cluster.lanes to " + maxLanes + " or less, "),
           null);
     }
   }
 
   /**
-   * Checks that {@code jvms} nodes of {@code lanes} each fit on one shared driver. Each node sizes
-   * its streams to itself for {@link #PLANNED_NODES}, so a larger cluster takes more than {@link
-   * #plannedBytes}.
+   * Checks that {@code jvms} nodes of {@code lanes} each fit on one shared driver.
    *
    * @param parent the measured directory, for the message
    * @throws DataPlaneException if they do not fit
    */
   public void requireLocalCluster(Path parent, int jvms, int lanes) {
-    require(parent, Math.max(jvms, PLANNED_NODES), lanes);
-    long allLogs = logs(jvms, lanes);
-    long ownLogs = jvms * logs(1, lanes);
-    int ownTermBytes = termBytes(PLANNED_NODES, lanes);
-    int otherTermBytes = shortenedTermBytes(ownTermBytes, allLogs, logBudgetBytes());
-    long bytes =
-        FIXED_BYTES
-            + ownLogs * logBytes(ownTermBytes)
-            + (allLogs - ownLogs) * logBytes(otherTermBytes);
+    require(parent, lanes);
+    long idleBytes = availableBytes - bytesBesideOwnLogs(Collections.nCopies(jvms, lanes));
+    long bytes = idleBytes + jvms * (jvms - 1L) * lanes * logBytes(MIN_TERM_BYTES);
     if (bytes > availableBytes) {
       throw new DataPlaneException(
           String.format(
@@ -195,60 +262,6 @@ public record TransportBudget(long availableBytes) {
               ceilMib(bytes)),
           null);
     }
-  }
-
-  /**
-   * Checks that the logs of {@code cluster} fit at each of its nodes with the shortest terms.
-   *
-   * @throws DataPlaneException naming the first node that has too little space
-   */
-  public static void requireAtEachNode(Collection<Route> cluster) {
-    for (Route node : cluster) {
-      termBytesAt(node, cluster);
-    }
-  }
-
-  /**
-   * Returns the term length in bytes for the streams between two nodes of a cluster. Between
-   * machines the sender chooses the length of the receiver's log too, so the tighter of both
-   * budgets decides.
-   *
-   * @param tcpRoundTripNs the measured round-trip time of streams over TCP; otherwise negative
-   * @param cluster all nodes, including these two
-   * @throws DataPlaneException if the cluster's logs do not fit at either node
-   */
-  static int termBytes(
-      Route sender, Route receiver, long tcpRoundTripNs, Collection<Route> cluster) {
-    int termBytes = Math.min(termBytesAt(sender, cluster), termBytesAt(receiver, cluster));
-    if (sender.sharesDriverWith(receiver)) {
-      return termBytes;
-    }
-    // A stream carries at most one window, half a term, per round trip. Twice the bandwidth-delay
-    // product also covers queues, and status messages that lag by a quarter of the window.
-    long wantedBytes = 4 * PLANNED_BYTES_PER_MS * TimeUnit.NANOSECONDS.toMillis(tcpRoundTripNs);
-    int longest =
-        Math.min(
-            longestRemoteTermBytes(sender, cluster), longestRemoteTermBytes(receiver, cluster));
-    termBytes = Math.min(termBytes, TERM_BYTES);
-    while (termBytes < wantedBytes && termBytes < longest) {
-      termBytes *= 2;
-    }
-    return termBytes;
-  }
-
-  /**
-   * Returns the longest terms that all streams between {@code node} and other machines can have.
-   */
-  private static int longestRemoteTermBytes(Route node, Collection<Route> cluster) {
-    long localLanes = lanes(cluster, node::sharesDriverWith);
-    long remoteLanes = lanes(cluster, other -> !node.sharesDriverWith(other));
-    long localBytes = localLanes * localLanes * logBytes(termBytesAt(node, cluster));
-    long leftBytes = new TransportBudget(node.availableBytes()).logBudgetBytes() - localBytes;
-    return shortenedTermBytes(MAX_TCP_TERM_BYTES, 2 * localLanes * remoteLanes, leftBytes);
-  }
-
-  private static long lanes(Collection<Route> cluster, Predicate<Route> filter) {
-    return cluster.stream().filter(filter).mapToLong(Route::lanes).sum();
   }
 
   /** Halves {@code termBytes} until the logs fit in {@code bytes} or the minimum is reached. */
@@ -270,54 +283,22 @@ public record TransportBudget(long availableBytes) {
     return LogBufferDescriptor.computeLogLength(termBytes, LogBufferDescriptor.PAGE_MIN_SIZE);
   }
 
-  private static int termBytesAt(Route node, Collection<Route> cluster) {
-    long localLanes = lanes(cluster, node::sharesDriverWith);
-    long remoteLanes = lanes(cluster, other -> !node.sharesDriverWith(other));
-    // A stream over IPC has one log. A stream between machines has one at each end.
-    long logs = localLanes * (localLanes + 2 * remoteLanes);
-    long minimumBytes = FIXED_BYTES + logs * logBytes(MIN_TERM_BYTES);
-    if (minimumBytes > node.availableBytes()) {
-      throw new DataPlaneException(
-          String.format(
-              Locale.ROOT,
-              "the media driver's directory of node %s has %d MiB free, and a cluster"
-                  + " of %d nodes with %d lanes in total needs at least %d MiB there: start"
-                  + " the nodes with fewer --lanes, or with a larger /dev/shm or"
-                  + " --aeron-directory",
-              node.node(),
-              node.availableBytes() / MIB,
-              cluster.size(),
-              localLanes + remoteLanes,
-              ceilMib(minimumBytes)),
-          null);
-    }
-    TransportBudget budget = new TransportBudget(node.availableBytes());
+  /** Returns the longest terms of a cluster node, except over TCP with a long round trip. */
+  int longestTermBytes(int lanes) {
+    boolean isLarge = lanes == 1 && availableBytes >= LARGE_TERMS_FROM_BYTES;
     return shortenedTermBytes(
-        budget.termBytes(PLANNED_NODES, node.lanes()), logs, budget.logBudgetBytes());
+        isLarge ? LARGE_TERM_BYTES : TERM_BYTES, PLANNED_NODES * PLANNED_NODES, logBudgetBytes());
+  }
+
+  static long logBudgetBytes(long spaceBytes) {
+    return Math.min(MAX_LOG_BUDGET_BYTES, spaceBytes / 2);
   }
 
   private long logBudgetBytes() {
-    return Math.min(MAX_LOG_BUDGET_BYTES, Math.max(0, availableBytes - FIXED_BYTES) / 2);
+    return logBudgetBytes(spaceBytes());
   }
 
-  private int preferredTermBytes(int nodes, int lanes) {
-    long logs = logs(nodes, lanes);
-    if (logs == 1) {
-      return SINGLE_LOG_TERM_BYTES;
-    }
-    if (lanes == 1 && availableBytes >= LARGE_TERMS_FROM_BYTES) {
-      return LARGE_TERM_BYTES;
-    }
-    return logs > MAX_LOGS_WITH_ORDINARY_TERMS ? MANY_LOGS_TERM_BYTES : TERM_BYTES;
-  }
-
-  private static int lanesIn(long bytes, int nodes, int termBytes) {
-    long logs = Math.max(0, bytes) / logBytes(termBytes);
-    return (int) Math.sqrt((double) logs) / nodes;
-  }
-
-  private static long logs(int nodes, int lanes) {
-    long allLanes = (long) nodes * lanes;
-    return allLanes * allLanes;
+  private long spaceBytes() {
+    return Math.max(0, availableBytes - FIXED_BYTES);
   }
 }

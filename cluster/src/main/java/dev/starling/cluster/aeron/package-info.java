@@ -8,9 +8,10 @@
  * access it. Only the streams persist across runs.
  *
  * <p>Each lane subscribes to one stream id: a base that its node draws at random, plus the lane's
- * index. Each ordered pair of lanes has an exclusive publication. A frame is written with {@code
- * tryClaim} and fits in one fragment, so Aeron never reassembles one. {@code TransportSelector}
- * chooses between TCP and UDP, and {@code TransportBudget} sizes the logs. {@code SendStream} and
- * {@code UdpWindows} keep the queues short.
+ * index. Each ordered pair of lanes has a {@code SendStream}, and a {@code LogLayout} assigns the
+ * streams to exclusive publications. A frame is written with {@code tryClaim} and fits in one
+ * fragment, so Aeron never reassembles one. {@code TransportSelector} chooses between TCP and UDP,
+ * and {@code ClusterLogs} sizes the logs. {@code SendLog} and {@code UdpWindows} keep the queues
+ * short.
  */
 package dev.starling.cluster.aeron;

@@ -181,7 +181,7 @@ final class LearnerMoves {
     Balance balance =
         Balance.of(
             run.size(),
-            nodes.stream().mapToInt(node -> node.route().lanes()).toArray(),
+            nodes.stream().mapToInt(node -> node.route().use().lanes()).toArray(),
             NodeCapacity.isSpread(run.description()));
     List<Integer> open = new ArrayList<>();
     for (int learner = 0; learner < run.size(); learner++) {

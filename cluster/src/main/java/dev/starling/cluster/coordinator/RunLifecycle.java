@@ -2,9 +2,10 @@ package dev.starling.cluster.coordinator;
 
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.aeron.ClusterLogs;
 import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.aeron.LaneUse;
 import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.aeron.TransportBudget;
 import dev.starling.cluster.lane.ModelOrigin;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.membership.Membership;
@@ -291,7 +292,7 @@ final class RunLifecycle {
       List<Route> routes = new ArrayList<>(run.routes());
       routes.add(prepared.route());
       try {
-        TransportBudget.requireAtEachNode(routes);
+        ClusterLogs.requireAtEachNode(routes);
       } catch (DataPlaneException tooSmall) {
         dismiss(node, tooSmall.getMessage());
         return;
@@ -299,9 +300,23 @@ final class RunLifecycle {
     }
     node.prepared(prepared.route());
     run.stageAffinity().hear(node, prepared);
-    run.spared().hear(node, prepared, run.description());
+    run.spared().hear(node, prepared);
+    if (isJoining) {
+      tellOmittedLanes(prepared.route());
+    }
     run.statistics().welcome(node.name());
     onChanged();
+  }
+
+  private void tellOmittedLanes(Route route) {
+    LaneUse use = route.use();
+    if (use.omitted() > 0) {
+      String line =
+          "node %s uses %d of %d lanes in this run: more need a larger /dev/shm or --aeron-directory"
+              .formatted(route.node(), use.lanes(), use.lanes() + use.omitted());
+      coordinator.log().info("run {}: {}", run.id(), line);
+      run.tell(new RunEvent.Placed(line, run.hasNotBegun() ? 0 : clock.nowSeconds()));
+    }
   }
 
   private void onLeaving(RunNode node) {
@@ -425,7 +440,7 @@ final class RunLifecycle {
    */
   private void tellUnused() {
     int nodes = run.routes().size() - run.spared().addresses().size();
-    int lanes = run.routes().stream().mapToInt(Route::lanes).sum();
+    int lanes = run.routes().stream().mapToInt(route -> route.use().lanes()).sum();
     List<String> used = new ArrayList<>();
     if (run.size() < nodes) {
       used.add(run.size() + " of " + nodes + " nodes");

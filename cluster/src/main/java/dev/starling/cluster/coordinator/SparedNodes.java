@@ -20,12 +20,12 @@ final class SparedNodes {
   private final Map<RunNode, SlowNodes.Node> measured = new HashMap<>();
   private List<String> addresses = List.of();
 
-  void hear(RunNode node, NodeState.Prepared prepared, RunDescription run) {
+  void hear(RunNode node, NodeState.Prepared prepared) {
     measured.put(
         node,
         new SlowNodes.Node(
             NodeAddress.text(node.address()),
-            prepared.route().lanesInUse(NodeCapacity.isSpread(run)),
+            prepared.route().use().lanes(),
             prepared.strength().operationsPerSecond()));
   }
 

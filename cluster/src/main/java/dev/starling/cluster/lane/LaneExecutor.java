@@ -31,24 +31,22 @@ final class LaneExecutor extends AbstractExecutorService {
   private Lane laneFor(Runnable task) {
     if (task instanceof Mailbox mailbox) {
       String name = mailbox.actor().self().path().name();
-      int digits = leadingDigits(name);
-      if (digits > 0) {
-        return lanes.laneOf(
-            Integer.parseInt(name, 0, digits, DECIMAL),
-            name.startsWith(LaneGroup.SPREAD_MARK, digits));
+      int from = name.indexOf(LaneGroup.LANE_MARK) + 1;
+      int to = endOfDigits(name, from);
+      if (to > from) {
+        return lanes.lane(Integer.parseInt(name, from, to, DECIMAL));
       }
     }
     // The dispatcher's own tasks, such as completing a future, can run on any lane.
     return lanes.lane(0);
   }
 
-  /** A learner's actor name starts with its index, and ends with its node. */
-  private static int leadingDigits(String name) {
-    int digits = 0;
-    while (digits < name.length() && name.charAt(digits) >= '0' && name.charAt(digits) <= '9') {
-      digits++;
+  private static int endOfDigits(String name, int from) {
+    int end = from;
+    while (end < name.length() && name.charAt(end) >= '0' && name.charAt(end) <= '9') {
+      end++;
     }
-    return digits;
+    return end;
   }
 
   @Override

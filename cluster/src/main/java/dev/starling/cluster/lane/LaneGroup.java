@@ -2,7 +2,6 @@ package dev.starling.cluster.lane;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
-import dev.starling.cluster.aeron.Route;
 import dev.starling.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,17 +16,16 @@ import org.agrona.concurrent.NanoClock;
  * closes it after the actor system has terminated, when no learner is left to free.
  */
 public final class LaneGroup implements AutoCloseable {
-  /** Follows the index in the name of a learner's actor, if its run uses the extra lanes. */
-  public static final String SPREAD_MARK = "-spread";
+  /** Separates the learner's index from its lane's in the name of a learner's actor. */
+  public static final char LANE_MARK = '-';
 
   private static final Map<String, LaneGroup> GROUPS = new ConcurrentHashMap<>();
 
   private final String key;
-  private final Route route;
+
   private final List<Lane> lanes = new ArrayList<>();
 
-  private LaneGroup(String key, Route route) {
-    this.route = route;
+  private LaneGroup(String key) {
     this.key = key;
   }
 
@@ -46,7 +44,7 @@ public final class LaneGroup implements AutoCloseable {
       NanoClock clock,
       Timeline timeline,
       ErrorHandler faults) {
-    LaneGroup group = new LaneGroup(key, plane.route(0));
+    LaneGroup group = new LaneGroup(key);
     for (int index = 0; index < count; index++) {
       group.lanes.add(new Lane(index, plane, directory, clock, timeline, faults));
     }
@@ -71,11 +69,6 @@ public final class LaneGroup implements AutoCloseable {
 
   public Lane lane(int index) {
     return lanes.get(index);
-  }
-
-  /** Returns the lane that runs {@code learner}. */
-  public Lane laneOf(int learner, boolean usesExtraLanes) {
-    return lanes.get(route.laneOf(learner, usesExtraLanes));
   }
 
   public List<Lane> all() {

@@ -4,6 +4,7 @@ import dev.starling.actor.LearnerMessage;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.change.Behaviour;
 import dev.starling.checkpoint.CheckpointSurvey;
+import dev.starling.cluster.aeron.LaneUse;
 import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.TransportChoice;
@@ -256,6 +257,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(270, ModelMoments.class)
         .record(271, LearnerActivity.class)
         .record(152, Route.class)
+        .record(790, LaneUse.class)
         .enumeration(450, TransportChoice.class)
         .record(153, CounterTotals.class)
         .record(154, AgeSummary.class)

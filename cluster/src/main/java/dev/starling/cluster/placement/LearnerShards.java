@@ -18,10 +18,10 @@ import dev.starling.cluster.lane.LaneGroup;
 
 /**
  * Hosts this node's learners as entities of Akka Cluster Sharding. The entity id is the learner's
- * index and its node's address, such as {@code 7@10.77.0.1:25520}. A node's learners form one
- * shard, which {@link PinnedAllocation} places only on that node. The run's coordinator, and not
- * Akka, moves learners, because only the coordinator knows whether a node has loaded the data.
- * Thread-safe.
+ * index, its lane and its node's address, such as {@code 7-3@10.77.0.1:25520}. A node's learners
+ * form one shard, which {@link PinnedAllocation} places only on that node. The run's coordinator,
+ * and not Akka, moves learners, because only the coordinator knows whether a node has loaded the
+ * data. Thread-safe.
  */
 public final class LearnerShards {
   private static final String AT = "@";
@@ -50,16 +50,16 @@ public final class LearnerShards {
    * Asks a learner's actor on this node to take its slot. The region may drop the request while it
    * has no shard.
    */
-  public void start(int learner, boolean usesExtraLanes) {
-    String id = learner + (usesExtraLanes ? LaneGroup.SPREAD_MARK : "") + AT + address;
+  public void start(int learner, int lane) {
+    String id = Integer.toString(learner) + LaneGroup.LANE_MARK + lane + AT + address;
     region.tell(new ShardingEnvelope<>(id, LearnerMessage.Start.INSTANCE));
   }
 
   private static Behavior<LearnerMessage> actorOf(String entityId, LaneGroup lanes) {
-    String name = entityId.substring(0, entityId.indexOf(AT));
-    int learner = Integer.parseInt(name.replace(LaneGroup.SPREAD_MARK, ""));
-    return LearnerActor.create(
-        learner, lanes.laneOf(learner, name.endsWith(LaneGroup.SPREAD_MARK)));
+    int mark = entityId.indexOf(LaneGroup.LANE_MARK);
+    int learner = Integer.parseInt(entityId.substring(0, mark));
+    int lane = Integer.parseInt(entityId.substring(mark + 1, entityId.indexOf(AT)));
+    return LearnerActor.create(learner, lanes.lane(lane));
   }
 
   private static final class Extractor

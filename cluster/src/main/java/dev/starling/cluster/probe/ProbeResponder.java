@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.aeron.LaneUse;
 import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.TransportChoice;
@@ -115,7 +116,7 @@ public final class ProbeResponder {
             UdpMtu.require(request.mtuBytes()),
             port,
             TransportChoice.AUTO,
-            0);
+            LaneUse.of(1));
     return Result.sent(probe.send(requester, request.ticket(), request.plan()));
   }
 

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeName;
@@ -25,7 +26,6 @@ import dev.starling.cluster.seal.RunSecret;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
 import dev.starling.learning.settings.Anneal;
-import dev.starling.run.NodeCapacity;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
@@ -156,27 +156,26 @@ final class LaneHost implements RunHost {
     accumulator = exchange.prepare(run, node.name());
     live = run.liveAtFirst();
     node.directory().reset(run.description().learners());
-    boolean hasOtherHosts = hasOtherHosts();
+    int remoteNodes = cluster.state().members().count(member -> !isOnThisHost(member));
+    int localNodes = Math.max(1, cluster.state().members().count(this::isOnThisHost));
+    Route route = node.routeIn(run.description(), localNodes, remoteNodes);
     // Measure after the lanes have freed the learners of the previous run.
     tasks.whenDone(
-        node.prepare(opened)
+        node.prepare(opened, route.use().lanes())
             .thenApplyAsync(
-                done -> Readiness.measure(opened.assembly(), node, hasOtherHosts), blocking),
-        this::onMeasured);
+                done -> Readiness.measure(opened.assembly(), node, remoteNodes > 0), blocking),
+        measured -> onMeasured(route, measured));
   }
 
-  private boolean hasOtherHosts() {
-    return cluster
-        .state()
-        .members()
-        .exists(member -> !member.address().host().equals(cluster.selfMember().address().host()));
+  private boolean isOnThisHost(Member member) {
+    return member.address().host().equals(cluster.selfMember().address().host());
   }
 
-  private void onMeasured(Readiness measured) {
+  private void onMeasured(Route route, Readiness measured) {
     readiness = measured;
 
     listener.onPrepared(
-        new NodeState.Prepared(node.route(), measured.strength(), measured.loads()),
+        new NodeState.Prepared(route, measured.strength(), measured.loads()),
         run.assembly().partitions().siteNames());
   }
 
@@ -218,7 +217,8 @@ final class LaneHost implements RunHost {
     List<Route> silent =
         routes.stream()
             .filter(
-                route -> !route.equals(node.route()) && !node.plane().isConnectedTo(List.of(route)))
+                route ->
+                    !route.isSameNode(node.route()) && !node.plane().isConnectedTo(List.of(route)))
             .toList();
     if (silent.isEmpty()) {
       return;
@@ -327,8 +327,8 @@ final class LaneHost implements RunHost {
   }
 
   private Runnable starter(int learner) {
-    boolean usesExtraLanes = NodeCapacity.isSpread(run.description());
-    return () -> node.shards().start(learner, usesExtraLanes);
+    int lane = node.plane().laneOf(NodeContext.LOCAL, learner);
+    return () -> node.shards().start(learner, lane);
   }
 
   @Override

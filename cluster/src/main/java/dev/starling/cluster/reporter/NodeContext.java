@@ -2,7 +2,9 @@ package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
+import dev.starling.cluster.aeron.LaneUse;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.aeron.TransportBudget;
 import dev.starling.cluster.files.NodeFiles;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneGroup;
@@ -14,6 +16,7 @@ import dev.starling.measure.ScoredModels;
 import dev.starling.run.InputLogs;
 import dev.starling.run.NodeCapacity;
 import dev.starling.run.NodeData;
+import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -81,9 +84,23 @@ public record NodeContext(
     return onEachLane(lane -> lane.score(part, onScored)).thenApply(ScoredModels::merge);
   }
 
+  /**
+   * Returns this node's route in a run.
+   *
+   * @param localNodes the nodes on this machine, including this one
+   * @param remoteNodes the nodes on other machines
+   */
+  Route routeIn(RunDescription run, int localNodes, int remoteNodes) {
+    int count = NodeCapacity.isSpread(run) ? route.lanes() : route.use().lanes();
+    LaneUse wanted =
+        new LaneUse(count, Math.min(count, run.learners()), 0, run.gossip().control().exchanges());
+    TransportBudget budget = new TransportBudget(route.availableBytes());
+    return route.withUse(budget.fit(wanted, route.lanes(), localNodes, remoteNodes));
+  }
+
   /** Registers a run with all lanes, since the previous run may have used more of them. */
-  CompletionStage<List<Boolean>> prepare(PreparedRun run) {
-    plane.useExtraLanes(NodeCapacity.isSpread(run.description()));
+  CompletionStage<List<Boolean>> prepare(PreparedRun run, int lanesInUse) {
+    plane.useLanes(lanesInUse);
     return onEach(lanes.all(), lane -> lane.prepare(run));
   }
 

@@ -31,7 +31,7 @@ class RouteTest {
         1472,
         tcpPort,
         choice,
-        0);
+        LaneUse.of(1));
   }
 
   @Test
@@ -100,7 +100,7 @@ class RouteTest {
 
   @Test
   void shouldGiveEachLaneAStream() {
-    assertThat(node.streamOf(node.laneOf(6, false))).isEqualTo(7002);
+    assertThat(node.streamOf(node.laneOf(6))).isEqualTo(7002);
   }
 
   // Ethernet, jumbo frames, loopback, WireGuard and Tailscale, less 28 or 48 bytes of headers.

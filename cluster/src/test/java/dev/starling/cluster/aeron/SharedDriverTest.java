@@ -173,13 +173,13 @@ class SharedDriverTest {
             parent,
             "rig",
             HERE,
-            1 << 16,
+            1 << 24,
             DataPlane.DEFAULT_UDP_MTU_BYTES,
             SystemNanoClock.INSTANCE);
     Route route = Route.local("node", HERE, 1, 1);
     assertThatThrownBy(() -> planeOf(driver, route))
         .isInstanceOf(DataPlaneException.class)
-        .hasMessageContaining("MiB free, and 65536 lanes need at least")
+        .hasMessageContaining("MiB free, and 16777216 lanes need at least")
         .hasMessageContaining("aeron.directory");
   }
 
@@ -199,7 +199,7 @@ class SharedDriverTest {
   void shouldSendManyTermsOfFullFramesToANodeWithRoomForTheShortestTermsOnly(String host) {
     try (PlaneRig rig = new PlaneRig(parent, HERE, host, UdpMtu.MAX_BYTES)) {
       Route roomy = rig.secondRoute;
-      long tightBytes = TransportBudget.minimumBytes(3, 1);
+      long tightBytes = TransportBudget.minimumBytes(9);
       Route tight =
           new Route("tight", host, roomy.driver(), roomy.port(), roomy.streamBase(), 1, tightBytes);
       rig.first.setRoutes(List.of(tight));
@@ -265,7 +265,7 @@ class SharedDriverTest {
           TIMEOUT_SECONDS,
           "the stream counts as stuck");
       assertThat(stream.isConnected()).isFalse();
-      assertThat(stream.hasSubscriber()).as("Aeron still waits for it").isTrue();
+      assertThat(rig.first.isConnected()).as("Aeron still waits for it").isTrue();
       rig.await(
           () -> {
             rig.poll(rig.second);

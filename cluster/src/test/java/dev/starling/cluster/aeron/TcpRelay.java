@@ -36,7 +36,7 @@ final class TcpRelay implements AutoCloseable {
         target.mtuBytes(),
         server.getLocalPort(),
         target.transport(),
-        target.extraLanes());
+        target.use());
   }
 
   /** Resets all connections, which loses the bytes in their buffers. */

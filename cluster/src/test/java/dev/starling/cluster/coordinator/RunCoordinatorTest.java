@@ -146,7 +146,7 @@ class RunCoordinatorTest {
   void shouldDismissAJoinerWithTooLittleSharedMemoryWithoutPublishingItsRoute() {
     first.route = new Route("n1", "127.0.0.1", "a", 1, 1, 42, 64L << 30);
     train(3);
-    cluster.join().route = new Route("n4", "127.0.0.1", "b", 2, 1, 1, 64L << 20);
+    cluster.join().route = new Route("n4", "127.0.0.1", "b", 2, 1, 1, 49L << 20);
     cluster.join();
     network.run(10);
     cluster.restartCoordinator();

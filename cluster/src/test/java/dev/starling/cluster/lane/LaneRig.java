@@ -150,7 +150,7 @@ public final class LaneRig implements AutoCloseable {
 
   /** Removes a learner as for a move, and returns its state. */
   LearnerImage save(int learner) throws Exception {
-    return await(lanes.laneOf(learner, false).release(learner, true));
+    return await(lanes.lane(plane.laneOf(0, learner)).release(learner, true));
   }
 
   /** The lane of a learner answers, without the learner that has left. */
@@ -158,7 +158,7 @@ public final class LaneRig implements AutoCloseable {
     AtomicReference<LearnerState> state = new AtomicReference<>();
     await(
         lanes
-            .laneOf(learner, false)
+            .lane(plane.laneOf(0, learner))
             .visit(
                 each -> {
                   if (each.id() == learner) {
@@ -317,24 +317,16 @@ public final class LaneRig implements AutoCloseable {
   long start(int learner, int incarnation, Optional<LearnerImage> earlier) {
     ActorRef<LearnerMessage> actor =
         akka.spawn(
-            LearnerActor.create(learner, lanes.laneOf(learner, false)),
-            Integer.toString(nameOf(learner, incarnation)),
+            LearnerActor.create(learner, lanes.lane(plane.laneOf(0, learner))),
+            learner + "-" + plane.laneOf(0, learner) + "@" + incarnation,
             DispatcherSelector.fromConfig("starling.lane-dispatcher"));
     learners.put(learner, actor);
     return lanes
-        .laneOf(learner, false)
+        .lane(plane.laneOf(0, learner))
         .admit(learner, incarnation, earlier, () -> actor.tell(LearnerMessage.Start.INSTANCE))
         .toCompletableFuture()
         .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
         .join();
-  }
-
-  /**
-   * A name of its own for each incarnation, which leads to the same lane: a parent may not have
-   * forgotten the last one's when its end is heard of.
-   */
-  private int nameOf(int learner, int incarnation) {
-    return learner + incarnation * run.description().learners() * lanes.size();
   }
 
   private final class Notes implements PreparedRun.Listener {

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -92,6 +93,47 @@ class RunOnEveryCoreTest {
         assertThat(run.attended).isEmpty();
       }
     }
+  }
+
+  @Test
+  @Tag("long")
+  void shouldExchangeSealedFramesAfterTheDelegatesHaveChangedLanes() {
+    try (ClusterNode first = start(standing("a", 2));
+        ClusterNode second = start(standing("b", 2, first).host("127.0.0.2"))) {
+      TestRun.awaitNodes(cluster, first, 2);
+      List<String> keys =
+          List.of(
+              "algorithm.name=primal-gossip",
+              "gossip.between-machines=exchange",
+              "data.source=digits",
+              "data.split=iid",
+              "run.model=softmax",
+              "run.learners=4",
+              "run.seconds=100",
+              "churn.events=\"1s leave 0,2\"");
+      first.submit(RunConfig.load(Optional.empty(), keys).describe("moved"), true, run.events::add);
+      assertThat(run.next()).isInstanceOf(RunEvent.Begun.class);
+      List<String> secondLane = List.of("lane-1");
+      run.awaitProgress(
+          () ->
+              threadsOfLearners(first).equals(secondLane)
+                  && threadsOfLearners(second).equals(secondLane));
+
+      for (int learner : new int[] {1, 3}) {
+        long newest = Math.max(versionAt(first, learner), versionAt(second, learner));
+        run.awaitProgress(
+            () -> Math.min(versionAt(first, learner), versionAt(second, learner)) > newest);
+      }
+      first.endRun("moved");
+      assertThat(TestRun.resultOf(run.awaitEnd()).test()).hasSize(2);
+    }
+  }
+
+  /** Returns the version of {@code origin} that the node's only learner knows. */
+  private static long versionAt(ClusterNode node, int origin) {
+    AtomicLong version = new AtomicLong();
+    node.readLearners(learner -> version.set(learner.versions().of(origin)));
+    return version.get();
   }
 
   private static void awaitShares(ClusterClient client, Integer... shares) {

@@ -22,7 +22,6 @@ final class Doctor {
   private static final long MIN_AVAILABLE_BYTES = 1L << 30;
   private static final long MIN_OPEN_FILES = 4096;
 
-  private static final int NODES = TransportBudget.PLANNED_NODES;
   private static final String DIRECTORY = "driver directory";
 
   private Doctor() {}
@@ -70,7 +69,7 @@ final class Doctor {
       return unusable(driver);
     }
     String free = driver.parent() + " has " + bytes(driver.available()) + " free";
-    long neededBytes = TransportBudget.minimumBytes(1, driver.lanes().orElse(1));
+    long neededBytes = TransportBudget.minimumBytes(driver.lanes().orElse(1));
     return driver.available() < neededBytes
         ? Finding.fault(
             DIRECTORY,
@@ -171,10 +170,10 @@ final class Doctor {
       return unusable(driver);
     }
     TransportBudget budget = new TransportBudget(driver.available());
-    LaneCount byDefault = LaneCount.of(budget, NODES, processors.available());
+    LaneCount byDefault = LaneCount.of(budget, 1, processors.available());
     int lanes = driver.lanes().orElse(byDefault.lanes());
     String free = driver.parent() + " has " + bytes(driver.available()) + " free";
-    int maxLanes = budget.maxLanes(NODES);
+    int maxLanes = budget.maxLanes();
     if (lanes > maxLanes) {
       return Finding.fault(
           DIRECTORY,
@@ -183,14 +182,12 @@ final class Doctor {
               + "enlarge it, or choose another with --aeron-directory");
     }
     String plan =
-        ("%s: a node runs %s with term buffers of %s, and %d such nodes on this machine"
-                + " use %s")
+        "%s: a node runs %s with term buffers of %s, and uses %s before its first run"
             .formatted(
                 free,
                 lanes(lanes),
-                bytes(budget.termBytes(NODES, lanes)),
-                NODES,
-                bytes(budget.plannedBytes(NODES, lanes)));
+                bytes(budget.ownTermBytes(lanes)),
+                bytes(budget.idleBytes(lanes)));
     return driver.lanes().isEmpty() && lanes < byDefault.lanesWithAmpleSpace()
         ? Finding.warning(
             DIRECTORY,
@@ -201,7 +198,7 @@ final class Doctor {
   }
 
   private static long minimumMib(int lanes) {
-    return TransportBudget.ceilMib(TransportBudget.minimumBytes(NODES, lanes));
+    return TransportBudget.ceilMib(TransportBudget.minimumBytes(lanes));
   }
 
   private static Finding leftovers(Driver driver) {
@@ -225,7 +222,7 @@ final class Doctor {
           "mount -t tmpfs tmpfs /dev/shm");
     }
     int lanes = driver.lanes().orElse(1);
-    return size.getAsLong() < TransportBudget.minimumBytes(NODES, lanes)
+    return size.getAsLong() < TransportBudget.minimumBytes(lanes)
         ? Finding.warning(
             subject,
             "/dev/shm is " + bytes(size.getAsLong()) + ", too small for Aeron's log buffers",

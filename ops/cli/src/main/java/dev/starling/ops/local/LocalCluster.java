@@ -114,7 +114,7 @@ public final class LocalCluster implements AutoCloseable {
 
     private static LaneCount defaultLanes(TransportBudget budget, int jvms, int learners) {
       int wanted = Math.max(1, Math.min(LaneCount.cores() / jvms, learners));
-      return LaneCount.of(budget, Math.max(jvms, TransportBudget.PLANNED_NODES), wanted);
+      return LaneCount.of(budget, jvms, wanted);
     }
 
     private static long physicalBytes() {

@@ -107,8 +107,8 @@ class DoctorTest {
     driver = driver(20 * MIB, "", List.of(), OptionalLong.of(32 * MIB));
     assertThat(found("driver directory").level()).isEqualTo(Level.FAULT);
     assertThat(found("driver directory").text())
-        .isEqualTo("/dev/shm has 20 MiB free, a node of 1 lane needs at least 52 MiB");
-    assertThat(found("shared memory").remedy()).contains("--shm-size=52m");
+        .isEqualTo("/dev/shm has 20 MiB free, a node of 1 lane needs at least 49 MiB");
+    assertThat(found("shared memory").remedy()).contains("--shm-size=49m");
     driver = driver(0, "no such directory", List.of(), OptionalLong.empty());
     assertThat(found("driver directory").level()).isEqualTo(Level.FAULT);
     assertThat(found("shared memory").text()).contains("there is no /dev/shm");
@@ -122,15 +122,16 @@ class DoctorTest {
     assertThat(found("driver directory").level()).isEqualTo(Level.OK);
     assertThat(found("driver directory").text()).contains("a node runs 6 lanes");
 
-    processors = new Processors(16, OptionalDouble.empty());
+    processors = new Processors(64, OptionalDouble.empty());
+    assertThat(found("driver directory").level()).isEqualTo(Level.OK);
+    driver = driver(64 * MIB, "", List.of(), size);
     assertThat(found("driver directory").level()).isEqualTo(Level.WARNING);
-    assertThat(found("driver directory").text()).contains("a node runs 6 lanes");
-    assertThat(found("driver directory").remedy()).contains("for 16 lanes", "--shm-size=6224m");
+    assertThat(found("driver directory").text()).contains("a node runs 3 lanes");
+    assertThat(found("driver directory").remedy()).contains("for 64 lanes", "--shm-size=433m");
 
-    driver =
-        new Driver(driver.parent(), "", 1024 * MIB, OptionalInt.of(18), List.of(), size, false);
+    driver = new Driver(driver.parent(), "", 64 * MIB, OptionalInt.of(84), List.of(), size, false);
     assertThat(found("driver directory").level()).isEqualTo(Level.FAULT);
-    assertThat(found("driver directory").remedy()).startsWith("use --lanes 17 or less");
+    assertThat(found("driver directory").remedy()).startsWith("use --lanes 83 or less");
   }
 
   @Test

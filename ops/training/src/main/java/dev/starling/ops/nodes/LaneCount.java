@@ -40,7 +40,7 @@ public record LaneCount(int wanted, int lanes, int nodes) {
   /** Fits a cluster node's lanes to this machine's cores and the space in {@code directory}. */
   public static LaneCount ofClusterNode(Path directory, String cluster, String host) {
     TransportBudget budget = TransportBudget.ofSharedDriver(directory, cluster, host);
-    return of(budget, TransportBudget.PLANNED_NODES, cores());
+    return of(budget, 1, cores());
   }
 
   /** Returns 1 if a lane takes the core that {@link #spared} leaves free, and otherwise 0. */
