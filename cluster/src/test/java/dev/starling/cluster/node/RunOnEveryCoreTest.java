@@ -109,7 +109,7 @@ class RunOnEveryCoreTest {
               "data.split=iid",
               "run.model=softmax",
               "run.learners=4",
-              "run.seconds=100",
+              "run.updates=100000000",
               "churn.events=\"1s leave 0,2\"");
       first.submit(RunConfig.load(Optional.empty(), keys).describe("moved"), true, run.events::add);
       assertThat(run.next()).isInstanceOf(RunEvent.Begun.class);
