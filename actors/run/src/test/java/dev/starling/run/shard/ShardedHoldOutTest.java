@@ -234,4 +234,31 @@ class ShardedHoldOutTest {
     assertThatThrownBy(() -> plan.open(source, SEED, null))
         .hasMessageContaining("differ from the submitter's");
   }
+
+  @Test
+  void shouldKeepAGroupTogetherThatOnePartStoresAsFloats() throws IOException {
+    for (int part = 0; part < 3; part++) {
+      Path file = parts.resolve("part-0000" + part + ".csv");
+      Files.writeString(
+          file, Files.readString(file).replaceAll(",p(\\d+)", part == 1 ? ",$1.0" : ",$1"));
+    }
+
+    assertThat(sets(plan("holdout-by=person")))
+        .extracting(set -> set.stream().map(row -> row % PERSONS).distinct().count())
+        .containsExactly(35L, 5L, 10L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sample-weights=w, all training samples have the weight 0",
+    "holdout-by=g, needs at least 3 different values",
+    "test=absent.csv, absent.csv"
+  })
+  void shouldRefuseOptionsThatLeaveASetEmpty(String options, String message) throws IOException {
+    parts =
+        Files.writeString(
+            folder.resolve("few.csv"), "x,g,w,y\n" + "1,a,0,no\n2,b,0,yes\n".repeat(50));
+
+    assertThatThrownBy(() -> plan(options)).hasMessageContaining(message);
+  }
 }
