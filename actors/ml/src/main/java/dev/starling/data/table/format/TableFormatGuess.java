@@ -94,7 +94,10 @@ public final class TableFormatGuess {
     if (reading.has(Change.ARFF) && Arff.isLikely(head)) {
       return Arff.format(file, hasOwnMissingMark, warnings);
     }
-    boolean hasBackslashes = reading.has(Change.BACKSLASHES) && BackslashQuotes.areIn(file);
+    boolean hasBackslashes =
+        reading.has(Change.BACKSLASHES)
+            && (file.scannedLines() > 0 || head.contains("\\\""))
+            && BackslashQuotes.areIn(file);
     head = hasBackslashes ? head(true) : head;
     // The guesses take NA for a missing value, and would take a first row with other text for a
     // header.
