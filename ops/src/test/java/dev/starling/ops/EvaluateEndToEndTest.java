@@ -128,6 +128,8 @@ class EvaluateEndToEndTest {
         .contains("may include training rows", "replace its path in data.source");
 
     Path config = grouped.resolve("config.conf");
+    assertThat(Capture.of(arguments).err())
+        .contains("no longer at " + table, "data.source in " + config);
     Files.writeString(config, Files.readString(config).replace(table.toString(), moved));
     assertThat(output(arguments)).isEqualTo(ownScore);
     assertThat(Capture.of(arguments).err()).isEmpty();

@@ -6,8 +6,8 @@ import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunOutcome;
 import dev.starling.cluster.messages.RunPart;
+import dev.starling.cluster.messages.RunResult;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class WaitingResults {
   List<ClusterStatus.WaitingRun> listOn(Set<ActorRef<ReporterMessage>> members) {
     return outcomes.stream()
         .map(outcome -> ((RunEvent.Finished) outcome.finalEventOn(members)).result())
-        .filter(result -> Arrays.stream(result.nodeByLearner()).anyMatch(node -> node >= 0))
+        .filter(RunResult::hasModels)
         .map(result -> new ClusterStatus.WaitingRun(result.runId(), result.seconds(), result.end()))
         .toList();
   }

@@ -59,6 +59,11 @@ public record RunResult(
         .build();
   }
 
+  /** Returns whether any learner is on one of the nodes. */
+  public boolean hasModels() {
+    return Arrays.stream(nodeByLearner).anyMatch(node -> node >= 0);
+  }
+
   /** Returns a copy restricted to the given reachable nodes. */
   public RunResult on(Set<ActorRef<ReporterMessage>> reachable) {
     List<ActorRef<ReporterMessage>> remaining = nodes.stream().filter(reachable::contains).toList();

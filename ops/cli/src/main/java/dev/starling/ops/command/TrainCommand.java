@@ -333,6 +333,10 @@ public final class TrainCommand implements Callable<Integer> {
         String unknown = run + " is not in progress, this cluster does not have its results, and ";
         return goOn(request, cluster, unknown);
       }
+      if (answer instanceof RunEvent.Finished ended && !ended.result().hasModels()) {
+        return goOn(
+            request, cluster, run + " has ended, no node with its models is reachable, and ");
+      }
       if (answer instanceof RunEvent.Failed broken && request.run().checkpoints().isOn()) {
         return goOn(
             request, cluster, run + " failed on the cluster (" + broken.cause() + "), and ");
