@@ -10,6 +10,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.ShareableText;
 import dev.starling.data.source.DataSources;
+import dev.starling.data.source.SourceFiles;
 import dev.starling.run.RunDescription;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,6 +65,12 @@ class DataReceiverTest {
             DataFingerprint.of(DataSources.open(run(spec, submitter).data().source(), 1), true));
     assertThat(receive(spec)).isEqualTo(copy);
     assertThat(cached()).hasSize(reads).hasSameSizeAs(files.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"., ''", "../.., ''", "./t.csv, t.csv", "../a/t.csv, t.csv", "a/*/t.csv, */t.csv"})
+  void shouldFindTheCopyOfARelativePathInAnyWorkingDirectory(String path, String copy) {
+    assertThat(SourceFiles.moved(path, "data", cache)).isEqualTo(cache.resolve(copy).toString());
   }
 
   @Test

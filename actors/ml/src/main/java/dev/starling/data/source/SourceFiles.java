@@ -2,7 +2,6 @@ package dev.starling.data.source;
 
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.DataFile;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Lists the files of a data source, and points the source to copies of them. A source has up to
@@ -51,18 +52,14 @@ public final class SourceFiles {
   public static Map<String, Path> of(String spec, String input, Path folder) {
     SourceSpec data = DataSources.located(SourceSpec.parse(spec), folder);
     SourceSpec source = input.equals(DATA) ? data : data.beside(input);
-    Path base = baseOf(source.path());
+    int depth = depthOf(source.path());
     Map<String, Path> files = new TreeMap<>();
     // The marker decides whether a folder is one table.
     Stream.concat(
             source.kind().equals("idx") ? idxFiles(source.path()) : SiteFiles.paths(source),
             Stream.of(source.path().resolve("_SUCCESS")))
         .filter(Files::isRegularFile)
-        .forEach(
-            file ->
-                files.put(
-                    base.relativize(normalized(file)).toString().replace(File.separatorChar, '/'),
-                    file));
+        .forEach(file -> files.put(below(depth, file), file));
     return files;
   }
 
@@ -91,21 +88,28 @@ public final class SourceFiles {
   }
 
   private static Path copyOf(Path path, Path folder) {
-    return folder.resolve(baseOf(path).relativize(normalized(path)));
+    return folder.resolve(below(depthOf(path), path));
   }
 
-  /** Returns the folder above the first pattern in a path, or else above its last name. */
-  private static Path baseOf(Path path) {
-    Path base = normalized(path);
-    while (base.getParent() != null
-        && (base.equals(normalized(path)) || GLOB.matcher(base.toString()).find())) {
-      base = base.getParent();
+  /**
+   * Counts the names before the first pattern in a path, or else before its last name. Ignores the
+   * working directory, which differs between machines.
+   */
+  private static int depthOf(Path path) {
+    List<String> names = namesOf(path);
+    int depth = names.lastIndexOf("..") + 1;
+    while (depth < names.size() - 1 && !GLOB.matcher(names.get(depth)).find()) {
+      depth++;
     }
-    return base;
+    return depth;
   }
 
-  private static Path normalized(Path path) {
-    return path.toAbsolutePath().normalize();
+  private static String below(int depth, Path path) {
+    return namesOf(path).stream().skip(depth).collect(Collectors.joining("/"));
+  }
+
+  private static List<String> namesOf(Path path) {
+    return StreamSupport.stream(path.normalize().spliterator(), false).map(Path::toString).toList();
   }
 
   private static Stream<Path> idxFiles(Path folder) {
