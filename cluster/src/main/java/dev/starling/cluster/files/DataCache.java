@@ -6,6 +6,7 @@ import dev.starling.cluster.files.FileMessage.FileSet;
 import dev.starling.data.LoadProgress;
 import dev.starling.saved.IoErrors;
 import dev.starling.summary.NumberFormats;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,21 +18,25 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.SystemEpochClock;
 
 /**
  * A node's copies of sent data, with least-recently-used eviction. An entry is a folder that is
- * named by the SHA-256 of its files' names and checksums, and appears only when complete. One
- * process uses a cache, on one thread at a time.
+ * named by the SHA-256 of its files' names and checksums, and appears only when complete. Nodes of
+ * one name, such as those with {@code --port 0}, share the entries.
  *
  * @param root holds the caches of the nodes of this machine
  * @param owner identifies the node among them
  * @param maxBytes 0 forbids sent data
  */
 public record DataCache(Path root, String owner, long maxBytes) {
-  private static final String PARTIAL = ".partial";
+  private static final String PARTIAL = ".partial-";
+  private static final Pattern PARTIAL_OF_PID =
+      Pattern.compile(Pattern.quote(PARTIAL) + "(\\d{1,18})-.*");
 
   public DataCache {
     root = root.toAbsolutePath().normalize();
@@ -47,9 +52,17 @@ public record DataCache(Path root, String owner, long maxBytes) {
     return root.resolve("node-" + owner.replaceAll("[^\\w.-]", "_"));
   }
 
-  /** Removes what a transfer has left, as when its process was killed. */
+  /** Removes what the transfers of this process, and of dead ones, have left. */
   void deletePartial() {
-    IoUtil.delete(directory().resolve(PARTIAL).toFile(), true);
+    for (File folder : childrenOf(directory().toFile())) {
+      Matcher name = PARTIAL_OF_PID.matcher(folder.getName());
+      if (name.matches()
+          && ProcessHandle.of(Long.parseLong(name.group(1)))
+              .map(ProcessHandle.current()::equals)
+              .orElse(true)) {
+        IoUtil.delete(folder, true);
+      }
+    }
   }
 
   /**
@@ -73,40 +86,50 @@ public record DataCache(Path root, String owner, long maxBytes) {
     }
     Path entry = directory().resolve(keyOf(listing));
     listing.forEach(file -> source.targetOf(file, entry));
-    if (!ListedFiles.in(entry, listing).areIntact()) {
-      IoUtil.delete(entry.toFile(), true);
+    boolean isPresent = Files.exists(entry);
+    if (!isPresent || !ListedFiles.in(entry, listing).areIntact()) {
+      if (isPresent) {
+        IoUtil.delete(entry.toFile(), true);
+      }
       long bytes = listing.stream().mapToLong(FileEntry::bytes).reduce(0, Math::addExact);
       requireWithinBound(bytes, inUse);
       try {
         Files.createDirectories(directory());
-        evictFor(bytes, inUse);
+        evictFor(entry, bytes, inUse);
         onDownload.run();
-        download(source, set, listing, bytes);
-        Files.move(directory().resolve(PARTIAL), entry, StandardCopyOption.ATOMIC_MOVE);
+        download(source, set, listing, bytes, entry);
       } catch (IOException error) {
         throw new IOException(
             "cannot write %s to its cache (%s); free some space, or choose another node --data-cache"
                 .formatted(NumberFormats.bytes(bytes), IoErrors.reason(error)),
             error);
-      } finally {
-        deletePartial();
       }
     }
     Files.setLastModifiedTime(entry, FileTime.fromMillis(SystemEpochClock.INSTANCE.time()));
     return entry;
   }
 
-  private void download(RemoteFiles source, FileSet set, List<FileEntry> listing, long totalBytes)
+  private void download(
+      RemoteFiles source, FileSet set, List<FileEntry> listing, long totalBytes, Path entry)
       throws IOException {
-    long doneBytes = 0;
-    for (FileEntry file : listing) {
-      long before = doneBytes;
-      source.download(
-          set,
-          file,
-          directory().resolve(PARTIAL),
-          offset -> LoadProgress.report(before + offset, totalBytes));
-      doneBytes += file.bytes();
+    Path partial =
+        Files.createTempDirectory(directory(), PARTIAL + ProcessHandle.current().pid() + "-");
+    try {
+      long doneBytes = 0;
+      for (FileEntry file : listing) {
+        long before = doneBytes;
+        source.download(
+            set, file, partial, offset -> LoadProgress.report(before + offset, totalBytes));
+        doneBytes += file.bytes();
+      }
+      Files.move(partial, entry, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException error) {
+      // Another node may have completed the entry first.
+      if (!ListedFiles.in(entry, listing).areIntact()) {
+        throw error;
+      }
+    } finally {
+      IoUtil.delete(partial.toFile(), true);
     }
   }
 
@@ -122,12 +145,13 @@ public record DataCache(Path root, String owner, long maxBytes) {
     }
   }
 
-  private void evictFor(long bytes, Set<Path> inUse) throws IOException {
+  private void evictFor(Path wanted, long bytes, Set<Path> inUse) throws IOException {
     long excess = bytesOf(directory()) + bytes - maxBytes;
     try (Stream<Path> entries = Files.list(directory())) {
       for (Path entry :
           entries.sorted(Comparator.comparingLong(each -> each.toFile().lastModified())).toList()) {
         if (excess > 0
+            && !entry.equals(wanted)
             && !inUse.contains(entry)
             && entry.getFileName().toString().matches("\\p{XDigit}{64}")) {
           excess -= bytesOf(entry);
@@ -137,10 +161,16 @@ public record DataCache(Path root, String owner, long maxBytes) {
     }
   }
 
-  private static long bytesOf(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
-    }
+  /** Unlike {@link Files#walk}, tolerates files that another node deletes meanwhile. */
+  private static long bytesOf(Path path) {
+    return Files.isDirectory(path)
+        ? childrenOf(path.toFile()).stream().mapToLong(child -> bytesOf(child.toPath())).sum()
+        : path.toFile().length();
+  }
+
+  private static List<File> childrenOf(File folder) {
+    File[] children = folder.listFiles();
+    return children == null ? List.of() : List.of(children);
   }
 
   private static String keyOf(List<FileEntry> listing) {

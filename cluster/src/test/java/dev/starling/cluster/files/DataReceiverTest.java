@@ -135,6 +135,33 @@ class DataReceiverTest {
   }
 
   @Test
+  void shouldSurviveANodeOfTheSameNameThatDownloadsMeanwhile() throws IOException {
+    write(submitter, "t.csv", ROWS);
+    network =
+        answer -> {
+          if (answer instanceof FileMessage.FileChunk && reads == 1) {
+            assertThat(Path.of(receive("@/t.csv"))).hasContent(ROWS);
+          }
+          return answer;
+        };
+
+    assertThat(Path.of(receive("@/t.csv"))).hasContent(ROWS);
+    assertThat(cached()).containsExactly("t.csv");
+  }
+
+  @Test
+  void shouldDeleteIncompleteCopiesExceptThoseOfAnotherLiveProcess() throws IOException {
+    ProcessHandle self = ProcessHandle.current();
+    write(cache, "node-a/.partial-" + self.pid() + "-1/own.csv", ROWS);
+    write(cache, "node-a/.partial-" + Integer.MAX_VALUE + "-1/dead.csv", ROWS);
+    write(cache, "node-a/.partial-" + self.parent().orElseThrow().pid() + "-1/live.csv", ROWS);
+
+    new DataCache(cache, "a", maxBytes).deletePartial();
+
+    assertThat(cached()).containsExactly("live.csv");
+  }
+
+  @Test
   void shouldNameTheOptionIfTheCacheCannotBeWritten() throws IOException {
     write(submitter, "t.csv", ROWS);
     write(cache, "node-a", "a file in place of the directory");
