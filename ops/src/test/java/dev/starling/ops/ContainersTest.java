@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** The files for Docker and Kubernetes, as far as they can be read without these. */
+/** The files for Docker, Kubernetes and systemd, as far as they can be read without these. */
 class ContainersTest {
   private static final Path FOLDER = Path.of("src/dist/containers");
 
@@ -63,6 +63,12 @@ class ContainersTest {
             "seccompProfile: {type: RuntimeDefault}",
             "allowPrivilegeEscalation: false",
             "capabilities: {drop: [ALL]}");
+  }
+
+  @Test
+  void shouldGiveTheServiceACacheThatNeedsNoHomeDirectory() throws IOException {
+    assertThat(Files.readAllLines(FOLDER.resolveSibling("systemd/starling.service")))
+        .contains("CacheDirectory=starling", "Environment=XDG_CACHE_HOME=/var/cache");
   }
 
   @Test
