@@ -1,6 +1,7 @@
 package dev.starling.ops.report;
 
 import java.awt.Color;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -42,7 +43,7 @@ public final class Palette {
 
   /** Returns the colour in CSS hex notation. */
   static String hex(Color color) {
-    return "#%06x".formatted(color.getRGB() & 0xFFFFFF);
+    return "#" + HexFormat.of().toHexDigits(color.getRGB(), 6);
   }
 
   private static int mix(int none, int most, double share) {

@@ -1,17 +1,9 @@
 package dev.starling.ops.report;
 
-import de.erichseifert.vectorgraphics2d.VectorGraphics2D;
-import de.erichseifert.vectorgraphics2d.svg.SVGProcessor;
-import de.erichseifert.vectorgraphics2d.util.PageSize;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
-import javax.imageio.ImageIO;
 
 /**
  * A renderable plot with a file name and a caption. Text is drawn as outlines, so that it does not
@@ -69,11 +61,6 @@ public final class Plot {
 
   /** Renders the plot as PNG, at two pixels per SVG unit. */
   public byte[] toPng() {
-    return encodePng(toImage());
-  }
-
-  /** Renders the pixels of {@link #toPng}. */
-  BufferedImage toImage() {
     BufferedImage image =
         new BufferedImage(
             PNG_PIXELS_PER_UNIT * width, PNG_PIXELS_PER_UNIT * height, BufferedImage.TYPE_INT_RGB);
@@ -83,18 +70,7 @@ public final class Plot {
     graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
     painter.paint(graphics, width, height);
     graphics.dispose();
-    return image;
-  }
-
-  /** Encodes the result of {@link #toImage}. Any thread may call this method. */
-  byte[] encodePng(BufferedImage image) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      ImageIO.write(image, "png", bytes);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot draw " + name + ": " + e.getMessage(), e);
-    }
-    return bytes.toByteArray();
+    return PngEncoder.encode(image);
   }
 
   /** Renders the plot as SVG, usable standalone or inline in HTML. */
@@ -106,16 +82,8 @@ public final class Plot {
    * Renders the plot as SVG at another size; a smaller plot has the same font size and fewer ticks.
    */
   String toSvg(int across, int down) {
-    VectorGraphics2D graphics = new VectorGraphics2D();
-    painter.paint(graphics, across, down);
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      new SVGProcessor()
-          .getDocument(graphics.getCommands(), new PageSize(0, 0, across, down))
-          .writeTo(bytes);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot draw " + name + ": " + e.getMessage(), e);
-    }
-    return new CompactSvg(name).of(bytes.toString(StandardCharsets.UTF_8));
+    SvgDocument document = new SvgDocument(name, across, down);
+    painter.paint(new SvgGraphics(document), across, down);
+    return document.toString();
   }
 }

@@ -100,23 +100,9 @@ class PlotsTest {
   }
 
   @Test
-  void shouldJoinTouchingSegmentsToOneLine() {
-    String segment = "  <line style=\"s\" x1=\"%s\" x2=\"%s\" y1=\"%s\" y2=\"%s\"/>%n";
-    String svg =
-        "<?xml?>\n<svg>\n"
-            + segment.formatted("0.0001", "1.23456", "0", "5")
-            + segment.formatted("1.23456", "2", "5", "6")
-            + segment.formatted("7", "8", "5", "6")
-            + "</svg>";
-
-    assertThat(new CompactSvg("p").of(svg))
-        .isEqualTo(
-            """
-            <svg>
-            <polyline style="s" points="0,0 1.23,5 2,6"/>
-            <polyline style="s" points="7,5 8,6"/>
-            </svg>
-            """);
+  void shouldDrawTheSamePicturesOnSeveralThreads() {
+    assertThat(Plots.all(SampleRun.input()).parallelStream().map(Plot::toSvg).toList())
+        .isEqualTo(Plots.all(SampleRun.input()).stream().map(Plot::toSvg).toList());
   }
 
   @Test

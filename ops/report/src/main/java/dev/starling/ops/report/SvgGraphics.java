@@ -1,0 +1,48 @@
+package dev.starling.ops.report;
+
+import de.erichseifert.vectorgraphics2d.VectorGraphics2D;
+import java.awt.BasicStroke;
+import java.awt.Shape;
+import java.awt.font.TextLayout;
+import java.awt.geom.AffineTransform;
+
+/**
+ * Draws shapes and text in plain colours into an {@link SvgDocument}. The superclass keeps the
+ * state and reduces the other calls to these. Its own SVG writer takes seconds for a report,
+ * because it prints every digit of each glyph's coordinates into a DOM. Not thread-safe.
+ */
+final class SvgGraphics extends VectorGraphics2D {
+  private final SvgDocument document;
+
+  SvgGraphics(SvgDocument document) {
+    this.document = document;
+  }
+
+  @Override
+  public void fill(Shape shape) {
+    document.fill(onPage(shape), getColor(), onPage(getClip()));
+  }
+
+  @Override
+  public void draw(Shape shape) {
+    boolean keepsWidth = (getTransform().getType() & ~AffineTransform.TYPE_TRANSLATION) == 0;
+    if (keepsWidth && getStroke() instanceof BasicStroke stroke) {
+      document.stroke(onPage(shape), getColor(), stroke, onPage(getClip()));
+    } else {
+      fill(getStroke().createStrokedShape(shape));
+    }
+  }
+
+  @Override
+  public void drawString(String text, float x, float y) {
+    if (!text.isEmpty()) {
+      TextLayout layout = new TextLayout(text, getFont(), getFontRenderContext());
+      fill(layout.getOutline(AffineTransform.getTranslateInstance(x, y)));
+    }
+  }
+
+  /** Returns null for null. */
+  private Shape onPage(Shape shape) {
+    return getTransform().createTransformedShape(shape);
+  }
+}
