@@ -28,7 +28,7 @@ SUMMARY_KEYS = (
     "departures.0.recoverySeconds")
 NOTE_FIGURES = {"cpuSecondsPerGb": r"([\d.]+) CPU seconds per GB", "medianAgeMs": r"median ([\d.]+) ms",
                 "p99AgeMs": r"99th percentile ([\d.]+) ms", "learningRate": r"learning rate ([\d.]+)",
-                "period": r", period (\d+)"}
+                "batchSize": r", batch size (\d+)", "period": r", period (\d+)"}
 # The cost of one seed in a note of `bench lan`. Of two runs with one seed, the last has the straggler.
 SEED_COST = re.compile(r"([\d.]+) s and ([\d.]+) MB(?:;|$)")
 
@@ -284,7 +284,7 @@ MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
     "lan-iid": (Bench("lan", "100 Mbit/s, IID", LAN), 800),
     "lan-skew": (Bench("lan", "100 Mbit/s, label skew", "--rounds 15 --seconds 40"), 3900),
     "lan-straggler": (Bench("lan", "straggler", LAN), 700),
-    "scaling": (Bench("scaling", "", "--rounds 3"), 1800),
+    "scaling": (Bench("scaling", "", "--rounds 3"), 3000),
     "mlp-32": (Bench("sgd", "hidden, batch 32"), 90),
     "mlp-128": (Bench("sgd", "hidden, batch 128"), 90),
     "lenet": (Bench("lenet"), 90),

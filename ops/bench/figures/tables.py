@@ -121,13 +121,14 @@ def scaling(results: Results) -> Table:
     it = Measured.of(results, "scaling")
 
     def row(contender: str, title: str) -> list[str]:
-        own, baseline, rate, period = (it.mean(f"{contender}.{key}") for key in (
-            "seconds", "baselineSeconds", "learningRate", "period"))
-        tuned = ", ".join(f"{each.value:g}" for each in (rate, period) if each.value is not None)
+        own, baseline, *values = (it.mean(f"{contender}.{key}") for key in (
+            "seconds", "baselineSeconds", "learningRate", "batchSize", "period"))
+        tuned = ", ".join(f"{name} {each.value:g}" for name, each in zip(("rate", "batch", "period"), values)
+                          if each.value is not None)
         return [title, own.text(seconds), baseline.text(seconds), speed_up_with_range(it, contender), tuned or "–"]
 
     return [[f"Setup ({it.label})", "Time", "One learner's time for the same test loss", "Median speed-up (range)",
-             "Tuned learning rate, period"], *(row(*setup) for setup in SCALING_LABELS.items())]
+             "Tuned hyperparameters"], *(row(*setup) for setup in SCALING_LABELS.items())]
 
 
 def straggler(results: Results) -> Table:

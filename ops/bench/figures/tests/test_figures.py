@@ -98,11 +98,12 @@ def test_one_learner_has_a_row_but_is_no_pytorch_method(tmp_path):
 
 def test_a_speed_up_has_its_times_its_range_and_the_tuned_values(tmp_path):
     note = ("seed 1: loss 0.3000 in 12 s, for which one learner needs 18 s; "
-            "seed 2: loss 0.2000 in 12 s, for which one learner needs 30 s; learning rate 0.004, period 16")
+            "seed 2: loss 0.2000 in 12 s, for which one learner needs 30 s; "
+            "learning rate 0.004, batch size 256, period 16")
     results = {"scaling": lan_result(tmp_path, {"post-local SGD": note})}
     assert "two processes | 2.00 (1.50 to 2.50) |" in text("speed_up", results)
     table = text("scaling", results)
-    assert "two processes | 12.0 s | 24.0 s | 2.00 (1.50 to 2.50) | 0.004, 16 |" in table
+    assert "two processes | 12.0 s | 24.0 s | 2.00 (1.50 to 2.50) | rate 0.004, batch 256, period 16 |" in table
     assert "1 Gbit/s | not measured |" in table
 
 

@@ -17,10 +17,10 @@ class ScalingRunsTest {
     assumeTrue(cores.ids().size() >= ScalingWorkload.CORES, "platform: needs two cores");
     StarlingScalingRuns runs = new StarlingScalingRuns(ScalingWorkload.SMALL, cores);
 
-    assertThat(runs.onCores(1, SECONDS)).isFinite().isPositive();
+    assertThat(runs.onCores(Tuning.START, 0, SECONDS)).isFinite().isPositive();
     if (TorchLanTrainer.isInstalled()) {
       try (TorchScalingTrainer torch = new TorchScalingTrainer(ScalingWorkload.SMALL, cores, 2)) {
-        assertThat(torch.train(new Tuning(0.002, 16), 1, SECONDS)).isFinite().isPositive();
+        assertThat(torch.train(new Tuning(0.002, 32, 16), 1, SECONDS)).isFinite().isPositive();
       }
     }
   }

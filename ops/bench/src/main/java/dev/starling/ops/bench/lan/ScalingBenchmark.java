@@ -80,20 +80,23 @@ public final class ScalingBenchmark implements Benchmark {
     ScalingWorkload workload = pace.small() ? ScalingWorkload.SMALL : ScalingWorkload.FULL;
     Cores cores = Cores.allowed();
     StarlingScalingRuns runs = new StarlingScalingRuns(workload, cores);
-    IntFunction<SpeedUp> baselines = baselines(runs::onOneCore, pace.seconds());
-    List<Contender> all = new ArrayList<>();
-    all.add(new ScalingContender(Contender.STARLING, runs::onCores, baselines));
-    all.add(new ScalingContender("starling, two JVMs", runs::onJvms, baselines));
+    IntFunction<SpeedUp> baselines =
+        baselines(new TunedTrainer("one learner", Tuning.START, runs::onOneCore), pace.seconds());
+    List<TunedTrainer> all = new ArrayList<>();
+    all.add(new TunedTrainer(Contender.STARLING, Tuning.START, runs::onCores));
+    all.add(new TunedTrainer("starling, two JVMs", Tuning.START, runs::onJvms));
     if (hasNamespaces()) {
-      all.add(new ScalingContender("starling, two machines", runs::onMachines, baselines));
+      all.add(new TunedTrainer("starling, two machines", Tuning.START, runs::onMachines));
     }
     if (TorchLanTrainer.isInstalled()) {
       TorchScalingTrainer one = new TorchScalingTrainer(workload, cores, 1);
       TorchScalingTrainer two = new TorchScalingTrainer(workload, cores, ScalingWorkload.CORES);
-      all.add(new ScalingContender("one PyTorch process", one, baselines));
-      all.add(new ScalingContender("post-local SGD", two, baselines));
+      all.add(new TunedTrainer("one PyTorch process", Tuning.START, one));
+      all.add(new TunedTrainer("post-local SGD", Tuning.START_WITH_PERIOD, two));
     }
-    return all;
+    return all.stream()
+        .<Contender>map(each -> new ScalingContender(each.name(), each, baselines))
+        .toList();
   }
 
   /** Returns each seed's baseline for runs of {@code seconds}, which is created once. */

@@ -14,22 +14,18 @@ record ScalingWorkload(int samples, int hidden) {
   static final ScalingWorkload FULL = new ScalingWorkload(400_000, 512);
   static final ScalingWorkload SMALL = new ScalingWorkload(20_000, 32);
   static final int CORES = 2;
-  static final int BATCH = 32;
   static final double WEIGHT_DECAY = 0.01;
 
-  /** Starling's learning rate for any number of learners. */
-  static final double LEARNING_RATE = 0.001;
-
   /** Returns the configuration keys; the algorithm and the learners keep their defaults. */
-  List<String> keys(int seed) {
+  List<String> keys(Tuning tuning, int seed) {
     return List.of(
         "run.seed=" + seed,
         "run.model=\"mlp:" + hidden + "," + hidden + "\"",
         "data.source=\"synthetic:teacher?samples=" + samples + "\"",
         "data.split=iid",
-        "steps.batch=" + BATCH,
+        "steps.batch=" + tuning.batch(),
         "steps.optimizer=adam",
-        "steps.size=" + LEARNING_RATE,
+        "steps.size=" + tuning.learningRate(),
         "steps.weight-decay=" + WEIGHT_DECAY,
         "output.report=false");
   }
@@ -40,7 +36,7 @@ record ScalingWorkload(int samples, int hidden) {
   }
 
   private List<String> keysWithLearners(int seed, int learners) {
-    List<String> keys = new ArrayList<>(keys(seed));
+    List<String> keys = new ArrayList<>(keys(Tuning.START, seed));
     keys.add("run.learners=" + learners);
     return keys;
   }

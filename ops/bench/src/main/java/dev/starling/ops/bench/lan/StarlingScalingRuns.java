@@ -17,29 +17,30 @@ import java.util.List;
  */
 record StarlingScalingRuns(ScalingWorkload workload, Cores cores) {
   static final int MEGABITS_PER_SECOND = 1000;
+  private static final int EXIT_DIVERGED = 5;
 
   private interface Launcher {
     Process start(List<String> options, Path log) throws IOException;
   }
 
   /** Runs the baseline, which is evaluated rarely so that its core goes to training. */
-  double onOneCore(int seed, double seconds) {
+  double onOneCore(Tuning tuning, int seed, double seconds) {
     Launcher launcher =
         pinned(cores.pin(0), "train", "--learners", "1", "--set", "measuring.evaluation=3s");
-    return loss(launcher, seed, seconds);
+    return loss(launcher, tuning, seed, seconds);
   }
 
-  double onCores(int seed, double seconds) {
-    return loss(pinned(cores.pin(0, 1), "train"), seed, seconds);
+  double onCores(Tuning tuning, int seed, double seconds) {
+    return loss(pinned(cores.pin(0, 1), "train"), tuning, seed, seconds);
   }
 
-  double onJvms(int seed, double seconds) {
-    return loss(pinned(cores.pin(0, 1), "local", "--jvms", "2"), seed, seconds);
+  double onJvms(Tuning tuning, int seed, double seconds) {
+    return loss(pinned(cores.pin(0, 1), "local", "--jvms", "2"), tuning, seed, seconds);
   }
 
-  double onMachines(int seed, double seconds) {
+  double onMachines(Tuning tuning, int seed, double seconds) {
     try (LanCluster nodes = new LanCluster(2, MEGABITS_PER_SECOND, cores::pin)) {
-      return loss(nodes::submit, seed, seconds);
+      return loss(nodes::submit, tuning, seed, seconds);
     }
   }
 
@@ -53,14 +54,18 @@ record StarlingScalingRuns(ScalingWorkload workload, Cores cores) {
     };
   }
 
-  private double loss(Launcher launcher, int seed, double seconds) {
+  private double loss(Launcher launcher, Tuning tuning, int seed, double seconds) {
     try {
       Path folder = TemporaryFiles.folder("starling-bench-scaling");
       Path run = folder.resolve("run");
       List<String> options = new ArrayList<>(List.of("--no-bounds", "--quiet"));
       options.addAll(List.of("--out", run.toString(), "--seconds", "" + seconds));
-      workload.keys(seed).forEach(key -> options.addAll(List.of("--set", key)));
+      workload.keys(tuning, seed).forEach(key -> options.addAll(List.of("--set", key)));
       int code = launcher.start(options, folder.resolve("run.log")).onExit().join().exitValue();
+      if (code == EXIT_DIVERGED) {
+        TemporaryFiles.remove(folder);
+        return Double.NaN;
+      }
       if (code != 0) {
         Path kept = TemporaryFiles.keep(folder);
         throw new IOException("starling exited with code " + code + ": see " + kept);

@@ -33,21 +33,42 @@ class ScalingBenchmarkTest {
   }
 
   @Test
-  void shouldTuneTheRateAndThePeriodWithoutRepeatingARun() {
+  void shouldTuneTheRateTheBatchSizeAndThePeriodWithoutRepeatingARun() {
     List<Tuning> tried = new ArrayList<>();
     ToDoubleFunction<Tuning> loss =
         point -> {
           tried.add(point);
-          return Math.abs(point.learningRate() - 0.008) + Math.abs(point.period() - 16);
+          return Math.abs(point.learningRate() - 0.002)
+              + Math.abs(point.batch() - 512)
+              + Math.abs(point.period() - 16);
         };
 
-    assertThat(Tuning.search(2, loss)).isEqualTo(new Tuning(0.008, 16));
+    assertThat(Tuning.START_WITH_PERIOD.search(loss)).isEqualTo(new Tuning(0.002, 512, 16));
     assertThat(tried).doesNotHaveDuplicates();
   }
 
   @Test
+  void shouldTuneOnceOnASeedOfItsOwn() {
+    List<Integer> seeds = new ArrayList<>();
+    TunedTrainer trainer =
+        new TunedTrainer(
+            "any",
+            Tuning.START,
+            (point, seed, seconds) -> {
+              seeds.add(seed);
+              return Math.abs(point.batch() - 256);
+            });
+
+    assertThat(trainer.loss(1, 8)).isZero();
+    assertThat(trainer.loss(2, 16)).isZero();
+
+    assertThat(seeds).containsExactly(0, 0, 0, 0, 0, 0, 1, 2);
+    assertThat(trainer.note()).isEqualTo("learning rate 0.008, batch size 256");
+  }
+
+  @Test
   void shouldLowerALearningRateThatDiverges() {
-    Tuning best = Tuning.search(1, point -> point.learningRate() > 0.001 ? Double.NaN : 1);
+    Tuning best = Tuning.START.search(point -> point.learningRate() > 0.001 ? Double.NaN : 1);
 
     assertThat(best.learningRate()).isEqualTo(0.001);
   }
