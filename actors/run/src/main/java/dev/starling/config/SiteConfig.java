@@ -60,16 +60,27 @@ public final class SiteConfig {
     }
     refuseValue(Keys.KEEP_BEST, "on");
     refuseValue(Keys.SCHEDULE, ValidationRules.PLATEAU);
-    Config ownKeys = ConfigFactory.empty();
     for (Map.Entry<String, ConfigValue> entry : merged.entrySet()) {
       String key = entry.getKey();
-      if (OWN_SECTIONS.stream().anyMatch(key::startsWith)) {
-        ownKeys = ownKeys.withValue(key, entry.getValue());
-      } else if (!FILES.contains(key) && isChosen(key, entry.getValue(), layers)) {
+      if (!isOwn(key) && !FILES.contains(key) && isChosen(key, entry.getValue(), layers)) {
         forSites.put(key, String.valueOf(entry.getValue().unwrapped()));
       }
     }
-    own = RunConfig.of(List.of(ownKeys), Optional.empty());
+    own = ownPart(merged);
+  }
+
+  private static boolean isOwn(String key) {
+    return OWN_SECTIONS.stream().anyMatch(key::startsWith);
+  }
+
+  private static RunConfig ownPart(Config merged) {
+    Config ownKeys = ConfigFactory.empty();
+    for (Map.Entry<String, ConfigValue> entry : merged.entrySet()) {
+      if (isOwn(entry.getKey())) {
+        ownKeys = ownKeys.withValue(entry.getKey(), entry.getValue());
+      }
+    }
+    return RunConfig.of(List.of(ownKeys), Optional.empty());
   }
 
   /** Refuses a value here, because the protocol of sites does not know it. */
@@ -120,6 +131,11 @@ public final class SiteConfig {
   /** Returns the configuration of the submitter's process: its address, certificate and output. */
   public RunConfig own() {
     return own;
+  }
+
+  /** Returns {@link #own()} for any run, also one with settings that sites refuse. */
+  public static RunConfig own(Optional<Path> file, List<String> overrides) {
+    return ownPart(SettingLayers.merge(SettingLayers.read(file, overrides)));
   }
 
   public long seed() {

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.Patterns;
 import com.typesafe.config.Config;
+import dev.starling.cluster.Futures;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeException;
@@ -130,7 +131,7 @@ public final class ClusterClient implements AutoCloseable {
     CompletableFuture<ActorSystem<Void>> starting =
         CompletableFuture.supplyAsync(
             () ->
-                ActorSystem.create(
+                AkkaSettings.start(
                     Behaviors.empty(),
                     cluster,
                     AkkaSettings.forwarded(
@@ -143,7 +144,7 @@ public final class ClusterClient implements AutoCloseable {
       endOnceStarted(starting);
       throw fault;
     }
-    ActorSystem<Void> system = started(starting);
+    ActorSystem<Void> system = Futures.join(starting);
     try {
       HostPort known = BuildGreeter.find(system, reached, Build.current(), BuildGreeter.TIMEOUT);
       ActorRef<CoordinatorMessage> gate =
@@ -161,14 +162,6 @@ public final class ClusterClient implements AutoCloseable {
   @SuppressWarnings("FutureReturnValueIgnored")
   private static void endOnceStarted(CompletableFuture<ActorSystem<Void>> starting) {
     starting.thenAccept(ActorSystem::terminate);
-  }
-
-  private static ActorSystem<Void> started(CompletableFuture<ActorSystem<Void>> starting) {
-    try {
-      return starting.join();
-    } catch (CompletionException fault) {
-      throw fault.getCause() instanceof RuntimeException known ? known : fault;
-    }
   }
 
   /**

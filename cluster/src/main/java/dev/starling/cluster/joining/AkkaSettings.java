@@ -1,16 +1,25 @@
 package dev.starling.cluster.joining;
 
+import akka.actor.BootstrapSetup;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.tls.TlsSettings;
+import java.io.IOException;
+import java.net.URL;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.jar.JarFile;
 
 /** Builds the Akka configuration of nodes and clients. */
 public final class AkkaSettings {
@@ -24,15 +33,8 @@ public final class AkkaSettings {
   /** Returns the configuration of a client that is not a member; port 0 picks a free port. */
   public static Config ofClient(
       String host, int port, Optional<TlsSettings> tls, Config overrides) {
-    // Registering Akka's Flight Recorder events takes a tenth of a client's start.
     Map<String, Object> own =
-        Map.of(
-            "akka.actor.provider",
-            "remote",
-            "akka.java-flight-recorder.enabled",
-            false,
-            "akka.scheduler.tick-duration",
-            "50ms");
+        Map.of("akka.actor.provider", "remote", "akka.scheduler.tick-duration", "50ms");
     return of(host, port, own, tls, overrides);
   }
 
@@ -75,6 +77,37 @@ public final class AkkaSettings {
         .withFallback(ConfigFactory.parseResources("starling-akka.conf"))
         .withFallback(ConfigFactory.defaultReference())
         .resolve();
+  }
+
+  /** Starts an actor system. */
+  public static ActorSystem<Void> start(Behavior<Void> guardian, String name, Config config) {
+    ClassLoader classes =
+        Objects.requireNonNullElse(
+            Thread.currentThread().getContextClassLoader(), AkkaSettings.class.getClassLoader());
+    return ActorSystem.create(
+        guardian,
+        name,
+        BootstrapSetup.create(config).withClassloader(new AkkaManifestsOnly(classes)));
+  }
+
+  /**
+   * Akka reads the manifest of every jar to compare the versions of its own modules. For a signed
+   * jar, such as Bouncy Castle's, Java then verifies the signature, which takes a third of a
+   * second.
+   */
+  private static final class AkkaManifestsOnly extends ClassLoader {
+    AkkaManifestsOnly(ClassLoader parent) {
+      super(parent);
+    }
+
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+      List<URL> found = Collections.list(super.getResources(name));
+      if (name.equals(JarFile.MANIFEST_NAME)) {
+        found.removeIf(url -> !url.getPath().contains("akka"));
+      }
+      return Collections.enumeration(found);
+    }
   }
 
   /** Terminates an actor system and waits for it; does nothing for null. */

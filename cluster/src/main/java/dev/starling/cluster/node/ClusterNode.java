@@ -103,8 +103,21 @@ public final class ClusterNode implements AutoCloseable {
       Timeline timeline,
       Optional<RunAssembly> opened,
       Consumer<Throwable> onFault) {
+    return start(settings, Optional.empty(), inputLogs, timeline, opened, onFault);
+  }
+
+  /** Starts a node with the actor system {@code early}, if present. */
+  public static ClusterNode start(
+      NodeSettings settings,
+      Optional<EarlyActorSystem> early,
+      InputLogs inputLogs,
+      Timeline timeline,
+      Optional<RunAssembly> opened,
+      Consumer<Throwable> onFault) {
     JvmFlags.require();
-    ControlPort.require(settings.host(), settings.port());
+    if (early.isEmpty()) {
+      ControlPort.require(settings.host(), settings.port());
+    }
     AtomicReference<Throwable> fault = new AtomicReference<>();
     ErrorHandler faults =
         error -> {
@@ -113,8 +126,8 @@ public final class ClusterNode implements AutoCloseable {
             onFault.accept(explained);
           }
         };
-    // Nodes in the same JVM, and restarted nodes, must not find each other's lanes.
-    String lanesKey = settings.cluster() + "-" + UUID.randomUUID().toString().substring(0, 8);
+    String lanesKey =
+        early.map(EarlyActorSystem::lanesKey).orElseGet(() -> NodeStart.newLanesKey(settings));
     NodeTransport transport = null;
     LaneGroup lanes = null;
     ActorSystem<Void> system = null;
@@ -131,7 +144,7 @@ public final class ClusterNode implements AutoCloseable {
               timeline,
               faults);
       NodeStart start = new NodeStart(settings, transport, lanes, directory, inputLogs, opened);
-      system = start.createSystem(lanesKey);
+      system = early.map(start::adopt).orElseGet(() -> start.createSystem(lanesKey));
       start.join(system);
       return new ClusterNode(transport, lanes, system, start, fault);
     } catch (Exception cause) {

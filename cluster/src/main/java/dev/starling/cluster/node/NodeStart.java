@@ -53,6 +53,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
@@ -93,13 +94,23 @@ final class NodeStart {
   }
 
   ActorSystem<Void> createSystem(String lanesKey) {
-    return ActorSystem.create(guardian(), settings.cluster(), akkaSettings(lanesKey));
+    return AkkaSettings.start(
+        guardian(), settings.cluster(), akkaSettings(settings, mayBeListed, lanesKey));
+  }
+
+  ActorSystem<Void> adopt(EarlyActorSystem early) {
+    return early.run(guardian());
+  }
+
+  /** Nodes in the same JVM, and restarted nodes, must not find each other's lanes. */
+  static String newLanesKey(NodeSettings settings) {
+    return settings.cluster() + "-" + UUID.randomUUID().toString().substring(0, 8);
   }
 
   /**
    * @param lanesKey the key by which the dispatcher finds the node's lanes
    */
-  private Config akkaSettings(String lanesKey) {
+  static Config akkaSettings(NodeSettings settings, boolean mayBeListed, String lanesKey) {
     Map<String, Object> own = new HashMap<>();
     own.put(LaneDispatcher.LANES_KEY, lanesKey);
     List<String> roles = new ArrayList<>(List.of(NodeName.role(settings.name())));
@@ -111,6 +122,14 @@ final class NodeStart {
     if (mayBeListed || settings.awaitsSeeds()) {
       // ClusterEntry decides how long to wait.
       own.put("akka.cluster.shutdown-after-unsuccessful-join-seed-nodes", "off");
+    }
+    if (!settings.standing()) {
+      // Leaving waits up to a second for the leader's next tick, and there is no other node to
+      // tell.
+      for (String phase :
+          List.of("cluster-leave", "cluster-exiting", "cluster-exiting-done", "cluster-shutdown")) {
+        own.put("akka.coordinated-shutdown.phases." + phase + ".enabled", false);
+      }
     }
     return AkkaSettings.forwarded(
         AkkaSettings.of(

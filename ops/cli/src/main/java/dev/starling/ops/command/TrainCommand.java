@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.cluster.Futures;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodePorts;
@@ -8,6 +9,7 @@ import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.node.EarlyActorSystem;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.Party;
@@ -45,6 +47,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -101,6 +106,11 @@ public final class TrainCommand implements Callable<Integer> {
 
   /** Null until the cluster is needed. */
   private ClusterClient client;
+
+  /** Null unless the connection is made while the data load. */
+  private CompletableFuture<ClusterClient> connecting;
+
+  private Optional<EarlyActorSystem> early = Optional.empty();
 
   enum Seal {
     ON,
@@ -187,11 +197,35 @@ public final class TrainCommand implements Callable<Integer> {
     }
     selection.requireUnused();
     try {
+      startWhileDataLoad();
       return trainOnNodes();
     } finally {
+      early.ifPresent(EarlyActorSystem::close);
       if (client != null) {
         client.close();
+      } else if (connecting != null) {
+        CompletableFuture<Void> unused = connecting.thenAccept(ClusterClient::close);
       }
+    }
+  }
+
+  /** Starts the own node's actor system, or the connection to the cluster, in the background. */
+  private void startWhileDataLoad() {
+    if (options.isDryRun() || options.isResume() || options.isConfigPiped()) {
+      return;
+    }
+    try {
+      RunConfig own = options.ownConfig();
+      JvmFlags.require();
+      // SLF4J warns if one thread logs while another initializes it.
+      ILoggerFactory unused = LoggerFactory.getILoggerFactory();
+      if (standing == null) {
+        early = Optional.of(ClusterTrainer.startEarly(own));
+      } else {
+        connecting = CompletableFuture.supplyAsync(() -> connect(own));
+      }
+    } catch (RuntimeException invalid) {
+      // The regular start meets the same error, and names the option that causes it.
     }
   }
 
@@ -217,7 +251,7 @@ public final class TrainCommand implements Callable<Integer> {
     JvmFlags.require();
     if (standing == null) {
       TrainRequest fitted = request.on(() -> ClusterTrainer.hardware(request.config()));
-      return train(fitted, new ClusterTrainer(fitted, console, interruption));
+      return train(fitted, new ClusterTrainer(fitted, early, console, interruption));
     }
     requireFitForNodes(request);
     if (options.isDryRun()) {
@@ -301,7 +335,7 @@ public final class TrainCommand implements Callable<Integer> {
   /** Connects once, because {@code cluster.port} can be bound only once. */
   private ClusterClient reach(RunConfig config) {
     if (client == null) {
-      client = connect(config);
+      client = connecting == null ? connect(config) : Futures.join(connecting);
     }
     return client;
   }

@@ -21,6 +21,7 @@ import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.terminal.ShellWord;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -136,11 +137,9 @@ public final class TrainOptions {
     if (resumed != null) {
       return RunConfig.open(RunDirectory.ofStopped(resumed));
     }
-    return new SiteConfig(
-            Optional.ofNullable(file),
-            TrainKeyOption.overrides(
-                sets, TrainKeyOption.given(spec.commandLine().getParseResult())))
-        .own();
+    return SiteConfig.own(
+        Optional.ofNullable(file),
+        TrainKeyOption.overrides(sets, TrainKeyOption.given(spec.commandLine().getParseResult())));
   }
 
   /**
@@ -189,6 +188,11 @@ public final class TrainOptions {
   /** Returns whether {@code --resume} names a run that was submitted with {@code --send-data}. */
   public boolean resumesSentData() {
     return resumed != null && ResumeNote.read(RunDirectory.ofStopped(resumed)).sendsData();
+  }
+
+  /** Returns whether the configuration file can be read only once. */
+  public boolean isConfigPiped() {
+    return file != null && !Files.isRegularFile(file);
   }
 
   public boolean isDryRun() {

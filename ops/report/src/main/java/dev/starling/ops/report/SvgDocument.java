@@ -2,8 +2,10 @@ package dev.starling.ops.report;
 
 import java.awt.BasicStroke;
 import java.awt.Color;
+import java.awt.Font;
 import java.awt.Shape;
 import java.awt.geom.PathIterator;
+import java.awt.geom.Point2D;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -68,6 +70,16 @@ final class SvgDocument {
     }
     lastStroke = attributes;
     continuation = "M" + data.substring(data.lastIndexOf('L') + 1) + "L";
+  }
+
+  void text(String text, Point2D start, Font font, Color color) {
+    out.append("<text font-family=\"sans-serif\"").append(paint("fill", color, null));
+    out.append(font.isBold() ? " font-weight=\"bold\"" : "");
+    number(out.append(" font-size=\""), font.getSize2D());
+    number(out.append("\" x=\""), start.getX());
+    number(out.append("\" y=\""), start.getY());
+    out.append("\">").append(Markup.escaped(text)).append("</text>\n");
+    lastStroke = "";
   }
 
   @Override

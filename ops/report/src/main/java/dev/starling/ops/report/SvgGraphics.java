@@ -3,12 +3,12 @@ package dev.starling.ops.report;
 import de.erichseifert.vectorgraphics2d.VectorGraphics2D;
 import java.awt.BasicStroke;
 import java.awt.Shape;
-import java.awt.font.TextLayout;
 import java.awt.geom.AffineTransform;
+import java.awt.geom.Point2D;
 
 /**
- * Draws shapes and text in plain colours into an {@link SvgDocument}. The superclass keeps the
- * state and reduces the other calls to these. Its own SVG writer takes seconds for a report,
+ * Draws shapes and upright text in plain colours into an {@link SvgDocument}. The superclass keeps
+ * the state and reduces the other calls to these. Its own SVG writer takes seconds for a report,
  * because it prints every digit of each glyph's coordinates into a DOM. Not thread-safe.
  */
 final class SvgGraphics extends VectorGraphics2D {
@@ -35,10 +35,8 @@ final class SvgGraphics extends VectorGraphics2D {
 
   @Override
   public void drawString(String text, float x, float y) {
-    if (!text.isEmpty()) {
-      TextLayout layout = new TextLayout(text, getFont(), getFontRenderContext());
-      fill(layout.getOutline(AffineTransform.getTranslateInstance(x, y)));
-    }
+    document.text(
+        text, getTransform().transform(new Point2D.Float(x, y), null), getFont(), getColor());
   }
 
   /** Returns null for null. */

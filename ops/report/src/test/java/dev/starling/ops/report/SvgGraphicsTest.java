@@ -43,10 +43,9 @@ class SvgGraphicsTest {
   }
 
   @Test
-  void shouldDrawTextAsOutlines() {
-    graphics.drawString("", 0, 9);
+  void shouldEscapeText() {
     graphics.drawString("<b>", 0, 9);
 
-    assertThat(document.toString()).containsOnlyOnce(" d=\"M").doesNotContain("<b>");
+    assertThat(document.toString()).contains("x=\"0\" y=\"9\">&lt;b&gt;</text>");
   }
 }

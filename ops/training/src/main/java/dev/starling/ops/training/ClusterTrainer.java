@@ -6,6 +6,7 @@ import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.node.ClusterNode;
+import dev.starling.cluster.node.EarlyActorSystem;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.config.Hardware;
 import dev.starling.config.RunConfig;
@@ -31,11 +32,25 @@ public final class ClusterTrainer implements Trainer {
   private final TrainRequest request;
   private final Console console;
   private final Interruption interruption;
+  private final Optional<EarlyActorSystem> early;
 
-  public ClusterTrainer(TrainRequest request, Console console, Interruption interruption) {
+  /**
+   * @param early the result of {@link #startEarly}, if it was called; the caller closes it
+   */
+  public ClusterTrainer(
+      TrainRequest request,
+      Optional<EarlyActorSystem> early,
+      Console console,
+      Interruption interruption) {
+    this.early = early;
     this.request = request;
     this.console = console;
     this.interruption = interruption;
+  }
+
+  /** Begins the part of the node's start that does not depend on the data. */
+  public static EarlyActorSystem startEarly(RunConfig config) {
+    return new EarlyActorSystem(nodeSettings(config, config.lanes().orElseGet(LaneCount::cores)));
   }
 
   /** Returns the hardware that the embedded node can offer to a run. */
@@ -55,7 +70,7 @@ public final class ClusterTrainer implements Trainer {
   public void train(
       RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished)
       throws InterruptedException {
-    NodeSettings settings = nodeSettings();
+    NodeSettings settings = nodeSettings(request.config(), lanes(driverParent(request.config())));
     // Close the recordings after the node, because lanes write to them until it has stopped.
     try (FollowedRun followed = new FollowedRun(request, console, interruption);
         Recording recording =
@@ -70,6 +85,7 @@ public final class ClusterTrainer implements Trainer {
         ClusterNode node =
             ClusterNode.start(
                 settings,
+                early,
                 recording == null ? InputLogs.NONE : recording,
                 timeline.timeline(),
                 Optional.of(assembly),
@@ -78,22 +94,21 @@ public final class ClusterTrainer implements Trainer {
     }
   }
 
-  private NodeSettings nodeSettings() {
-    Path directory = driverParent(request.config());
-    return NodeSettings.singleNode(request.config().clusterName(), request.config().clusterHost())
-        .port(request.config().clusterPort())
-        .lanes(lanes(directory))
-        .aeronDirectory(directory)
-        .overrides(akka())
+  private static NodeSettings nodeSettings(RunConfig config, int lanes) {
+    return NodeSettings.singleNode(config.clusterName(), config.clusterHost())
+        .port(config.clusterPort())
+        .lanes(lanes)
+        .aeronDirectory(driverParent(config))
+        .overrides(akka(config))
         .build();
   }
 
   /**
    * Returns the user's Akka settings, overlaid with TLS settings if certificates are configured.
    */
-  private Config akka() {
-    Config akka = request.config().akka();
-    return ControlTls.of(request.config())
+  private static Config akka(RunConfig config) {
+    Config akka = config.akka();
+    return ControlTls.of(config)
         .map(tls -> tls.requireUsable().config().withFallback(akka))
         .orElse(akka);
   }
