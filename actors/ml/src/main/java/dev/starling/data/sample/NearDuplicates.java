@@ -48,8 +48,14 @@ public final class NearDuplicates {
     if (features.length < MIN_COLUMNS) {
       return 1;
     }
+    float[][] columns = new float[features.length][rows.size()];
+    for (int column = 0; column < features.length; column++) {
+      for (int row = 0; row < rows.size(); row++) {
+        columns[column][row] = rows.feature(row, features[column]);
+      }
+    }
     return IntStream.range(0, PROBES)
-        .map(probe -> clusterRowsOf(rows, features, probe * rows.size() / PROBES))
+        .map(probe -> clusterRowsOf(columns, probe * rows.size() / PROBES))
         .sorted()
         .toArray()[PROBES / 2];
   }
@@ -79,21 +85,41 @@ public final class NearDuplicates {
     return distinct == MIN_DISTINCT;
   }
 
-  private static int clusterRowsOf(DataSet rows, int[] features, int row) {
-    double[] squares = new double[rows.size()];
-    for (int other = 0; other < squares.length; other++) {
-      for (int feature : features) {
-        double difference = rows.feature(row, feature) - rows.feature(other, feature);
-        squares[other] += difference * difference;
-      }
+  private static int clusterRowsOf(float[][] columns, int row) {
+    double[] squares = new double[columns[0].length];
+    for (float[] column : columns) {
+      addSquares(squares, column, column[row]);
     }
     // The first is the distance of the row to itself.
-    Arrays.sort(squares);
-    for (int size = Math.min(MAX_CLUSTER_ROWS, rows.size() / MIN_CLUSTERS); size > 1; size--) {
-      if (squares[size] > GAP * GAP * squares[size - 1]) {
+    double[] nearest =
+        smallest(squares, Math.min(MAX_CLUSTER_ROWS, squares.length / MIN_CLUSTERS) + 1);
+    for (int size = nearest.length - 1; size > 1; size--) {
+      if (nearest[size] > GAP * GAP * nearest[size - 1]) {
         return size;
       }
     }
     return 1;
+  }
+
+  private static void addSquares(double[] squares, float[] column, float own) {
+    for (int other = 0; other < squares.length; other++) {
+      double difference = own - column[other];
+      squares[other] += difference * difference;
+    }
+  }
+
+  /** Returns the {@code count} smallest values in ascending order, without sorting the others. */
+  static double[] smallest(double[] values, int count) {
+    double[] kept = new double[count];
+    Arrays.fill(kept, Double.POSITIVE_INFINITY);
+    for (double value : values) {
+      if (value < kept[count - 1]) {
+        int found = Arrays.binarySearch(kept, value);
+        int at = found < 0 ? -found - 1 : found;
+        System.arraycopy(kept, at, kept, at + 1, count - 1 - at);
+        kept[at] = value;
+      }
+    }
+    return kept;
   }
 }
