@@ -4,6 +4,7 @@ import dev.starling.ops.results.ReportInput;
 import dev.starling.ops.results.ReportWriter;
 import dev.starling.rundir.RunDirectory;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Writes the plots, as SVG and PNG, and the HTML report of a finished run. Stateless. */
@@ -11,8 +12,10 @@ public final class RunReport implements ReportWriter {
   @Override
   public void write(RunDirectory directory, ReportInput input) {
     List<Plot> plots = Plots.all(input);
-    // The plots share no state. Only this thread writes, so that no file appears after a failure.
-    for (Rendered plot : plots.parallelStream().map(Rendered::new).toList()) {
+    // The first plot is drawn alone: Java 2D can deadlock if two threads initialize its classes.
+    List<Rendered> rendered = new ArrayList<>(plots.stream().limit(1).map(Rendered::new).toList());
+    rendered.addAll(plots.parallelStream().skip(1).map(Rendered::new).toList());
+    for (Rendered plot : rendered) {
       directory.write(directory.plot(plot.name, "svg"), plot.svg);
       directory.write(directory.plot(plot.name, "png"), plot.png);
     }
