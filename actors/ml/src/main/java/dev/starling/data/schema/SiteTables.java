@@ -55,7 +55,7 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
         nameOf("train", trainFile),
         () -> {
           try (MappedTable table =
-              new MappedTable(trainFile, mapping.columns(), "auto", name -> false)) {
+              new MappedTable(trainFile, mapping.columns(), "auto", name -> false, List.of())) {
             return table.names();
           }
         });
@@ -78,7 +78,8 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
   /** Returns the values of the features and, last, of the target, with inferred types. */
   List<ColumnValues> values(String target, Predicate<String> isFeature, Set<String> categorical) {
     try (MappedTable table =
-        new MappedTable(trainFile, mapping.columns(), "auto", isFeature.or(target::equals))) {
+        new MappedTable(
+            trainFile, mapping.columns(), "auto", isFeature.or(target::equals), List.of())) {
       FeatureColumn targetColumn = table.inferTarget(target);
       List<FeatureColumn> columns =
           new ArrayList<>(
@@ -142,7 +143,8 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
   private MappedTable open(Path file, AgreedSchema schema) {
     Set<String> used = new HashSet<>(schema.columnNames());
     used.add(schema.data().target().name());
-    MappedTable table = new MappedTable(file, mapping.columns(), "yes", used::contains);
+    MappedTable table =
+        new MappedTable(file, mapping.columns(), "yes", used::contains, withTarget(schema.data()));
     if (Collections.disjoint(table.names(), schema.columnNames())) {
       throw ShareableText.attach(
           new DataException(

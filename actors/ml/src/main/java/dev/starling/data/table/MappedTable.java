@@ -24,6 +24,7 @@ import dev.starling.data.table.survey.ColumnSurvey;
 import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.table.survey.TimeSurvey;
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.Spelling;
 import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,17 +67,26 @@ public final class MappedTable implements AutoCloseable {
    * @param header "yes", or "auto" if the first row must look like a header, so that no cell is
    *     taken for a name
    * @param isUsed tests an agreed name; the other columns may be left empty
+   * @param agreed the columns of the schema, if there is one yet
    * @throws DataException if the file is not such a table, or lacks a column that is mapped
    */
   public MappedTable(
-      Path path, Map<String, ColumnMapping> mappings, String header, Predicate<String> isUsed) {
+      Path path,
+      Map<String, ColumnMapping> mappings,
+      String header,
+      Predicate<String> isUsed,
+      List<FeatureColumn> agreed) {
     // A site's stored runs name no reading version, and depend on the order of the rows.
     TableInput file =
         TableInput.of(path, TextFile::of, ReadingVersion.before(Change.NUMBERED_PARTS));
     TableOptions options =
         TableOptions.of(
             new SourceSpec(path.toString(), "csv", path.toString(), Map.of("header", header)));
-    TableFormat own = file.format(options, null);
+    boolean isNullAValue =
+        mappings.values().stream().anyMatch(each -> each.values().containsKey(Spelling.HIVE_NULL))
+            || agreed.stream().anyMatch(each -> each.categories().contains(Spelling.HIVE_NULL));
+    TableFormat guessed = file.format(options, null);
+    TableFormat own = isNullAValue ? guessed.withoutHiveNulls() : guessed;
     if (!own.hasHeader()) {
       throw ShareableText.attach(
           new DataException(file.name() + " has no header; its first row must name the columns"),

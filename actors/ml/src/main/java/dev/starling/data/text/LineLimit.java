@@ -23,7 +23,8 @@ final class LineLimit extends InputStream {
   private final long limitBytes;
   private long line = 1;
   private long length;
-  private boolean hasBackslash;
+  private boolean hasEscapedQuote;
+  private boolean endsInBackslash;
 
   LineLimit(String name, InputStream in, long heapBytes) {
     this.name = name;
@@ -52,12 +53,13 @@ final class LineLimit extends InputStream {
         lineStart = i + 1;
       }
     }
-    // String's search is vectorized.
-    hasBackslash =
-        hasBackslash
-            || new String(buffer, offset, Math.max(0, count), StandardCharsets.ISO_8859_1)
-                    .indexOf('\\')
-                >= 0;
+    if (count > 0 && !hasEscapedQuote) {
+      // String's search is vectorized.
+      hasEscapedQuote =
+          (endsInBackslash && buffer[offset] == '"')
+              || new String(buffer, offset, count, StandardCharsets.ISO_8859_1).contains("\\\"");
+      endsInBackslash = buffer[offset + count - 1] == '\\';
+    }
     length += Math.max(0, offset + count - lineStart);
     if (length > limitBytes) {
       throw tooLong(length + restOfLine());
@@ -70,8 +72,8 @@ final class LineLimit extends InputStream {
     return line;
   }
 
-  boolean hasBackslash() {
-    return hasBackslash;
+  boolean hasEscapedQuote() {
+    return hasEscapedQuote;
   }
 
   private static boolean isLineEnd(byte b) {

@@ -24,7 +24,8 @@ import java.util.Optional;
  * @param name the name that the user gave
  * @param certain false if the charset is a guess
  * @param scannedLines the number of lines that detecting the encoding has read; possibly 0
- * @param mayHaveBackslash false if detecting the encoding has shown that there is none
+ * @param mayHaveEscapedQuote false if detecting the encoding has shown that no quote follows a
+ *     backslash
  */
 public record TextFile(
     String name,
@@ -32,7 +33,7 @@ public record TextFile(
     Charset charset,
     boolean certain,
     long scannedLines,
-    boolean mayHaveBackslash) {
+    boolean mayHaveEscapedQuote) {
   private static final int MARK = '\uFEFF';
   private static final int BUFFER_CHARS = 1 << 16;
 
@@ -73,7 +74,12 @@ public record TextFile(
       long lines = found.charset().name().startsWith("UTF-16") ? 0 : in.lines();
       LoadProgress.report(0, 0);
       return new TextFile(
-          name, opener, found.charset(), found.isCertain(), lines, lines == 0 || in.hasBackslash());
+          name,
+          opener,
+          found.charset(),
+          found.isCertain(),
+          lines,
+          lines == 0 || in.hasEscapedQuote());
     } catch (IOException e) {
       throw DataFile.unreadable(name, e);
     }

@@ -4,10 +4,15 @@ import static dev.starling.data.source.ParquetTablesTest.assertSameFeatures;
 import static dev.starling.data.source.ParquetTablesTest.features;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.data.DataSchema;
+import dev.starling.data.table.ColumnMapping;
+import dev.starling.data.table.MappedTable;
+import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -75,5 +80,37 @@ class BackslashesTest {
             features(
                 PredictionInputs.open(file, DataSources.open(file + "?reading=5", 1).schema())))
         .startsWith("[1.0, 0.0, 0.0]", "[0.0, 0.0, 1.0]");
+  }
+
+  @Test
+  void shouldKeepHivesNullWhereTheSchemaOrTheMappingOfASiteNamesIt() throws IOException {
+    Path file =
+        Files.writeString(folder.resolve("train.csv"), "x,y\n" + "\\N,0\n,1\na,1\n".repeat(20));
+    Map<String, Map<String, ColumnMapping>> mappings =
+        Map.of(
+            "?reading=5",
+            Map.of(),
+            "",
+            Map.of("x", new ColumnMapping("x", List.of(), false, Map.of("\\N", "a"), 1, 1, 0)));
+    mappings.forEach(
+        (options, mapping) -> {
+          DataSchema schema = DataSources.open(file + options, 1).schema();
+          try (MappedTable table =
+              new MappedTable(file, mapping, "yes", name -> true, schema.columns())) {
+            List<double[]> rows = ReadSamples.of(table.samples(schema), List.of()).features();
+            assertThat(rows.get(0)).startsWith(1, 0);
+            assertThat(rows.get(1)).endsWith(0, 1);
+          }
+        });
+  }
+
+  @Test
+  void shouldSearchForEscapesOnlyIfAQuoteFollowsABackslash() throws IOException {
+    Path file = folder.resolve("a.csv");
+    assertThat(TextFile.of(Files.writeString(file, "\"a\",\\N\n")).mayHaveEscapedQuote()).isFalse();
+    for (int buffer = 1; buffer <= 1 << 18; buffer *= 2) {
+      Files.writeString(file, "\n".repeat(buffer - 1) + "\\\"\n");
+      assertThat(TextFile.of(file).mayHaveEscapedQuote()).as("across %d bytes", buffer).isTrue();
+    }
   }
 }

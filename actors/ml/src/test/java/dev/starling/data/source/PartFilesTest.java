@@ -208,4 +208,14 @@ class PartFilesTest {
                     .startsWith("part 2 of 3")
                     .doesNotContain("secret"));
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"'# a b y'|%d.5 2.5 %d", "a,b,y|r%1$d,%1$d.5,2.5,%2$d"})
+  void shouldReadPartsWhoseHeaderHasAnotherWidthAsOneFile(String header, String row)
+      throws IOException {
+    List<String> rows = IntStream.range(0, 60).mapToObj(i -> row.formatted(i, i % 2)).toList();
+    assertSameFeatures(folder, parts("part-0000#.csv", header + "\n", rows));
+  }
 }

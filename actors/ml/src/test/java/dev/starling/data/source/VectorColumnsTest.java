@@ -126,4 +126,24 @@ class VectorColumnsTest {
     assertThat(DataSources.open(shorter + "?test=" + longer, 1).notes())
         .anyMatch(note -> note.contains("the model reads only the first 2"));
   }
+
+  @Test
+  void shouldTakeAnElementForTheTargetOnlyByItsName() throws IOException {
+    write("y=0/a", LIST, "[# 1 #]");
+    write("y=1/a", LIST, "[# 2 #]");
+    for (String options : List.of("", "?target=3")) {
+      assertThatThrownBy(() -> names(folder + options))
+          .hasMessageContaining("'v.2', an element of a vector");
+    }
+    assertThat(names(folder + "?target=y")).containsExactly("v.0", "v.1", "v.2");
+    assertThat(names(folder + "?target=v.2")).containsExactly("v.0", "v.1", "y");
+  }
+
+  @Test
+  void shouldNumberTheColumnsWithoutTheFieldsOfSparksVector() throws IOException {
+    Path file = write("a", SPARK + LABEL + "required double x;", "1;;;[# 2],@,#");
+    assertThat(names(file + "?target=1&without=2")).containsExactly("v.0", "v.1");
+    assertThatThrownBy(() -> names(file + "?target=3&without=4"))
+        .hasMessageContaining("no feature column besides y");
+  }
 }

@@ -79,9 +79,21 @@ public final class TableColumns {
    * is not excluded.
    */
   public static int target(TableFormat format, TableOptions options, String file) {
-    if (!options.target().isEmpty()) {
-      return format.columnOf(options.target(), file);
+    int target =
+        options.target().isEmpty()
+            ? defaultTarget(format, options, file)
+            : format.columnOf(options.target(), file);
+    if (format.isElement(target)
+        && !format.nameOf(target).equals(options.target())
+        && options.reading().has(Change.VECTORS)) {
+      throw new DataException(
+          "%s: the target would be %s, an element of a vector; give the target's name in --target"
+              .formatted(file, format.describe(target)));
     }
+    return target;
+  }
+
+  private static int defaultTarget(TableFormat format, TableOptions options, String file) {
     List<Integer> without = format.columnsOf(options.without(), file);
     int target = format.lastColumn();
     while (target > 0 && without.contains(target)) {

@@ -27,7 +27,7 @@ final class BackslashQuotes extends Reader {
 
   /** Returns whether the quotes of a text are sound only if backslashes escape them. */
   static boolean areIn(TextFile file) {
-    return file.mayHaveBackslash() && !isSound(file, '"') && isSound(file, '\\');
+    return file.mayHaveEscapedQuote() && !isSound(file, '"') && isSound(file, '\\');
   }
 
   /** Returns whether each quote that is not escaped starts or ends a cell. */

@@ -106,9 +106,13 @@ final class ParquetInput extends TableInput {
   private static boolean lacksFeatures(ParquetFile file, TableOptions options) {
     Set<String> named = new HashSet<>(options.without());
     named.add(options.target());
-    Set<Integer> declared = new HashSet<>(file.indices());
-    declared.addAll(file.vectorFields());
-    List<String> names = file.names();
+    // The options' numbers will count the columns without the type and size of Spark's vectors.
+    ParquetFile scalars =
+        file.with(
+            file.vectors().stream().collect(Collectors.toMap(name -> name, name -> 0)),
+            column -> false);
+    Set<Integer> declared = scalars.indices();
+    List<String> names = scalars.names();
     return IntStream.range(0, names.size())
             .filter(i -> !declared.contains(i) && !named.contains(Integer.toString(i + 1)))
             .mapToObj(names::get)

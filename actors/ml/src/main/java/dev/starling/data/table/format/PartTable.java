@@ -63,6 +63,9 @@ public final class PartTable extends TableInput {
   private final PartFolder.Part largest;
   private boolean isNumberedApart;
 
+  /** The cells in the header of the largest part, if that is a text. */
+  private List<String> headerOfLargest;
+
   /** The columns within the files. */
   private List<String> columns;
 
@@ -162,6 +165,7 @@ public final class PartTable extends TableInput {
   /** Any part may have the only escaped quote. */
   private TableFormat textFormat(TableOptions options, DataSchema known) {
     TableFormat model = inputs.get(largest).format(options, known);
+    headerOfLargest = model.hasHeader() ? inputs.get(largest).columns(model) : List.of();
     return model.syntax() instanceof CheckedQuotes syntax
             && options.reading().has(Change.BACKSLASHES)
             && !syntax.hasBackslashes()
@@ -189,7 +193,8 @@ public final class PartTable extends TableInput {
       return inputs.get(part).ownFormat(options, known);
     }
     List<String> names = model.hasHeader() ? inputs.get(part).columns(model) : List.of();
-    return names.isEmpty()
+    // A header may have more or fewer cells than the rows, as those of NumPy and R do.
+    return names.isEmpty() || names.equals(headerOfLargest)
         ? model
         : TableFormatBuilder.builder(model)
             .names(names)

@@ -89,6 +89,15 @@ public record TableFormat(
         Map.of());
   }
 
+  /** Returns the format of one text in which Hive's null is an ordinary value. */
+  public TableFormat withoutHiveNulls() {
+    return syntax instanceof CheckedQuotes quotes
+        ? TableFormatBuilder.builder(this)
+            .syntax(new CheckedQuotes(quotes.separator(), quotes.hasBackslashes(), false))
+            .build()
+        : this;
+  }
+
   public TableFormat withNames(List<String> newNames) {
     return TableFormatBuilder.builder(this).names(newNames).build();
   }
@@ -165,6 +174,11 @@ public record TableFormat(
   /** Returns whether a name is that of a list or map, or of the type or size of Spark's vector. */
   public boolean isOfList(String name) {
     return CommonTypes.LIST.equals(storage.get(name.replaceFirst("\\.(type|size)$", "")));
+  }
+
+  /** Returns whether a column is an element of a vector. */
+  public boolean isElement(int column) {
+    return CommonTypes.LIST.equals(storage.get(nameOf(column).replaceFirst("\\.\\d+$", "")));
   }
 
   /** Returns the end of an error about too few features; "" unless the table has lists. */
