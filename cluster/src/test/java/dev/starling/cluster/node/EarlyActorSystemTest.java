@@ -19,7 +19,7 @@ class EarlyActorSystemTest {
 
   @Test
   void shouldReportATakenPortOnlyWhenTheSystemIsNeeded() throws IOException {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         EarlyActorSystem early =
             new EarlyActorSystem(settings.port(taken.getLocalPort()).build())) {
       assertThatThrownBy(() -> early.run(Behaviors.empty()))

@@ -203,7 +203,7 @@ public abstract class TableInput {
 
     @Override
     boolean isStream() {
-      return head != all;
+      return !head.equals(all);
     }
 
     @Override
