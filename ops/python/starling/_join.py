@@ -98,7 +98,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         web: [HOST:]PORT of the live page and the metrics, or 0 for a free port; by default there is no page.
         directory: where to create the shared file; by default in anonymous memory. The file has no name, and only its
             owner can read it.
-        aeron_directory: where Aeron keeps its buffers, which need at least 52 MiB; by default /dev/shm.
+        aeron_directory: where Aeron keeps its buffers, which need at least 49 MiB; by default /dev/shm.
         replace: whether a member of the same group that this thread has joined earlier leaves first, as when a
             notebook cell runs again. With False, one thread can hold several members.
         check_jumps: whether weights that change far more than in recent steps count as diverged, and are replaced.
