@@ -157,8 +157,25 @@ class PartFilesTest {
     assertThat(data.schema().target().name()).isEqualTo("kind");
     assertThat(data.schema().columns().get(2).categories()).containsExactly("new", "");
     assertThat(data.notes())
-        .contains("some parts lack columns, which are missing values there: z")
+        .contains("warning: some parts lack columns, which are missing values there: z")
         .anyMatch(note -> note.contains("60 in column 'z'"));
+  }
+
+  @Test
+  void shouldJoinCodesOfAPartThatStartsWithManyMissingValues() throws IOException {
+    String header = "size,shop,kind\n";
+    write(
+        folder.resolve("part-00000.csv"),
+        header,
+        IntStream.range(0, 200).mapToObj(i -> i % 9 + "," + (7 + i % 2) + ",k" + i % 3).toList());
+    write(
+        folder.resolve("part-00001.csv"),
+        header,
+        IntStream.range(0, 200)
+            .mapToObj(i -> i % 9 + "," + (i < 150 ? "" : "7.0") + ",k" + i % 3)
+            .toList());
+    assertThat(open("?categorical=shop").schema().columns().get(1).categories())
+        .containsExactly("7", "8", "");
   }
 
   @Test

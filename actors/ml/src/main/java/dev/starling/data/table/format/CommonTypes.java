@@ -66,12 +66,24 @@ public final class CommonTypes {
       return formats;
     }
     Map<String, Set<String>> stored = new TreeMap<>();
+    Set<String> startEmpty = new HashSet<>();
     for (int i = 0; i < inputs.size(); i++) {
-      inputs
-          .get(i)
-          .storage(formats.get(i))
-          .forEach((name, type) -> stored.computeIfAbsent(name, any -> new TreeSet<>()).add(type));
+      TableFormat own = formats.get(i);
+      Map<String, String> storage = inputs.get(i).storage(own);
+      storage.forEach(
+          (name, type) -> stored.computeIfAbsent(name, any -> new TreeSet<>()).add(type));
+      if (own.isDelimited()) {
+        IntStream.range(0, own.columns())
+            .mapToObj(own::nameOf)
+            .filter(name -> !storage.containsKey(name))
+            .forEach(startEmpty::add);
+      }
     }
+    // pandas writes integers as floats in a file where some are missing.
+    startEmpty.stream()
+        .map(stored::get)
+        .filter(Set.of("integer")::equals)
+        .forEach(types -> types.add("float"));
     List<FeatureColumn> features = known == null ? List.of() : known.columns();
     Set<String> mixed =
         stored.keySet().stream()

@@ -227,7 +227,7 @@ public final class PartTable extends TableInput {
     }
     if (inAll.size() < inAny.size()) {
       warnings.add(
-          "some parts lack columns, which are missing values there: "
+          "warning: some parts lack columns, which are missing values there: "
               + ColumnNames.listed(
                   columns.stream().filter(name -> !inAll.contains(name)).toList()));
     }
