@@ -26,6 +26,7 @@ public final class Member implements AutoCloseable {
   private final ModelAnswers answers;
   private final MemberExchange exchange;
   private final ProcessorBudget budget = new ProcessorBudget();
+  private final ToleratedDelay delay;
   private PeerTable peers = new PeerTable(GroupView.EMPTY, peer -> false);
   private boolean havePeersChanged;
   private long polledNs;
@@ -59,6 +60,7 @@ public final class Member implements AutoCloseable {
     answers = new ModelAnswers(self.id(), learner, port, lifecycle);
     RandomStream gaps = RandomStream.named(random.nextLong(), "exchanges", 0);
     exchange = new MemberExchange(settings, shared, learner, port, speeds, budget, gaps);
+    delay = new ToleratedDelay(settings, shared.shape(), nowNs);
     servingNs = shared.get(HeaderWord.SERVING_NS);
     polledNs = nowNs;
     // The limit of a node that was killed would hold the trainer during this node's search.
@@ -108,6 +110,7 @@ public final class Member implements AutoCloseable {
    */
   public int poll(long nowNs) {
     long steps = learner.poll();
+    delay.onSteps(steps, nowNs);
     long servedNs = shared.get(HeaderWord.SERVING_NS) - servingNs;
     servingNs += servedNs;
     onBusy(servedNs);
@@ -152,6 +155,17 @@ public final class Member implements AutoCloseable {
   public void writeStatistics() {
     gauges.writeCounts();
     shared.set(HeaderWord.BITS, exchange.bits());
+  }
+
+  /**
+   * Returns how long the host may put off the next poll; 0 while anyone waits for a whole model.
+   */
+  public long toleratedDelayNs() {
+    boolean isSteady =
+        lifecycle.phase() == Phase.TRAINING
+            && !answers.isBusy()
+            && !learner.mirror().isTakingSnapshot();
+    return isSteady ? delay.delayNs() : 0;
   }
 
   public MemberState state() {

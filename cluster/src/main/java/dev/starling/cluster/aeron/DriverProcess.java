@@ -165,7 +165,7 @@ public final class DriverProcess {
     TcpTransport.install(
         context,
         savesCpu
-            ? DriverWait.savingCpu()
+            ? new SavingDriverWait(tolerance)
             : new DriverWait(
                 termBytes,
                 new DriverTraffic(counter -> context.systemCounters().get(counter).get()),

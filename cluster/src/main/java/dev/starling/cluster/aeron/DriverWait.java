@@ -36,9 +36,6 @@ final class DriverWait implements IdleStrategy {
    */
   private static final int BYTES_PER_NS = 12;
 
-  /** A UDP window of 128 KiB per round trip of four such parks is about 1 Gbit/s. */
-  private static final long SAVING_PARK_NS = TimeUnit.MICROSECONDS.toNanos(250);
-
   /** Far below the intervals of Aeron's heartbeats and status messages. */
   private static final long MAX_TOLERATED_NS = TimeUnit.MILLISECONDS.toNanos(16);
 
@@ -79,11 +76,6 @@ final class DriverWait implements IdleStrategy {
    */
   static IdleStrategy ofHelper() {
     return new BackoffIdleStrategy(0, 0, HELPER_PARK_NS / 64, HELPER_PARK_NS);
-  }
-
-  /** Creates a strategy that trades latency for fewer wake-ups. */
-  static IdleStrategy savingCpu() {
-    return new BackoffIdleStrategy(0, 0, SAVING_PARK_NS, 16 * SAVING_PARK_NS);
   }
 
   @Override

@@ -30,6 +30,9 @@ public final class SharedDriver extends NodeDriver {
   private static final long POLL_MS = 20;
   private static final int MAX_LOG_CHARS = 500;
 
+  /** The client's conductor only learns of new streams, and sends a keep-alive every 500 ms. */
+  private static final long SAVING_CONDUCTOR_MS = 64;
+
   /**
    * Keeps Ctrl-C in the terminal of the node that started the driver from killing it while others
    * use it. The JVM installs no handler for a signal that is ignored at its start.
@@ -147,7 +150,11 @@ public final class SharedDriver extends NodeDriver {
     if (!DriverLife.isAlive(directory)) {
       start();
     }
-    return register(Aeron.connect(context.clone()));
+    Aeron.Context own = context.clone();
+    if (savesCpu) {
+      own.idleStrategy(new SleepingMillisIdleStrategy(SAVING_CONDUCTOR_MS));
+    }
+    return register(Aeron.connect(own));
   }
 
   /**

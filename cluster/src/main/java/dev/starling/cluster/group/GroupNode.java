@@ -55,7 +55,10 @@ public final class GroupNode implements AutoCloseable {
   /** Keeps Aeron's logs at a few MiB per pair of members, however large {@code /dev/shm} is. */
   private static final long MAX_DRIVER_BYTES = 1L << 30;
 
-  /** Few threads and few timer wake-ups, because the cores belong to the trainer. */
+  /**
+   * Few threads and few timer wake-ups, because the cores belong to the trainer. Akka's sockets and
+   * streams share one thread, because a heartbeat would wake another at each stage.
+   */
   private static final String AKKA =
       """
       akka.daemonic = on
@@ -65,6 +68,15 @@ public final class GroupNode implements AutoCloseable {
       akka.remote.artery.advanced.inbound-lanes = 1
       akka.remote.artery.advanced.outbound-message-queue-size = 64
       akka.actor.default-dispatcher.fork-join-executor { parallelism-min = 2, parallelism-max = 2 }
+      member-network {
+        type = Dispatcher
+        executor = thread-pool-executor
+        thread-pool-executor.fixed-pool-size = 1
+      }
+      akka.io.tcp { worker-dispatcher = member-network, management-dispatcher = member-network }
+      akka.remote.artery.advanced.use-dispatcher = member-network
+      akka.remote.artery.advanced.use-control-stream-dispatcher = member-network
+      akka.stream.materializer.dispatcher = member-network
       """;
 
   private final GroupSettings settings;
@@ -172,7 +184,12 @@ public final class GroupNode implements AutoCloseable {
     actor = group;
     lane.onStateChanged(() -> group.tell(GroupActor.Signal.STATE_CHANGED));
     finder.start(addresses -> group.tell(new GroupActor.Found(addresses)));
-    runner = new AgentRunner(new MemberWait(lane::transferredBytes), this::failLane, null, lane);
+    runner =
+        new AgentRunner(
+            new MemberWait(lane::transferredBytes, lane::toleratedDelayNs),
+            this::failLane,
+            null,
+            lane);
     AgentRunner.startOnThread(runner, GroupNode::daemon);
     CompletableFuture.delayedExecutor(settings.joinTimeout().toMillis(), TimeUnit.MILLISECONDS)
         .execute(timeoutOf(joined, settings));

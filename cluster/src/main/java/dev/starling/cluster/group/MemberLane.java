@@ -115,6 +115,11 @@ final class MemberLane implements Agent {
     return log.get(LaneCounter.BYTES_SENT) + receiver.receivedBytes();
   }
 
+  /** Returns how long the lane may park. Called on the lane's thread. */
+  long toleratedDelayNs() {
+    return member.toleratedDelayNs();
+  }
+
   @Override
   public int doWork() {
     shared.add(HeaderWord.HEARTBEAT, 1);
@@ -177,6 +182,7 @@ final class MemberLane implements Agent {
     long bytesBefore = totals.get(LaneCounter.BYTES_SENT);
     totals = log.copyTotals().addAll(learner.counters());
     member.writeStatistics();
+    plane.tolerateDelay(member.toleratedDelayNs());
     shared.add(HeaderWord.BYTES_SENT, totals.get(LaneCounter.BYTES_SENT) - bytesBefore);
     shared.add(HeaderWord.BYTES_RECEIVED, links.takeBytesReceived());
   }

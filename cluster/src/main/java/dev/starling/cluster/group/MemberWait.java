@@ -8,8 +8,8 @@ import org.agrona.concurrent.IdleStrategy;
  * The idle strategy of a member's lane, which shares its cores with the trainer and so never spins.
  * While frames flow, the lane parks as long as it can without starving its streams: the time halves
  * if much of a window accumulates between two parks, and doubles otherwise. Without frames the time
- * grows with the silence, so that a request leaves late by at most an eighth of a long step. Used
- * by one thread.
+ * grows with the silence, so that a request leaves late by at most an eighth of a long step. No
+ * park is shorter than the delay that the member tolerates. Used by one thread.
  */
 final class MemberWait implements IdleStrategy {
   private static final long MIN_PARK_NS = 125_000;
@@ -24,6 +24,7 @@ final class MemberWait implements IdleStrategy {
   private static final int MANY_PACKETS = 24;
 
   private final LongSupplier transferredBytes;
+  private final LongSupplier toleratedNs;
   private long parkNs = BUSY_PARK_NS;
   private long silentNs;
   private long frames;
@@ -32,7 +33,8 @@ final class MemberWait implements IdleStrategy {
   /**
    * @param transferredBytes returns the bytes that the lane has sent and received so far
    */
-  MemberWait(LongSupplier transferredBytes) {
+  MemberWait(LongSupplier transferredBytes, LongSupplier toleratedNs) {
+    this.toleratedNs = toleratedNs;
     this.transferredBytes = transferredBytes;
   }
 
@@ -58,7 +60,7 @@ final class MemberWait implements IdleStrategy {
     parkNs = Math.min(longestNs, isFilling ? Math.max(MIN_PARK_NS, parkNs / 2) : 2 * parkNs);
     frames = 0;
     bytesAtPark = bytes;
-    return parkNs;
+    return Math.max(parkNs, toleratedNs.getAsLong());
   }
 
   @Override
