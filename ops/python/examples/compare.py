@@ -12,8 +12,10 @@ import ctypes
 import json
 import multiprocessing
 import os
+import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 from dataclasses import dataclass, fields, replace
@@ -42,6 +44,8 @@ class Run:
     lr: float = 0.02
     steps: int = 0  # per member; 0 stands for --steps
     sgd: int = 0  # 1 for SGD with a momentum of 0.9 instead of AdamW
+    beta1: float = 0.9  # of AdamW
+    decay: float = 0.1  # weight decay of AdamW
     clip: float = 1  # largest norm of a gradient; inf for no clipping
     period: int = 20  # steps between two averages of post-local SGD and DiLoCo
     outer_lr: float = 0.7  # DiLoCo's Nesterov optimizer, with the defaults of Douillard et al. (2023)
@@ -51,6 +55,7 @@ class Run:
     pushes: float = 0  # Starling's most pushes per step; 0 keeps the default
     bits: int = 0  # Starling's bits per parameter; 0 keeps the default
     adam: int = 0  # 1 for Starling's adam_correction
+    gain: int = 0  # 1 for Starling's outer_gain
     equal: int = 0  # 1 for Starling's equal_weight
 
 
@@ -158,6 +163,8 @@ def train(rank: int, hosts: list[Host], run: Run, seed: int, workload: Workload,
     torch.manual_seed(seed)
     model = workload.create_model()
     optimizer = torch.optim.SGD(model.parameters(), run.lr, 0.9) if run.sgd else create_optimizer(model)
+    if not run.sgd:
+        optimizer.param_groups[0].update(betas=(run.beta1, optimizer.defaults["betas"][1]), weight_decay=run.decay)
     shards = range(options.members) if run.method == "large-batch" else [rank]
     generators = [torch.Generator().manual_seed(1000 * seed + shard) for shard in shards]
     slowdown = options.straggler if rank == len(hosts) - 1 else 1
@@ -175,7 +182,8 @@ def train(rank: int, hosts: list[Host], run: Run, seed: int, workload: Workload,
         with starling.join(model, optimizer, group=folder.name, nodes=[each.address for each in hosts],
                            bind=host.address, min_members=len(hosts), pushes_per_step=run.pushes or None,
                            bits=run.bits or None, staleness_target=run.staleness or None,
-                           adam_correction=bool(run.adam), equal_weight=bool(run.equal)) as gossip:
+                           adam_correction=bool(run.adam), equal_weight=bool(run.equal),
+                           outer_gain=bool(run.gain)) as gossip:
             barrier.wait()
             start, bytes_before = time.monotonic(), gossip.stats()["bytes_sent"]
             # The members share the steps, so the group reads as many tokens as under the other methods.
@@ -242,6 +250,7 @@ def main() -> None:
         runs = [parse_run(text) for text in options.runs]
     except (ValueError, argparse.ArgumentTypeError) as error:
         parser.error(str(error))
+    signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))  # An exit removes the namespaces.
     torch.set_num_threads(1)
     workload = create_workload(options.workload, options.text, options.width, options.members, options.steps)
     create_optimizer(nn.Linear(1, 1)).step()  # PyTorch imports much on the first step: once here, not in each member.

@@ -48,6 +48,7 @@ class Run:
     checkpoint_steps: int
     text: str | None
     kills: list[tuple[int, float]]
+    outer_gain: bool
 
 
 def draw_kills(seed: int, count: int, members: int) -> list[tuple[int, float]]:
@@ -103,8 +104,8 @@ class Worker:
 
 def train_with_starling(folder: Path) -> None:
     worker = Worker(folder, int(os.environ["STARLING_LOCAL_RANK"]))
-    with starling.join(worker.model, worker.optimizer, group=folder.name, adam_correction=True,
-                       state=worker.saved.get("gossip")) as gossip:
+    with starling.join(worker.model, worker.optimizer, group=folder.name, adam_correction=not worker.run.outer_gain,
+                       outer_gain=worker.run.outer_gain, state=worker.saved.get("gossip")) as gossip:
         worker.generator.manual_seed(gossip.seed(worker.run.seed))
         while (progress := gossip.progress()) < worker.run.steps:
             worker.step(worker.model, progress)
@@ -199,6 +200,7 @@ def main() -> None:
     parser.add_argument("--checkpoint-steps", type=int, default=50)
     parser.add_argument("--width", type=int, default=48, help="48 gives 0.12 M parameters")
     parser.add_argument("--text", help="text file to train on")
+    parser.add_argument("--outer-gain", action="store_true", help="outer_gain in place of adam_correction")
     parser.add_argument("--results", type=Path, help="file that collects the JSON lines of all parts")
     options = parser.parse_args()
     if options.members < 2:
@@ -212,7 +214,8 @@ def main() -> None:
             if part != "killed" and "killed" in results:
                 steps = round(results["killed"]["tokens"] / (options.members * BATCH_SIZE * CONTEXT))
             kills = [] if part == "undisturbed" else draw_kills(seed, options.kills, options.members)
-            run = Run(part, seed, steps, options.width, options.checkpoint_steps, options.text, kills)
+            run = Run(part, seed, steps, options.width, options.checkpoint_steps, options.text, kills,
+                      options.outer_gain)
             results[part] = measure(run, options.members, text)
             print(line := json.dumps(results[part]), flush=True)
             if options.results:

@@ -7,7 +7,7 @@ import os
 import sys
 from typing import TYPE_CHECKING, Any, Iterable, Literal, Mapping, NoReturn, Sequence
 
-from ._adam_correction import require_adam
+from . import _adam_correction, _outer_gain
 from ._environment import find_job, searches_other_machines, with_job_defaults, with_run_defaults
 from ._errors import StarlingError
 from ._exclusion import Exclusion
@@ -27,6 +27,8 @@ if TYPE_CHECKING:
     from torch.nn import Module
     from torch.optim import Optimizer
 
+    from ._torch_outer_gain import OuterGain
+
 
 def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
          optimizer: Optimizer | Sequence[Optimizer] | None = None, *,
@@ -36,7 +38,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
          buffers: bool | Literal["all", "statistics"] = True, process_group: ProcessGroup | None = None,
          counted_optimizer: Optimizer | int | Literal["any"] | None = None,
          staleness_target: float | None = None, adam_correction: bool = False, equal_weight: bool = False,
-         pushes_per_step: float | None = None, bits: int | Literal["auto"] | None = None,
+         outer_gain: bool = False, pushes_per_step: float | None = None, bits: int | Literal["auto"] | None = None,
          max_lead: int | None = None, transport: Literal["auto", "tcp", "udp"] | None = None, mtu: int | None = None,
          tls: str | os.PathLike[str] | None = None, tls_key: str | os.PathLike[str] | None = None,
          tls_certificate: str | os.PathLike[str] | None = None, tls_authority: str | os.PathLike[str] | None = None,
@@ -74,8 +76,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
             them must call `join`. [Several GPUs per machine](several-gpus.md) explains it.
         counted_optimizer: the optimizer whose steps are the member's steps, or its index in the list. Gossip is paced
             by these steps. By default and with "any", a step is a round of the optimizers.
-        staleness_target: steps of a peer that this model may lack on average, 1 or more; by default 2. It sets the
-            gossip rate, which grows with the logarithm of the group's size.
+        staleness_target: steps of a peer that this model may lack on average, 1 or more; by default 2, or 16 with
+            `outer_gain`. It sets the gossip rate, which grows with the logarithm of the group's size.
         adam_correction: whether the step of Adam or Muon is multiplied by √size, so that a learning rate tuned for DDP
             fits. The factor ramps up over the first 300 steps. The weight decay per step is unchanged, and schedulers
             still see their own learning rate. Another optimizer beside them, such as SGD, is not corrected.
@@ -83,6 +85,9 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
             less in an exchange, and every member corrects its drift on non-IID data, which costs up to one pass over
             the model per step. All members must agree. Under SGD, the group then minimises the sum of the members'
             losses; by default each loss is weighted by its member's speed.
+        outer_gain: whether gossip has a momentum across exchanges, which lowers the loss on a
+            [slow link](pytorch.md#slow-links). Keep DDP's hyperparameters, and leave `adam_correction` out. It needs
+            the optimizer, and a float32 copy of the parameters in host memory. All members must agree.
         pushes_per_step: highest gossip rate, in models sent per step; by default 2. A member begins at most half as
             many exchanges per step, and never more than one.
         bits: bits per parameter in a group that spans machines: 8, 16 or 32; by default 8 for a model of more than
@@ -192,29 +197,33 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
             the model, unless `process_group` has its ranks.
     """
     optimizers = unwrapped_optimizers(optimizer)
+    if outer_gain:
+        _outer_gain.require_supported(optimizers, adam_correction)
+        staleness_target = _outer_gain.DEFAULT_STALENESS_TARGET if staleness_target is None else staleness_target
     if adam_correction:
-        require_adam(optimizers)
+        _adam_correction.require_adam(optimizers)
     count = StepCount(optimizers, counted_optimizer)
     progress = 0 if state is None else saved_progress(state)
     age = progress or max(map(steps_in_state, optimizers), default=0)
     ranks = None if process_group is None else Ranks(process_group)
-    parameters, observer = _adapt(model, optimizer, buffers, Exclusion(exclude), ranks)
+    parameters, observer, gain = _adapt(model, optimizer, buffers, Exclusion(exclude), ranks, outer_gain)
     group, nodes, bind, min_members = _with_defaults(group, nodes, bind, min_members, ranks.count if ranks else 1)
     for earlier in members_of_this_thread(group) if replace else []:
         LOG.warning("starling: this process is already a member of the group '%s'; that earlier member leaves. Pass "
                     "replace=False to keep both", group)
         earlier.leave()
         earlier._leave_reason = "after a later join has replaced this member: pass replace=False to that join"
-    start = functools.partial(_start, parameters, observer, directory, progress, age, {
+    start = functools.partial(_start, parameters, observer, directory, progress, age, gain, {
         "group": group, "nodes": nodes, "bind": bind, "min_members": min_members, "join_timeout": join_timeout,
         "staleness_target": staleness_target, "equal_weight": bool(equal_weight) or None,
         "pushes_per_step": pushes_per_step, "bits": bits, "max_lead": max_lead, "transport": transport, "mtu": mtu,
         "tls": tls, "tls_key": tls_key, "tls_certificate": tls_certificate, "tls_authority": tls_authority,
-        "web": web, "aeron_directory": aeron_directory, **options})
+        "web": web, "aeron_directory": aeron_directory, "outer_gain": bool(outer_gain) or None, **options})
     member = RankMember(parameters, observer, group, start) if isinstance(parameters, RankParameters) else start()
+    rule = _outer_gain.factors if outer_gain else _adam_correction.factors if adam_correction else None
     try:
         member._watch(model, optimizers, check_jumps)
-        member._hook(adam_correction, count)
+        member._hook(rule, count)
     except BaseException:
         member.leave()
         raise
@@ -222,7 +231,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
 
 
 def _start(parameters: Parameters, observer: Observer, directory: str | os.PathLike[str] | None, progress: int,
-           age: int, options: dict[str, Any]) -> Member:
+           age: int, gain: OuterGain | None, options: dict[str, Any]) -> Member:
     """Starts the member, unless this process has been restarted after the end of training."""
     record = MemberRecord(os.environ, options["group"])
     if record.is_too_late():
@@ -232,7 +241,7 @@ def _start(parameters: Parameters, observer: Observer, directory: str | os.PathL
         LOG.info("starling: this member had peers on other machines, and after its restart does not train alone")
         options["min_members"] = (options["min_members"] or 1) + 1
     try:
-        return Member(parameters, observer, directory, progress, age, options, record)
+        return Member(parameters, observer, directory, progress, age, options, record, gain)
     except TooLate:
         _exit_late(record)
     except StarlingError:
@@ -269,10 +278,11 @@ def _with_defaults(group: str | None, nodes: Sequence[str] | None, bind: str | N
 
 
 def _adapt(model: Any, optimizer: Any, buffers: bool | str, exclusion: Exclusion,
-           ranks: Ranks | None) -> tuple[Parameters, Observer]:
+           ranks: Ranks | None, has_outer_gain: bool) -> tuple[Parameters, Observer, OuterGain | None]:
     """Imports only the library that the model comes from."""
     if "torch" in sys.modules and isinstance(model, sys.modules["torch"].nn.Module):
         from ._torch_observer import TorchObserver
+        from ._torch_outer_gain import OuterGain
         from ._torch_parameters import TorchParameters
         from ._torch_ranks import combine, refuse_shards
         from ._torch_selection import Selection
@@ -281,13 +291,14 @@ def _adapt(model: Any, optimizer: Any, buffers: bool | str, exclusion: Exclusion
             refuse_shards(selection)
         parameters = TorchParameters(selection, optimizers_and_wrappers(optimizer))
         observer = TorchObserver(selection, parameters, unwrapped_optimizers(optimizer), ranks.count if ranks else 1)
-        if ranks:
-            return combine(ranks, selection, parameters), observer
-        return parameters, observer
-    if ranks:
-        raise TypeError(f"the model is a {type(model).__name__}, but with process_group must be a torch.nn.Module")
+        whole: Parameters = combine(ranks, selection, parameters) if ranks else parameters
+        return whole, observer, OuterGain(whole, selection.trained) if has_outer_gain else None
+    if ranks or has_outer_gain:
+        keyword = "process_group" if ranks else "outer_gain"
+        raise TypeError(f"the model is a {type(model).__name__}, but with {keyword} must be a torch.nn.Module")
     if "numpy" in sys.modules and isinstance(model, (Mapping, sys.modules["numpy"].ndarray)):
         from ._numpy_parameters import NumpyParameters
-        return NumpyParameters(model if isinstance(model, Mapping) else {"parameters": model}, exclusion), Observer()
+        arrays = model if isinstance(model, Mapping) else {"parameters": model}
+        return NumpyParameters(arrays, exclusion), Observer(), None
     raise TypeError(
         f"the model is a {type(model).__name__}, but must be a torch.nn.Module, a NumPy array or a dict of arrays")

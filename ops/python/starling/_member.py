@@ -8,11 +8,10 @@ import os
 import sys
 import threading
 import time
-from typing import IO, Any, Iterator, Mapping, Sequence, SupportsFloat
+from typing import IO, TYPE_CHECKING, Any, Iterator, Mapping, Sequence, SupportsFloat
 
 from . import _fingerprint
 from . import _shared_file as header
-from ._adam_correction import gain
 from ._divergence import Resets, watch_loads
 from ._errors import StarlingError
 from ._intervals import Intervals
@@ -24,7 +23,11 @@ from ._notices import FinishWait, Notices
 from ._parameters import Parameters
 from ._queues import Queues
 from ._shared_file import Header, SharedFile, create_file
+from ._step_scaling import Rule
 from ._steps import Observer, OptimizerSteps, StepCount
+
+if TYPE_CHECKING:
+    from ._torch_outer_gain import OuterGain
 
 # A node whose heartbeat has stood for this long no longer holds the trainer back.
 SILENT_SECONDS = 1.0
@@ -51,7 +54,8 @@ class Member:
     """
 
     def __init__(self, parameters: Parameters, observer: Observer, directory: str | os.PathLike[str] | None,
-                 progress: int, age: int, options: Mapping[str, Any], record: MemberRecord) -> None:
+                 progress: int, age: int, options: Mapping[str, Any], record: MemberRecord,
+                 gain: OuterGain | None) -> None:
         layout = {"version": header.VERSION, **parameters.layout()}
         if not layout["tensors"]:
             raise StarlingError("the model has no trainable parameters to share")
@@ -62,6 +66,7 @@ class Member:
         self._queues: Queues | None = None
         self._set_header(Header(memoryview(bytearray(header.HEADER_BYTES))))
         self._reports_learning_rate = bool(options.get("equal_weight"))
+        self._has_outer_gain = gain is not None
         self._steps = self._pause_depth = 0
         self._resets = Resets()
         self._record, self._metrics = record, Metrics()
@@ -76,7 +81,7 @@ class Member:
             MEMBERS.add(self)
             cleanup.callback(self._disconnect)
             file = cleanup.enter_context(create_file(directory))
-            self._supervisor = self._start(file, layout, command_line(file, options), progress, age)
+            self._supervisor = self._start(file, layout, command_line(file, options), progress, age, gain)
             cleanup.callback(self._supervisor.stop)
             if progress:
                 self._await_heartbeats()
@@ -91,7 +96,7 @@ class Member:
             self._cleanup = cleanup.pop_all()
 
     def _start(self, file: IO[bytes], layout: Mapping[str, Any], command: list[str], progress: int,
-               age: int) -> Supervisor:
+               age: int, gain: OuterGain | None) -> Supervisor:
         assert self._parameters
         node = NodeProcess(command, file, layout)
         try:
@@ -99,9 +104,11 @@ class Member:
             shared = SharedFile(file, mapped)
             self._set_header(shared.header)
             self._parameters.place(mapped["offsets"], mapped["length"])
+            if gain:
+                gain.place(mapped["offsets"], mapped["length"])
             self._mixed_length: int = [*mapped["offsets"], mapped["length"]][len(layout["tensors"])]
             self._queues = Queues(shared, self._parameters, layout["tensors"],
-                                  mapped["offsets"][:len(layout["tensors"])])
+                                  mapped["offsets"][:len(layout["tensors"])], gain)
             self._words[header.RESUMED_PROGRESS] = progress
             self._words[header.RESUMED_AGE] = age
             self._words[header.RESTARTED] = self._record.is_rejoining
@@ -124,9 +131,9 @@ class Member:
         if not check_jumps:
             self._words[header.LOADS] = -1
 
-    def _hook(self, adam_correction: bool, count: StepCount) -> None:
+    def _hook(self, rule: Rule | None, count: StepCount) -> None:
         steps = OptimizerSteps(self._optimizers, self._before_step, self._after_step,
-                               (lambda: gain(self.size, self.progress())) if adam_correction else None, count)
+                               rule, lambda: (self.size, self.progress()), count)
         steps.install(self._cleanup)
 
     def _before_load(self) -> None:
@@ -412,6 +419,7 @@ class Member:
         self._queues.refuse_reentry("finish()")
         self._observer.conclude(self._steps)
         self._queues.rest()
+        self._follow_group()
         self._words[header.FINISH] += 1
         try:
             return self._await_consensus(timeout)
@@ -429,6 +437,7 @@ class Member:
                 self._last_finish = (self._steps, True)
                 return 0
             wait.on_poll(self._header.awaited(), time.monotonic())
+            self._follow_group()
             self._serve()
             time.sleep(SLEEP_SECONDS)
         self._serve()
@@ -465,6 +474,7 @@ class Member:
         start = time.perf_counter()
         if optimizer is not None:
             self._observer.before_step(optimizer)
+        self._follow_group()
         self._queues.begin_step(optimizer)
         mixed = time.perf_counter()
         self._hook_seconds += mixed - start
@@ -474,6 +484,10 @@ class Member:
                 self._serve(optimizer)
             self._wait_seconds += time.perf_counter() - mixed
             self._recover_from_reset(optimizer)
+
+    def _follow_group(self) -> None:
+        if self._has_outer_gain and self._queues:
+            self._queues.follow_group(self.size, self.progress())
 
     def _recover_from_reset(self, optimizer: int | None) -> None:
         if self._resets.before_step(self._words[header.RESETS], optimizer):

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import threading
 import time
-from typing import Any, Callable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Callable, Mapping, Sequence
 
 from . import _shared_file as header
 from ._errors import StarlingError
@@ -12,6 +12,9 @@ from ._parameters import Parameters
 from ._shared_file import SharedFile
 from ._step_check import StepCheck
 from ._undo_check import UndoCheck
+
+if TYPE_CHECKING:
+    from ._torch_outer_gain import OuterGain
 
 
 class Queues:
@@ -28,19 +31,25 @@ class Queues:
     """
 
     def __init__(self, file: SharedFile, parameters: Parameters, tensors: Sequence[Mapping[str, Any]],
-                 offsets: Sequence[int]) -> None:
+                 offsets: Sequence[int], gain: OuterGain | None) -> None:
         """`tensors` and `offsets` describe the mixed tensors."""
         self._lock = threading.RLock()
         self._words, self._inbox, self._outbox = file.header.words, file.inbox, file.outbox
         # A stale value only delays a record. The words are loaded again, in order, before a queue is read.
         self._unordered = file.header.unordered
-        self._parameters = parameters
+        self._parameters, self._gain = parameters, gain
         self._undo_check = UndoCheck(parameters, tensors, offsets)
         self._load_check = LoadCheck(parameters)
         self._step_check = StepCheck(parameters)
         self._inbox_done = self._outbox_done = self._serving_ns = 0
         self._is_paused = self._is_serving = False
         self._is_comparing = True
+
+    def follow_group(self, size: int, progress: float) -> None:
+        """Must precede the moves of a step or of `finish`."""
+        if self._gain:
+            with self._lock:
+                self._gain.follow(size, progress)
 
     def begin_step(self, optimizer: int | None) -> None:
         self._step_check.is_idle = False
@@ -59,6 +68,8 @@ class Queues:
 
     def before_load(self) -> None:
         self._load_check.before_load()
+        if self._gain:
+            self._gain.before_load()
 
     def rest(self) -> None:
         """Suspends the checks for `finish`, which replaces the weights on request, until the next step or load."""
@@ -141,21 +152,27 @@ class Queues:
         self._parameters.open_for(optimizer)
         for end, offset, values, kind in self._inbox.fragments(self._inbox_done, self._words[header.INBOX_POSTED]):
             if values and kind == header.MOVE:
+                if self._gain:
+                    values = self._gain.translate_move(offset, values)
                 self._undo_check.before_move(optimizer, offset, values)
                 self._parameters.add(offset, values)
             elif values:
                 self._undo_check.is_probing = False
                 self._is_comparing = self._is_comparing and self._holds(offset, values)
                 self._parameters.assign(offset, values)
+                if self._gain:
+                    self._gain.assign(offset, values)
             self._words[header.INBOX_DONE] = self._inbox_done = end
         if self._load_check.is_watching:
             self._load_check.after_mixing()
 
     def _fill_outbox(self) -> None:
         steps = self._unordered[header.STEPS]  # Only this process writes it.
-        for end, offset, values, _ in self._outbox.fragments(self._outbox_done, self._words[header.OUTBOX_POSTED]):
+        for end, offset, values, kind in self._outbox.fragments(self._outbox_done, self._words[header.OUTBOX_POSTED]):
             if values:
                 self._parameters.read(offset, values)
+                if self._gain and kind != header.WEIGHTS:
+                    self._gain.extrapolate(offset, values)
             for number in range(self._outbox_done, end):
                 self._outbox.answer(number, steps, self._inbox_done)
             self._words[header.OUTBOX_DONE] = self._outbox_done = end

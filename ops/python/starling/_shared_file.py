@@ -16,6 +16,8 @@ HEADER_BYTES = 4096
 RECORD_BYTES = 64
 # The kind of an inbox record that is added to the model. Any other kind replaces its fragment.
 MOVE = 0
+# The kind of an outbox record that asks for the weights themselves, also under an outer gain.
+WEIGHTS = 1
 
 # Indices of the header's 64-bit words.
 STEPS_BEFORE = 5

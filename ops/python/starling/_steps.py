@@ -5,9 +5,9 @@ import contextlib
 import sys
 from typing import Any, Callable, Sequence
 
-from ._adam_correction import AdamCorrection
 from ._log import LOG
 from ._optimizers import hooked, unwrapped_optimizers, wrapped_step
+from ._step_scaling import Rule, StepScaling
 
 
 class Observer:
@@ -80,14 +80,14 @@ class OptimizerSteps:
     """Hooks the optimizers."""
 
     def __init__(self, optimizers: Sequence[Any], before: Callable[[int], None],
-                 after: Callable[[bool, Any, int], None], adam_gain: Callable[[], float] | None,
-                 count: StepCount) -> None:
+                 after: Callable[[bool, Any, int], None], rule: Rule | None,
+                 size_and_progress: Callable[[], tuple[int, float]], count: StepCount) -> None:
         """`before` gets the optimizer's index; `after` whether the step counts, the optimizer, and its steps."""
         self._optimizers = optimizers
         self._count = count
         self._before_step, self._after_step = before, after
-        self._adam_gain = adam_gain
-        self._corrections = [AdamCorrection(optimizer) for optimizer in optimizers] if adam_gain else []
+        self._size_and_progress = size_and_progress
+        self._scalings = [StepScaling(optimizer, rule) for optimizer in optimizers] if rule else []
         self._steps = [0] * len(optimizers)
         self._is_stepping = [False] * len(optimizers)
 
@@ -95,22 +95,22 @@ class OptimizerSteps:
         """Adds the hooks, which `cleanup` removes."""
         for index, optimizer in enumerate(self._optimizers):
             cleanup.enter_context(hooked(optimizer, _eager(self._before, index), _eager(self._after, index)))
-            if self._corrections:
-                cleanup.enter_context(wrapped_step(optimizer, self._corrections[index].restoring))
+            if self._scalings:
+                cleanup.enter_context(wrapped_step(optimizer, self._scalings[index].restoring))
 
     def _before(self, index: int) -> None:
         self._is_stepping[index] = True
         self._before_step(index)
-        if self._adam_gain:
-            self._corrections[index].apply(self._adam_gain())
+        if self._scalings:
+            self._scalings[index].apply(*self._size_and_progress())
 
     def _after(self, index: int) -> None:
         # An optimizer that calls the step of its base class runs the hooks twice.
         if not self._is_stepping[index]:
             return
         self._is_stepping[index] = False
-        if self._corrections:
-            self._corrections[index].restore()
+        if self._scalings:
+            self._scalings[index].restore()
         self._steps[index] += 1
         self._after_step(self._count.counts(index), self._optimizers[index], self._steps[index])
 

@@ -74,13 +74,13 @@ class FakeNode:
         struct.pack_into("<4q", self._memory, INBOX + 64 * slot, offset, len(values), slot * self.length, kind)
         self.words[header.INBOX_POSTED] += 1
 
-    def request(self, offset=0, count=None):
+    def request(self, offset=0, count=None, kind=0):
         """Posts a read. Returns a function that gives its values, steps and moves, or None while it is unserved."""
         count = self.length - offset if count is None else count
         number = self.words[header.OUTBOX_POSTED]
         slot = number % SLOTS
         self._outbox[slot, :count] = np.nan
-        struct.pack_into("<3q", self._memory, OUTBOX + 64 * slot, offset, count, slot * self.length)
+        struct.pack_into("<4q", self._memory, OUTBOX + 64 * slot, offset, count, slot * self.length, kind)
         self.words[header.OUTBOX_POSTED] += 1
 
         def answer():

@@ -84,7 +84,8 @@ def values_of(model):
 def join(fake, *arguments, **keywords):
     """Returns the member, and the fake node on rank 0."""
     if dist.get_rank():
-        return starling.join(*arguments, process_group=dist.group.WORLD, group="g0"), None
+        return starling.join(*arguments, process_group=dist.group.WORLD, group="g0",
+                             outer_gain=keywords.get("outer_gain", False)), None
     return fake(*arguments, process_group=dist.group.WORLD, **keywords)
 
 
@@ -97,8 +98,9 @@ def uneven():
 
 
 @pytest.mark.parametrize("kind", KINDS)
-@pytest.mark.parametrize("optimizers", [1, 2])
-def test_three_ranks_follow_random_records_as_one_process_does(on_ranks, fake, monkeypatch, kind, optimizers):
+@pytest.mark.parametrize("optimizers, gain", [(1, False), (2, False), (2, True)])
+def test_three_ranks_follow_random_records_as_one_process_does(on_ranks, fake, monkeypatch, kind, optimizers, gain):
+    monkeypatch.setattr("starling._member.Member._silent_seconds", lambda _: 0)
     monkeypatch.setattr("starling._rank_parameters.BUFFER_BYTES", 4 * 48)
 
     def optimizers_of(model):
@@ -112,17 +114,20 @@ def test_three_ranks_follow_random_records_as_one_process_does(on_ranks, fake, m
         veteran_member, veteran_node = fake(veteran, group="veteran")
         donor = veteran_node.read(veteran_member)
         steps = optimizers_of(single)
-        single_member, single_node = fake(single, steps, donor=donor, group="single", counted_optimizer="any")
+        single_member, single_node = fake(single, steps, donor=donor, group="single", counted_optimizer="any",
+                                          outer_gain=gain)
         model = parallel(model, kind)
         steps = list(zip(steps, optimizers_of(model)))
-        member, node = join(fake, model, [each for _, each in steps], donor=donor)
+        member, node = join(fake, model, [each for _, each in steps], donor=donor, outer_gain=gain)
         nodes = [single_node, node][:2 - bool(rank)]
         assert values_of(model) == values_of(veteran) and nodes[-1].layout == single_node.layout
 
         random, is_value = np.random.default_rng(SEED), np.zeros(single_node.length, int)
         for offset, tensor in zip(single_node.offsets, single_node.layout["tensors"]):
             is_value[offset:offset + np.prod(tensor["shape"])] = 1
-        for _ in range(100):
+        for number in range(100):
+            for each in nodes:
+                each.words[header.RANK_SIZE], each.doubles[header.PROGRESS] = 4, 5 * number
             start, end = sorted(random.integers(single_node.mixed_length + 1, size=2))
             values = random.integers(0, 4, end - start) * is_value[start:end]
             write = random.choice(["add", "assign"], p=[0.8, 0.2])

@@ -44,6 +44,7 @@ final class Consensus {
   private final Map<Long, Long> withdrawnSinceNs = new HashMap<>();
 
   private boolean isGathering;
+  private boolean isAwaitingWeights;
   private boolean hasLostMean;
 
   /** The id of the peer whose model is being mixed in; null if there is none. */
@@ -87,6 +88,11 @@ final class Consensus {
             .noneMatch(peer -> peer.slot() < learner.id() || offersBetterMean(peer, false));
   }
 
+  /** Whether the consensus would begin if the mirror held the weights. */
+  boolean isAwaitingWeights() {
+    return isAwaitingWeights;
+  }
+
   /** Whether the copy of a mean has failed, and no member offers that mean any more. */
   boolean hasLostMean() {
     return hasLostMean;
@@ -118,6 +124,7 @@ final class Consensus {
     if (status == ModelFetch.Status.RUNNING) {
       return Optional.empty();
     }
+    isAwaitingWeights = false;
     endTransfer(status == ModelFetch.Status.APPLIED);
     List<Peer> members =
         view.members().stream().filter(peer -> peer.state().phase() != Phase.WITHDRAWN).toList();
@@ -166,7 +173,16 @@ final class Consensus {
     donor = null;
   }
 
+  private boolean holdWeights() {
+    isAwaitingWeights = !learner.mirror().holdWeights();
+    return !isAwaitingWeights;
+  }
+
   private void take(Peer holder, long nowNs) {
+    // If the copy breaks off, the rest of the mirror enters the next mean.
+    if (!holdWeights()) {
+      return;
+    }
     isGathering = false;
     gathered.clear();
     blocksFrom.clear();
@@ -181,6 +197,9 @@ final class Consensus {
   }
 
   private void gather(List<Peer> members, boolean isDiverged, long nowNs) {
+    if (!holdWeights()) {
+      return;
+    }
     isGathering = true;
     source = null;
     Optional<Peer> next =

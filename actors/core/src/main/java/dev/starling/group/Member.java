@@ -123,7 +123,7 @@ public final class Member implements AutoCloseable {
       health.recheck();
     }
     MemberState before = lifecycle.state();
-    lifecycle.poll(peers.view(), nowNs);
+    lifecycle.poll(peers.view(), answers.isBusy(), nowNs);
     if (havePeersChanged || !before.equals(lifecycle.state())) {
       havePeersChanged = false;
       exchange.follow(peers, lifecycle.isExchanging(), nowNs);

@@ -163,9 +163,10 @@ final class MemberLifecycle {
   /**
    * Advances the state machine.
    *
+   * @param isAnswering whether a peer is being sent the whole model, or waits for that
    * @throws IllegalArgumentException if the group is full
    */
-  void poll(GroupView view, long nowNs) {
+  void poll(GroupView view, boolean isAnswering, long nowNs) {
     if (shared.get(HeaderWord.ENDED) != 0 || end.hasEnded(view)) {
       shared.set(HeaderWord.ENDED, 1);
       phase = Phase.JOINING;
@@ -186,13 +187,24 @@ final class MemberLifecycle {
       case CATCHING_UP -> catchUp(view, nowNs);
       case FINISHING -> finish(view, nowNs);
     }
-    isExchanging = !health.isDiverged() && mayExchange(view) && !precedence.isSuperseded(view);
+    if (!isAnswering && (phase != Phase.FINISHING || followsPeers(view))) {
+      learner.mirror().releaseWeights();
+    }
+    isExchanging =
+        !health.isDiverged()
+            && mayExchange(view)
+            && !precedence.isSuperseded(view)
+            && !learner.mirror().isHoldingWeights();
   }
 
   /** A member that waits for a consensus follows those that still train. */
+  private boolean followsPeers(GroupView view) {
+    return !consensus.hasBegun() && !consensus.isAwaitingWeights() && isAnyPeerTraining(view);
+  }
+
   private boolean mayExchange(GroupView view) {
     if (phase == Phase.FINISHING) {
-      return !consensus.hasBegun() && isAnyPeerTraining(view);
+      return followsPeers(view);
     }
     return phase == Phase.TRAINING
         && !health.isInDoubt()

@@ -78,7 +78,8 @@ final class ModelAnswers {
     }
     if ((waiting & bit) != 0
         && learner.mirror().hasSnapshot(snapshots[slot])
-        && port.maxPayloadBytes(slot) != ExchangeHost.NOT_CONNECTED) {
+        && port.maxPayloadBytes(slot) != ExchangeHost.NOT_CONNECTED
+        && learner.mirror().holdWeights()) {
       waiting &= ~bit;
       if (lifecycle.checkModel(view)) {
         learner.beginAnswer(request.number());

@@ -242,6 +242,7 @@ public final class GroupNode implements AutoCloseable {
         Build.current().text(),
         layout.hash(),
         settings.member().isEqualWeight(),
+        shared.get(HeaderWord.OUTER_GAIN) != 0,
         route);
   }
 

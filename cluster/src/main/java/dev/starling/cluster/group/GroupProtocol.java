@@ -165,7 +165,8 @@ final class GroupProtocol implements HeartbeatPort {
       sendLeave(sender.address());
     } else if (!sender.build().equals(self.build())
         || sender.layoutHash() != self.layoutHash()
-        || sender.isEqualWeight() != self.isEqualWeight()) {
+        || sender.isEqualWeight() != self.isEqualWeight()
+        || sender.hasOuterGain() != self.hasOuterGain()) {
       onMisfit(heartbeat);
     } else if (roster.accepts(sender)) {
       if (heartbeat.secret().isOlderThan(secret)) {
@@ -201,11 +202,7 @@ final class GroupProtocol implements HeartbeatPort {
         layout
             .firstDifference(other.tensors())
             .map(tensor -> "has another model: " + tensor)
-            .orElse(
-                sender.build().equals(self.build())
-                    ? "has equal weight %s, unlike this member: all members must agree"
-                        .formatted(sender.isEqualWeight() ? "on" : "off")
-                    : "runs another build of Starling: install the same one on all machines");
+            .orElse(differenceOf(sender));
     String problem =
         "the member of group %s at %s %s".formatted(self.group(), sender.address(), difference);
     if (!hasModel() && (heartbeat.state().phase().hasModel() || sender.isSeniorTo(self))) {
@@ -214,6 +211,17 @@ final class GroupProtocol implements HeartbeatPort {
     LOG.warn("Not mixing with a member: {}", problem);
     warned.add(sender.id());
     roster.onLeft(sender.address());
+  }
+
+  /** Describes a misfit that has the same tensors. */
+  private String differenceOf(Identity sender) {
+    if (!sender.build().equals(self.build())) {
+      return "runs another build of Starling: install the same one on all machines";
+    }
+    String text = "has %s %s, unlike this member: all members must agree";
+    return sender.hasOuterGain() != self.hasOuterGain()
+        ? text.formatted("the outer gain", sender.hasOuterGain() ? "on" : "off")
+        : text.formatted("equal weight", sender.isEqualWeight() ? "on" : "off");
   }
 
   private boolean hasModel() {

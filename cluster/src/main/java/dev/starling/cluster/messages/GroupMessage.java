@@ -84,6 +84,7 @@ public interface GroupMessage extends ControlMessage {
       String build,
       long layoutHash,
       boolean isEqualWeight,
+      boolean hasOuterGain,
       Route route)
       implements MemberIdentity {}
 

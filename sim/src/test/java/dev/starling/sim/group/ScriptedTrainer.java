@@ -127,6 +127,8 @@ final class ScriptedTrainer {
     highestLevel = parameters[0];
     parameters[LENGTH - 1] = (float) random.nextGaussian();
     member = group.start(options, parameters);
+    // The gain is 1, but the nodes switch between the weights and their extrapolation.
+    member.shared().set(HeaderWord.OUTER_GAIN, schedule.seed() % 2 == 0 ? 1 : 0);
     if (isRestarted) {
       member.markRestarted();
     }

@@ -22,6 +22,12 @@ public record FragmentQueue(AtomicBuffer records, ParameterVector values) {
   /** The kind of an inbox record whose values replace the trainer's. */
   public static final int SET = 1;
 
+  /** The kind of an outbox record that asks for the values that the trainer gossips. */
+  public static final int GOSSIPED = 0;
+
+  /** The kind of an outbox record that asks for the weights, without an outer gain. */
+  public static final int WEIGHTS = 1;
+
   /** Even the smallest frames of a full queue get a record each. */
   private static final int VALUES_PER_SLOT = 256;
 
@@ -34,7 +40,10 @@ public record FragmentQueue(AtomicBuffer records, ParameterVector values) {
     COUNT(1),
     /** The index in {@link #values} of the first value. */
     POSITION(2),
-    /** In the inbox: {@link #ADD} or {@link #SET}. */
+    /**
+     * In the inbox: {@link #ADD} or {@link #SET}. In the outbox, until it is served: {@link
+     * #GOSSIPED} or {@link #WEIGHTS}.
+     */
     KIND(3),
     /** In the outbox: the trainer's steps when it copied the values. */
     STEPS(3),

@@ -20,6 +20,8 @@ public enum HeaderWord {
   STEPS_BEFORE(5),
   /** The {@link #RESUMED_AGE} of the member, this or another, from whose start θ descends. */
   CHECKPOINT_AGE(6),
+  /** 1 if the trainer gossips an extrapolation of its weights; see {@link ModelMirror}. */
+  OUTER_GAIN(7),
 
   /** Trainer: 1 once it serves the queues. */
   LOADED(8),

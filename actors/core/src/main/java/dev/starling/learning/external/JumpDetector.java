@@ -3,6 +3,7 @@ package dev.starling.learning.external;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterView;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Notices that a trainer's own weights have jumped, before they are sent. It sees the change Δ of
@@ -30,6 +31,10 @@ public final class JumpDetector {
   private static final double RECENT_FACTOR = 10;
   private static final double ABNORMAL_SHARE = 0.25;
   private static final double EDIT_SHARE = 2;
+
+  /** The largest edit, extrapolated by the largest outer gain. */
+  private static final double SWITCH_SHARE = 4 * EDIT_SHARE;
+
   private static final long NONE = -1;
 
   private final SharedModel shared;
@@ -39,6 +44,9 @@ public final class JumpDetector {
 
   /** By block: the steps at which its change was abnormal, or {@link #NONE}. */
   private final long[] doubtSteps;
+
+  /** The blocks that have not been read since {@link #onSwitched}. */
+  private final BitSet switched = new BitSet();
 
   private final double[] squaredSizes;
   private double squaredSizeSum;
@@ -100,6 +108,14 @@ public final class JumpDetector {
     }
   }
 
+  /**
+   * Notes that reads switch between the weights and their extrapolation. The next change of each
+   * block includes their difference, so it counts only if it is far larger than an edit.
+   */
+  void onSwitched() {
+    switched.set(0, knownSteps.length);
+  }
+
   /** Notes that θ has been replaced by the node's copy, from these steps on. */
   void onStored(long steps) {
     Arrays.fill(knownSteps, steps);
@@ -127,6 +143,7 @@ public final class JumpDetector {
     }
     if (endsBlock) {
       knownSteps[block] = steps;
+      switched.clear(block);
     }
   }
 
@@ -136,7 +153,9 @@ public final class JumpDetector {
     double size = Math.sqrt(Math.max(squaredSize, squaredSizeSum / squaredSizes.length));
     double gap = (double) Math.max(1, steps - knownSteps[block]);
     boolean isBeyondRecent = recent() > 0 && change / gap > RECENT_FACTOR * recent();
-    if (isBeyondRecent && change > EDIT_SHARE * size) {
+    if (switched.get(block)) {
+      hasJumped = steps > knownSteps[block] && isBeyondRecent && change > SWITCH_SHARE * size;
+    } else if (isBeyondRecent && change > EDIT_SHARE * size) {
       hasJumped = true;
     } else if (isBeyondRecent && change / Math.sqrt(gap) > ABNORMAL_SHARE * size) {
       hasJumped = doubtSteps[block] != NONE && doubtSteps[block] <= knownSteps[block];

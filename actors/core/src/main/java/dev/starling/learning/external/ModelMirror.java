@@ -14,7 +14,11 @@ import java.util.Arrays;
  *
  * <p>Each block of the copy equals the trainer's block at some step, plus every move since, whether
  * or not the trainer has applied that move yet. An exchange therefore never sees the same
- * difference twice. Used by the node's thread.
+ * difference twice.
+ *
+ * <p>A trainer with an {@link HeaderWord#OUTER_GAIN} gossips an extrapolation of its weights, which
+ * is a poor model. For a newcomer or a consensus, {@link #holdWeights} fills the copy with the
+ * weights instead. Used by the node's thread.
  */
 public final class ModelMirror implements AutoCloseable {
   /** The result of {@link #stepsAt} for values that have not been read. */
@@ -56,6 +60,9 @@ public final class ModelMirror implements AutoCloseable {
   private int snapshotOffset;
   private long snapshotEnd;
   private boolean isSuspect;
+
+  /** The ticket of the snapshot that {@link #holdWeights} has begun; 0 once they are released. */
+  private long weightsSnapshot;
 
   /** Whether the copy was overwritten, and {@link #store} has not begun to hand it over. */
   private boolean isDirty;
@@ -191,6 +198,39 @@ public final class ModelMirror implements AutoCloseable {
     return snapshotsDone < snapshotsBegun;
   }
 
+  /**
+   * Makes a copy that has had a snapshot hold the trainer's weights, and returns whether it does
+   * yet. Without an outer gain, there is nothing to do.
+   */
+  public boolean holdWeights() {
+    if (shared.get(HeaderWord.OUTER_GAIN) != 0 && !isHoldingWeights()) {
+      dropValues();
+      weightsSnapshot = beginSnapshot();
+    }
+    return hasSnapshot(weightsSnapshot);
+  }
+
+  /** Whether the copy differs from what the trainer gossips, and so must not be exchanged. */
+  public boolean isHoldingWeights() {
+    return weightsSnapshot != 0;
+  }
+
+  /** Ends {@link #holdWeights}. */
+  public void releaseWeights() {
+    if (isHoldingWeights()) {
+      weightsSnapshot = 0;
+      dropValues();
+    }
+  }
+
+  /** Keeps the weights and their extrapolation from being combined, or compared as a jump. */
+  private void dropValues() {
+    ignorePostedReads();
+    snapshotOffset = 0;
+    Arrays.fill(readSteps, UNREAD);
+    jumps.onSwitched();
+  }
+
   /** Whether a fragment that was read since the last snapshot looked diverged. */
   public boolean isSuspect() {
     return isSuspect;
@@ -230,11 +270,15 @@ public final class ModelMirror implements AutoCloseable {
 
   /** Drops the reads and the snapshot in progress, which would overwrite the copy. */
   void cancelReads() {
+    ignorePostedReads();
+    endSnapshot();
+  }
+
+  private void ignorePostedReads() {
     // A later read must not join a cancelled record.
     outbox.post();
     firstValidRead = outbox.written();
     splitSteps = UNREAD;
-    endSnapshot();
   }
 
   /** Declares the copy out of date, and ends a store. */
@@ -259,12 +303,13 @@ public final class ModelMirror implements AutoCloseable {
 
   /** Asks for whole blocks as far as the outbox has room, and returns where it stopped. */
   private int read(int from, int to) {
+    int kind = isHoldingWeights() ? FragmentQueue.WEIGHTS : FragmentQueue.GOSSIPED;
     int offset = from;
     while (offset < to && Math.min(BLOCK, to - offset) <= outbox.free()) {
       int block = offset / BLOCK;
       int end = Math.min(to, offset + BLOCK);
       while (offset < end) {
-        offset += outbox.append(offset, end - offset, 0);
+        offset += outbox.append(offset, end - offset, kind);
       }
       readEnd[block] = outbox.written();
     }
@@ -317,10 +362,10 @@ public final class ModelMirror implements AutoCloseable {
     int end = Math.min(to, queue.offset(record) + queue.count(record));
     if (start < end) {
       view.wrap(queue.values(), queue.position(record) + start - queue.offset(record), end - start);
-      if (queue.get(record, Field.KIND) == FragmentQueue.ADD) {
-        Kernels.axpy(1, view, theta, start);
-      } else {
+      if (queue.get(record, Field.KIND) != FragmentQueue.ADD) {
         theta.copyFrom(start, view);
+      } else if (!isHoldingWeights()) {
+        Kernels.axpy(1, view, theta, start);
       }
     }
   }

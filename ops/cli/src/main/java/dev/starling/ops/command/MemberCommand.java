@@ -132,6 +132,15 @@ public final class MemberCommand implements Callable<Integer> {
   private boolean isEqualWeight;
 
   @Option(
+      names = "--outer-gain",
+      arity = "0..1",
+      paramLabel = "true|false",
+      description =
+          "Declares that the trainer gossips an extrapolation of its weights, as with the Python"
+              + " keyword outer_gain. All members must agree.")
+  private boolean hasOuterGain;
+
+  @Option(
       names = "--pushes-per-step",
       paramLabel = "RATE",
       defaultValue = "" + MemberSettings.DEFAULT_PUSHES_PER_STEP,
@@ -200,6 +209,7 @@ public final class MemberCommand implements Callable<Integer> {
             SharedFile.open(file, model.version(), layout, AvailableMemory.bytes());
         ClusterPage page =
             web.address().map(address -> ClusterPage.ofGroup(address, group)).orElse(null)) {
+      shared.model().set(HeaderWord.OUTER_GAIN, hasOuterGain ? 1 : 0);
       events.mapped(shared, layout);
       try (GroupNode node = GroupNode.start(settings, layout, shared.model(), shared.standIn())) {
         if (page != null) {

@@ -48,7 +48,7 @@
  * <ul>
  *   <li>0, 1, {@code MAGIC}, {@code LAYOUT} (written by the node): the bytes {@code STRGRP}, 0 and
  *       the version; the hash of the layout
- *   <li>2 to 6, 43, 44, 53 to 55 (written by the node): the state that a restarted node needs
+ *   <li>2 to 7, 43, 44, 53 to 55 (written by the node): the state that a restarted node needs
  *   <li>8, {@code LOADED} (written by the client): 1 once the client serves the queues
  *   <li>9, {@code STEPS} (written by the client): incremented after each optimizer step, before the
  *       outbox is served
@@ -136,6 +136,10 @@
  * <p>While {@code SNAPSHOT_WANTED} is 1, a client that makes no steps should serve the outbox from
  * another thread, but never at the same time as the inbox. Otherwise a newcomer must wait for that
  * client's next step.
+ *
+ * <p>With {@code --outer-gain}, moves and reads concern the client's extrapolation of its weights.
+ * A record of the outbox that is posted with record[3] = 1 asks for the weights themselves, and a
+ * peer's model or the consensus replaces both.
  *
  * <h2>Version 1</h2>
  *
