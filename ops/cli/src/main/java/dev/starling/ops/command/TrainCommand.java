@@ -43,6 +43,7 @@ import dev.starling.ops.training.TrainingRun;
 import dev.starling.ops.web.RunPage;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.shard.TableWorkers;
+import java.net.ConnectException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -221,7 +222,8 @@ public final class TrainCommand implements Callable<Integer> {
       ILoggerFactory unused = LoggerFactory.getILoggerFactory();
       if (standing == null) {
         early = Optional.of(ClusterTrainer.startEarly(own));
-      } else {
+      } else if (own.clusterPort() == 0) {
+        // A failed attempt could still hold a fixed port when the next one begins.
         connecting = CompletableFuture.supplyAsync(() -> connect(own));
       }
     } catch (RuntimeException invalid) {
@@ -335,9 +337,23 @@ public final class TrainCommand implements Callable<Integer> {
   /** Connects once, because {@code cluster.port} can be bound only once. */
   private ClusterClient reach(RunConfig config) {
     if (client == null) {
-      client = connecting == null ? connect(config) : Futures.join(connecting);
+      client =
+          connecting == null || wasRefused(connecting) ? connect(config) : Futures.join(connecting);
     }
     return client;
+  }
+
+  /**
+   * Whether the attempt has found no node listening. One may have started while the data loaded.
+   */
+  static boolean wasRefused(CompletableFuture<?> attempt) {
+    return attempt
+        .handle(
+            (unused, fault) ->
+                fault != null
+                    && fault.getCause() instanceof NodeException failed
+                    && failed.getCause() instanceof ConnectException)
+        .getNow(false);
   }
 
   private ClusterClient connect(RunConfig config) {
