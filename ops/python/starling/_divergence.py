@@ -48,7 +48,8 @@ class Resets:
         index, self._recovering = self._recovering, None
         if index is None:
             return
-        parameters = parameters_of(self._optimizers[index])
+        # A frozen parameter, such as an attention mask, may hold infinities on purpose.
+        parameters = [each for each in parameters_of(self._optimizers[index]) if each.requires_grad]
         has_failed = not _is_finite(parameters) and _is_finite([each.grad for each in parameters])
         self._failures[index] = self._failures[index] + 1 if has_failed else 0
         if self._failures[index] >= MAX_FAILED_RESETS:

@@ -109,6 +109,20 @@ def test_a_member_whose_optimizer_cannot_be_repaired_stops_with_the_reason(fake)
         step_with(optimizer, 1)
 
 
+def test_a_frozen_mask_of_infinities_does_not_make_resets_count_as_failed(fake):
+    model = nn.Linear(2, 2, bias=False)
+    model.mask = nn.Parameter(torch.full((2, 2), -math.inf).triu(1), requires_grad=False)
+    optimizer = torch.optim.Adam(model.parameters())
+    member, node = fake(model, optimizer)
+    for _ in range(4):
+        model.weight.grad = torch.full((2, 2), math.nan)
+        optimizer.step()
+        node.assign(0, np.ones(4))
+        node.words[header.RESETS] += 1
+        optimizer.step()
+    assert model.weight.tolist() == [[1, 1]] * 2 and member.stats()["resets"] == 4
+
+
 @pytest.mark.parametrize("dtype", [torch.bfloat16, torch.float16])
 @pytest.mark.parametrize("bits", [0x7FFFFFFF, -1])
 def test_rounding_to_16_bits_keeps_a_nan_with_any_bits(dtype, bits):
