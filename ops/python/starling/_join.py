@@ -85,7 +85,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
             less in an exchange, and every member corrects its drift on non-IID data, which costs up to one pass over
             the model per step. All members must agree. Under SGD, the group then minimises the sum of the members'
             losses; by default each loss is weighted by its member's speed.
-        outer_gain: whether gossip has a momentum across exchanges, which lowers the loss on a
+        outer_gain: whether gossip has a momentum across exchanges, which can lower the loss on a
             [slow link](pytorch.md#slow-links). Keep DDP's hyperparameters, and leave `adam_correction` out. It needs
             the optimizer, and a float32 copy of the parameters in host memory. All members must agree.
         pushes_per_step: highest gossip rate, in models sent per step; by default 2. A member begins at most half as
