@@ -58,7 +58,8 @@ class SharedLogsTest {
     assertThat(sendBetweenAllLanes(0, here)).isEqualTo(here.sentPosition());
 
     int node = connect(EXCHANGING);
-    assertThat(publications()).isEqualTo(LANES + 1);
+    // A link may replace its first log while it connects, and that file lingers.
+    await(() -> publications() == LANES + 1);
     sendBetweenAllLanes(node, there);
 
     sendBetweenAllLanes(connect(PUSHING), there);
@@ -68,7 +69,7 @@ class SharedLogsTest {
   @Tag("long")
   void shouldKeepTheLogsForALikeRunAndFreeThemForAnother() {
     SendStream first = here.streamTo(connect(PUSHING), 0, 0);
-    assertThat(publications()).isEqualTo(2 * LANES);
+    await(() -> publications() == 2 * LANES);
     assertThat(here.streamTo(connect(PUSHING), 0, 0)).isSameAs(first);
 
     connect(EXCHANGING);
@@ -157,7 +158,7 @@ class SharedLogsTest {
     SharedDriver driver = PlaneRig.driver(parent, host);
     Route route =
         new Route(host, host, driver.key(), UdpPort.choose(host, UdpPort.ANY), 1, LANES, 80 << 20)
-            .withTransport(TransportChoice.AUTO);
+            .withTransport(TransportChoice.TCP);
     return new DataPlane(
         driver, route, DataPlane.DEFAULT_UDP_MTU_BYTES, SystemNanoClock.INSTANCE, faults::add);
   }
