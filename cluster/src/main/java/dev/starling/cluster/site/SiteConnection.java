@@ -200,7 +200,7 @@ final class SiteConnection implements AutoCloseable {
     try {
       JoinProbe.require(address, self.credentials().settings(), CONNECT_MS);
       return new MisfitException(
-          "the node at %s is not a site, or has Starling 0.3 or older: start it with --site DIR"
+          "the node at %s is not a site, or has Starling 0.3 or older: a site starts with --site DIR. From other nodes, fetch results with: starling train --resume RUN_DIR --cluster HOST"
               .formatted(address),
           fault);
     } catch (SiteFoundException isSite) {

@@ -165,6 +165,20 @@ class StoredTypesTest {
   }
 
   @Test
+  void shouldWarnOfPlainNumbersWhereTheModelHasADuration() throws IOException {
+    String millis = write("a", "int64 x", "ms", "1000", "4000");
+    DataSchema model = schema(millis);
+    String text = Files.writeString(folder.resolve("c.csv"), "x,other\n1,2\n4,5\n").toString();
+    for (String plain : List.of(write("b", "int64 x", "", "1", "4"), text)) {
+      assertThat(PredictionInputs.open(plain, model).notes())
+          .singleElement()
+          .asString()
+          .contains("column 'x' has no unit, and is read as durations in ms");
+    }
+    assertThat(PredictionInputs.open(millis, model).notes()).isEmpty();
+  }
+
+  @Test
   void shouldTakeArrowsCategoriesInNewRuns() throws IOException {
     String file = write("a", "binary x", "category", "1", "2");
     assertThat(categories(file)).containsExactly("1", "2");

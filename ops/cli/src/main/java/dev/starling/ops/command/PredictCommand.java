@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Writes each row with the model's prediction and, for classification, the"
           + " probability of each class. Columns are matched by name, in any order. Extra"
-          + " columns are passed through, and the target column may be absent. Without a header, the"
+          + " columns are passed through, except lists and maps, and the target column may be absent. Without a header, the"
           + " columns must be in the positions that they had in training.",
       "",
       "Missing values are treated as in training. An unseen category is encoded as all zeros (by tabular, as its unknown category), or is"

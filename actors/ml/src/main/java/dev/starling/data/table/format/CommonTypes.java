@@ -108,6 +108,12 @@ public final class CommonTypes {
           }
           common.put(name, type);
         });
+    IntStream.range(0, inputs.size())
+        .filter(i -> inputs.get(i) instanceof ParquetInput)
+        .boxed()
+        .flatMap(i -> assumedUnits(formats.get(i), known))
+        .distinct()
+        .forEach(notes::add);
     return formats.stream()
         .map(
             own ->
@@ -117,6 +123,24 @@ public final class CommonTypes {
                     .warnings(Stream.concat(own.warnings().stream(), notes.stream()).toList())
                     .build())
         .toList();
+  }
+
+  /**
+   * Returns a warning for each of a model's durations that a file stores as plain numbers.
+   *
+   * @param known null without a model
+   */
+  static Stream<String> assumedUnits(TableFormat file, DataSchema known) {
+    Map<String, String> units = known == null ? Map.of() : known.units();
+    return file.names().stream()
+        .filter(
+            name ->
+                units.containsKey(name)
+                    && !DataSchema.UNITS.contains(file.storage().getOrDefault(name, "")))
+        .map(
+            name ->
+                "warning: column '%s' has no unit, and is read as durations in %s, as in training"
+                    .formatted(name, units.get(name)));
   }
 
   /** Returns whether a model tells 7 from 7.0, or has fractions, which match only if typed. */
