@@ -142,7 +142,7 @@ final class LanCluster implements AutoCloseable {
   private boolean isReady(String status) {
     List<String> lines = status.lines().toList();
     return nodes.keySet().stream()
-        .map(machine -> nodeName(machine) + " +ready *")
+        .map(machine -> nodeName(machine) + " +ready +\\d+ *")
         .allMatch(line -> lines.stream().anyMatch(each -> each.matches(line)));
   }
 
