@@ -291,7 +291,9 @@ def _adapt(model: Any, optimizer: Any, buffers: bool | str, exclusion: Exclusion
             refuse_shards(selection)
         parameters = TorchParameters(selection, optimizers_and_wrappers(optimizer))
         observer = TorchObserver(selection, parameters, unwrapped_optimizers(optimizer), ranks.count if ranks else 1)
-        whole: Parameters = combine(ranks, selection, parameters) if ranks else parameters
+        whole: Parameters = parameters
+        if ranks:
+            whole = combine(ranks, selection, parameters)
         return whole, observer, OuterGain(whole, selection.trained) if has_outer_gain else None
     if ranks or has_outer_gain:
         keyword = "process_group" if ranks else "outer_gain"
