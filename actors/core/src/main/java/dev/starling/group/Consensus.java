@@ -200,6 +200,13 @@ final class Consensus {
     if (!holdWeights()) {
       return;
     }
+    if (!isGathering
+        && !isDiverged
+        && members.stream().anyMatch(peer -> peer.state().isDiverged())) {
+      // That peer takes the mirror even if nothing is mixed in, and 16-bit weights have rounded the
+      // last moves otherwise.
+      learner.mirror().markDirty();
+    }
     isGathering = true;
     source = null;
     Optional<Peer> next =

@@ -249,6 +249,11 @@ public final class ModelMirror implements AutoCloseable {
       Kernels.mix(theta, block * BLOCK, part.wrap(values, 0, count), weight);
     }
     jumps.onOverwritten(block);
+    markDirty();
+  }
+
+  /** Makes the next {@link #store} hand over the whole copy. */
+  public void markDirty() {
     isDirty = true;
     storeOffset = length;
   }
