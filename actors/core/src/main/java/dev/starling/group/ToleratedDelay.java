@@ -17,7 +17,7 @@ final class ToleratedDelay {
    */
   private static final int DELAYS_PER_SLACK = 16;
 
-  /** What the smallest flow-control window holds. A longer fragment needs several polls. */
+  /** Capacity of the smallest flow-control window. A longer fragment needs several polls. */
   private static final int VALUES_PER_POLL = 1 << 15;
 
   private final double delaySteps;
