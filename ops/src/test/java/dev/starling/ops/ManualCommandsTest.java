@@ -86,6 +86,7 @@ class ManualCommandsTest {
       int cluster = words.indexOf("--cluster");
       if (cluster > 0) {
         words.subList(cluster, cluster + 2).clear();
+        words.remove("--send-data");
       }
       words.replaceAll(word -> word.equals("runs/plants") ? "" + folder.resolve("plants") : word);
       words.replaceAll(word -> word.equals("new.csv") ? "" + folder.resolve("plants.csv") : word);
