@@ -10,8 +10,9 @@ import dev.starling.params.StateWriter;
  * mean of n models moves only as far as one model does, with less noise. This rule spends that
  * reduction on speed: each step enters the gossiped model y multiplied by a gain G ≤ n, so the mean
  * of all y moves by the sum of all steps. The optimizer works on a point x close to z, the moving
- * average of y, where its steps do not grow with G. The learning rate η of one learner therefore
- * suits any n. z is evaluated and saved.
+ * average of y, where its steps do not grow with G. The learning rate η is therefore not scaled
+ * with n, although a rate near the limit of one learner can be too high for several. z is evaluated
+ * and saved.
  *
  * <p>After a block of steps at the rate ν·η has moved x by Δ, while the time t has advanced by δ:
  *
