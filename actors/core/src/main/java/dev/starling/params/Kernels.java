@@ -207,6 +207,10 @@ public final class Kernels {
   private static void gemm(
       int transA, int transB, int inner, MatrixView a, MatrixView b, float beta, MatrixView c) {
     OpenBlas.keepOneThread();
+    if (transB == openblas.CblasNoTrans && TiledProducts.suits(b, c)) {
+      TiledProducts.multiply(transA, a, b, beta, c);
+      return;
+    }
     openblas.cblas_sgemm(
         openblas.CblasRowMajor,
         transA,

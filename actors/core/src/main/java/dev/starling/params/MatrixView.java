@@ -59,6 +59,11 @@ public final class MatrixView {
     UnsafeApi.setMemory(address, (long) rows * columns * Float.BYTES, (byte) 0);
   }
 
+  /** Returns a BLAS pointer to a value, valid until the next call. */
+  FloatCursor cursorAt(int row, int column) {
+    return cursor.at(address + ((long) row * columns + column) * Float.BYTES);
+  }
+
   FloatCursor cursor() {
     return cursor.at(address);
   }

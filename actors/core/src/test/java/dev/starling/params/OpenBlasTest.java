@@ -68,6 +68,13 @@ final class OpenBlasTest {
 
   private static String run(String classPath, Map<String, String> variables, String... arguments)
       throws Exception {
+    return run(Program.class, classPath, variables, arguments);
+  }
+
+  /** Runs a class in a new JVM, requires success, and returns the output. */
+  static String run(
+      Class<?> main, String classPath, Map<String, String> variables, String... arguments)
+      throws Exception {
     ProcessBuilder java =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -75,7 +82,7 @@ final class OpenBlasTest {
             "-XX:TieredStopAtLevel=1",
             "-cp",
             classPath,
-            Program.class.getName());
+            main.getName());
     java.command().addAll(List.of(arguments));
     java.environment()
         .keySet()
