@@ -1,22 +1,24 @@
 package dev.starling.params;
 
 /**
- * The element-wise part of an Adam step. Copies blocks into heap arrays, because the JIT compiler
- * vectorizes loops over arrays but not over off-heap memory. A step allocates nothing. Used by one
- * thread.
+ * The element-wise part of an Adam step. Each loop updates one vector in place, as a {@link
+ * FloatWindow} requires, and hands its result to the next in an array. The root and the division
+ * are in different loops, so that each overlaps with reading from memory. A step allocates nothing.
+ * Used by one thread.
  */
 public final class AdamKernel {
-  /** Parameters per block, chosen so that all four blocks fit in the L1 cache. */
-  private static final int BLOCK = 512;
+  /** Parameters per block, chosen so that the arrays stay in the L1 cache. */
+  private static final int BLOCK = 2048;
 
   private final float meanDecay;
   private final float squareDecay;
   private final float newInMean;
   private final float newInSquare;
-  private final float[] theta;
+  private final FloatWindow window = new FloatWindow();
   private final float[] gradient;
-  private final float[] mean;
-  private final float[] square;
+
+  /** Holds √v, and then the step. */
+  private final float[] moves;
 
   /**
    * @param meanDecay β₁, in [0, 1)
@@ -29,10 +31,8 @@ public final class AdamKernel {
     this.newInMean = (float) (1 - meanDecay);
     this.newInSquare = (float) (1 - squareDecay);
     int block = Math.min(BLOCK, parameters);
-    theta = new float[block];
     gradient = new float[block];
-    mean = new float[block];
-    square = new float[block];
+    moves = new float[block];
   }
 
   /**
@@ -58,57 +58,34 @@ public final class AdamKernel {
       float epsilon) {
     int length = thetaVector.length();
     for (int from = 0; from < length; from += BLOCK) {
-      stepBlock(
-          from,
-          thetaVector,
-          gradientVector,
-          meanVector,
-          squareVector,
-          keep,
-          size,
-          rootFactor,
-          epsilon);
+      int count = Math.min(BLOCK, length - from);
+      gradientVector.copyTo(from, gradient, 0, count);
+      averageSquares(window.wrap(squareVector, from, count));
+      averageGradients(window.wrap(meanVector, from, count), size, rootFactor, epsilon);
+      move(window.wrap(thetaVector, from, count), keep);
     }
   }
 
-  /**
-   * A method of its own, so that the JIT compiles the block once, and not again with the outer
-   * loop.
-   */
-  private void stepBlock(
-      int from,
-      ParameterVector thetaVector,
-      ParameterVector gradientVector,
-      ParameterVector meanVector,
-      ParameterVector squareVector,
-      float keep,
-      float size,
-      float rootFactor,
-      float epsilon) {
-    int count = Math.min(BLOCK, thetaVector.length() - from);
-    thetaVector.copyTo(from, theta, 0, count);
-    gradientVector.copyTo(from, gradient, 0, count);
-    meanVector.copyTo(from, mean, 0, count);
-    squareVector.copyTo(from, square, 0, count);
-    average(count);
-    move(count, keep, size, rootFactor, epsilon);
-    thetaVector.copyFrom(from, theta, 0, count);
-    meanVector.copyFrom(from, mean, 0, count);
-    squareVector.copyFrom(from, square, 0, count);
-  }
-
-  private void average(int count) {
-    for (int i = 0; i < count; i++) {
+  private void averageSquares(FloatWindow square) {
+    for (int i = 0, n = square.length(); i < n; i++) {
       float g = gradient[i];
-      mean[i] = meanDecay * mean[i] + newInMean * g;
-      square[i] = squareDecay * square[i] + newInSquare * g * g;
+      float v = squareDecay * square.get(i) + newInSquare * g * g;
+      square.set(i, v);
+      moves[i] = (float) Math.sqrt(v);
     }
   }
 
-  private void move(int count, float keep, float size, float rootFactor, float epsilon) {
-    for (int i = 0; i < count; i++) {
-      float root = (float) Math.sqrt(square[i]);
-      theta[i] = keep * theta[i] - size * mean[i] / (rootFactor * root + epsilon);
+  private void averageGradients(FloatWindow mean, float size, float rootFactor, float epsilon) {
+    for (int i = 0, n = mean.length(); i < n; i++) {
+      float m = meanDecay * mean.get(i) + newInMean * gradient[i];
+      mean.set(i, m);
+      moves[i] = size * m / (rootFactor * moves[i] + epsilon);
+    }
+  }
+
+  private void move(FloatWindow theta, float keep) {
+    for (int i = 0, n = theta.length(); i < n; i++) {
+      theta.set(i, keep * theta.get(i) - moves[i]);
     }
   }
 }

@@ -214,7 +214,7 @@ public final class ParameterVector implements AutoCloseable {
 
   /**
    * Bulk-copies {@code count} values from this vector at {@code offset} into {@code target} at
-   * {@code targetOffset}. Loops over an array vectorize, whereas loops over off-heap memory do not.
+   * {@code targetOffset}. Loops over an array vectorize, whereas loops over {@link #get} do not.
    */
   public void copyTo(int offset, float[] target, int targetOffset, int count) {
     requireOpen();

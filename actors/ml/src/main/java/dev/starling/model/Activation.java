@@ -1,18 +1,27 @@
 package dev.starling.model;
 
+import dev.starling.params.FloatWindow;
+import java.util.Arrays;
+
 /**
- * Element-wise activation functions, applied to arrays so that the loops vectorize. The derivative
- * is computed from the activation's output or from a memo, because the backward pass no longer has
- * its input.
+ * Element-wise activation functions, in the loops that a {@link FloatWindow} needs to vectorize.
+ * The derivative is computed from the activation's output or from a memo, because the backward pass
+ * no longer has its input.
  */
 enum Activation {
   /** Identity, for the output layer, whose non-linearity is part of the loss. */
   LINEAR(Layer.End.LINEAR) {
     @Override
-    void apply(float[] values, float[] memo, int count) {}
+    void apply(FloatWindow values, float[] biases, float[] memo) {
+      for (int i = 0, n = values.length(); i < n; i++) {
+        values.set(i, values.get(i) + biases[i]);
+      }
+    }
 
     @Override
-    void multiplyByDerivative(float[] deltas, float[] activated, float[] memo, int count) {}
+    void derivative(FloatWindow values, float[] memo, float[] slopes) {
+      Arrays.fill(slopes, 0, values.length(), 1);
+    }
 
     @Override
     double initialBound(int inputs, int outputs) {
@@ -23,17 +32,16 @@ enum Activation {
   /** max(0, x). */
   RELU(Layer.End.RELU) {
     @Override
-    void apply(float[] values, float[] memo, int count) {
-      for (int i = 0; i < count; i++) {
-        values[i] = Math.max(values[i], 0);
+    void apply(FloatWindow values, float[] biases, float[] memo) {
+      for (int i = 0, n = values.length(); i < n; i++) {
+        values.set(i, Math.max(values.get(i) + biases[i], 0));
       }
     }
 
     @Override
-    void multiplyByDerivative(float[] deltas, float[] activated, float[] memo, int count) {
-      // A comparison would be a branch, mispredicted for every other value; this vectorizes.
-      for (int i = 0; i < count; i++) {
-        deltas[i] *= Math.min(activated[i] * LARGE * LARGE, 1);
+    void derivative(FloatWindow values, float[] memo, float[] slopes) {
+      for (int i = 0, n = values.length(); i < n; i++) {
+        slopes[i] = reluSlope(values.get(i));
       }
     }
 
@@ -46,16 +54,16 @@ enum Activation {
   /** tanh x. */
   TANH(Layer.End.TANH) {
     @Override
-    void apply(float[] values, float[] memo, int count) {
-      for (int i = 0; i < count; i++) {
-        values[i] = Exponential.tanh(values[i]);
+    void apply(FloatWindow values, float[] biases, float[] memo) {
+      for (int i = 0, n = values.length(); i < n; i++) {
+        values.set(i, Exponential.tanh(values.get(i) + biases[i]));
       }
     }
 
     @Override
-    void multiplyByDerivative(float[] deltas, float[] activated, float[] memo, int count) {
-      for (int i = 0; i < count; i++) {
-        deltas[i] *= 1 - activated[i] * activated[i];
+    void derivative(FloatWindow values, float[] memo, float[] slopes) {
+      for (int i = 0, n = values.length(); i < n; i++) {
+        slopes[i] = 1 - values.get(i) * values.get(i);
       }
     }
 
@@ -76,24 +84,25 @@ enum Activation {
     }
 
     @Override
-    void apply(float[] values, float[] memo, int count) {
+    void apply(FloatWindow values, float[] biases, float[] memo) {
       // Java 17 vectorizes only short loop bodies.
-      for (int i = 0; i < count; i++) {
-        memo[i] = values[i] / (float) Math.sqrt(values[i] * values[i] + 3);
+      for (int i = 0, n = values.length(); i < n; i++) {
+        float x = values.get(i) + biases[i];
+        memo[i] = x / (float) Math.sqrt(x * x + 3);
       }
-      gate(values, memo, count);
+      gate(values, biases, memo);
     }
 
-    private void gate(float[] values, float[] memo, int count) {
-      for (int i = 0; i < count; i++) {
-        values[i] *= 0.5f + 0.5f * memo[i];
+    private void gate(FloatWindow values, float[] biases, float[] memo) {
+      for (int i = 0, n = values.length(); i < n; i++) {
+        values.set(i, (values.get(i) + biases[i]) * (0.5f + 0.5f * memo[i]));
       }
     }
 
     @Override
-    void multiplyByDerivative(float[] deltas, float[] activated, float[] memo, int count) {
-      for (int i = 0; i < count; i++) {
-        deltas[i] *= 0.5f + memo[i] * (1 - 0.5f * memo[i] * memo[i]);
+    void derivative(FloatWindow values, float[] memo, float[] slopes) {
+      for (int i = 0, n = values.length(); i < n; i++) {
+        slopes[i] = 0.5f + memo[i] * (1 - 0.5f * memo[i] * memo[i]);
       }
     }
 
@@ -125,14 +134,14 @@ enum Activation {
     return false;
   }
 
-  /** Applies the activation in place to the first {@code count} pre-activations. */
-  abstract void apply(float[] values, float[] memo, int count);
+  /** Adds the bias of the same index to each value, and applies the activation in place. */
+  abstract void apply(FloatWindow values, float[] biases, float[] memo);
 
   /**
-   * Converts, in place, the loss gradient with respect to the activations into the gradient with
-   * respect to the pre-activations.
+   * Writes the derivatives to {@code slopes}, from the values and the memo that {@link #apply} has
+   * left.
    */
-  abstract void multiplyByDerivative(float[] deltas, float[] activated, float[] memo, int count);
+  abstract void derivative(FloatWindow values, float[] memo, float[] slopes);
 
   /**
    * Returns the bound b of the uniform weight initialization in ±b. ReLU and SiLU use He et al.
@@ -140,6 +149,14 @@ enum Activation {
    * 2/(inputs+outputs).
    */
   abstract double initialBound(int inputs, int outputs);
+
+  /**
+   * Returns 1 for a positive output of ReLU, and 0 for 0. A comparison would be a branch,
+   * mispredicted for every other value; this vectorizes.
+   */
+  static float reluSlope(float activated) {
+    return Math.min(activated * LARGE * LARGE, 1);
+  }
 
   private static double xavierBound(int inputs, int outputs) {
     return Math.sqrt(6.0 / ((double) inputs + outputs));

@@ -306,7 +306,7 @@ final class ConvolutionBlock implements AutoCloseable {
         poolMaps(corner, across, down, y * pooledSide + x, area, row * pooled.length);
       }
     }
-    Activation.RELU.apply(pooled, null, pooled.length);
+    applyRelu(pooled);
     activated.copyFrom(row * pooled.length, pooled, 0, pooled.length);
   }
 
@@ -332,7 +332,7 @@ final class ConvolutionBlock implements AutoCloseable {
     int first = row * pooled.length;
     byOutputs.copyTo(first, deltas, 0, deltas.length);
     activated.copyTo(first, pooled, 0, pooled.length);
-    Activation.RELU.multiplyByDerivative(deltas, pooled, null, deltas.length);
+    multiplyByReluSlopes(deltas, pooled);
     Arrays.fill(sums, 0);
     int area = pooledSide * pooledSide;
     for (int map = 0; map < maps; map++) {
@@ -342,6 +342,18 @@ final class ConvolutionBlock implements AutoCloseable {
         sum += deltas[at];
       }
       bias[map] += sum;
+    }
+  }
+
+  private static void applyRelu(float[] values) {
+    for (int i = 0; i < values.length; i++) {
+      values[i] = Math.max(values[i], 0);
+    }
+  }
+
+  private static void multiplyByReluSlopes(float[] deltas, float[] activated) {
+    for (int i = 0; i < deltas.length; i++) {
+      deltas[i] *= Activation.reluSlope(activated[i]);
     }
   }
 }

@@ -230,7 +230,7 @@ final class Dense implements AutoCloseable {
    */
   void loadDeltas(int rows) {
     if (isOutput()) {
-      units.takeDeltas(0, rows * outputs, deltaProducts);
+      units.takeDeltas(rows, deltaProducts);
     }
   }
 

@@ -1,14 +1,14 @@
 package dev.starling.model;
 
+import dev.starling.params.FloatWindow;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
 /**
- * The element-wise part of a {@link Dense} layer: bias, activation and dropout. Java 17 vectorizes
- * a loop only over heap arrays that share one index, so the off-heap matrices pass through such
- * arrays. A hidden layer does so in blocks of rows that stay in the L1 cache. An output layer is
- * one block, on which the loss works. Used by one thread at a time.
+ * The element-wise part of a {@link Dense} layer: bias, activation and dropout. A hidden layer
+ * works in place, in blocks of rows that stay in the L1 cache. An output layer is one block on the
+ * heap, where the loss works. Used by one thread at a time.
  */
 final class DenseUnits {
   private static final int BLOCK_VALUES = 2048;
@@ -16,6 +16,9 @@ final class DenseUnits {
   private final int width;
   private final Activation activation;
   private final Dropout dropout;
+  private final FloatWindow window = new FloatWindow();
+
+  /** In a hidden layer, holds the slopes of the activation. */
   private final float[] values;
 
   /** Holds the biases, repeated for each row, during the forward pass. */
@@ -60,20 +63,18 @@ final class DenseUnits {
   }
 
   /**
-   * Replaces the products by the activations. An output layer leaves its result in {@link
-   * #values()} instead.
+   * Replaces the products by the activations. An output layer also copies them to {@link
+   * #values()}.
    */
   void forward(ParameterVector theta, int firstBias, ParameterVector products, int rows) {
     int total = rows * width;
     repeatBiases(theta, firstBias, Math.min(total, values.length));
     for (int block = 0, from = 0; from < total; block++, from += values.length) {
       int count = Math.min(values.length, total - from);
-      products.copyTo(from, values, 0, count);
-      addBiases(count);
-      if (activation != Activation.LINEAR) {
-        activation.apply(values, memos[block], count);
-        dropout.apply(values, from, count);
-        products.copyFrom(from, values, 0, count);
+      activation.apply(window.wrap(products, from, count), deltas, memos[block]);
+      dropout.apply(window, from);
+      if (activation == Activation.LINEAR) {
+        products.copyTo(from, values, 0, count);
       }
     }
   }
@@ -86,60 +87,36 @@ final class DenseUnits {
   void backward(
       ParameterVector derivatives, ParameterVector activated, int rows, ParameterVector target) {
     int total = rows * width;
+    clearBiasGradient();
     for (int block = 0, from = 0; from < total; block++, from += values.length) {
       int count = Math.min(values.length, total - from);
-      derivatives.copyTo(from, deltas, 0, count);
-      dropout.apply(deltas, from, count);
-      if (!activation.needsMemo()) {
-        activated.copyTo(from, values, 0, count);
+      if (derivatives != target) {
+        derivatives.copyTo(from, deltas, 0, count);
+        target.copyFrom(from, deltas, 0, count);
       }
-      activation.multiplyByDerivative(deltas, values, memos[block], count);
-      takeDeltas(from, count, target);
+      activation.derivative(window.wrap(activated, from, count), memos[block], values);
+      dropout.apply(window.wrap(target, from, count), from);
+      window.multiplyBy(values);
+      window.addRowsTo(biasGradient);
     }
   }
 
-  /**
-   * Copies the block's deltas to {@code target} at {@code from}, and adds them to the bias
-   * gradient, which starts anew at 0.
-   */
-  void takeDeltas(int from, int count, ParameterVector target) {
-    target.copyFrom(from, deltas, 0, count);
-    if (from == 0) {
-      // Only −0 leaves the bits of every summand unchanged.
-      Arrays.fill(biasGradient, -0f);
-    }
-    sumDeltas(count);
+  /** Copies an output layer's deltas to {@code target}, and computes the bias gradient. */
+  void takeDeltas(int rows, ParameterVector target) {
+    target.copyFrom(0, deltas, 0, rows * width);
+    clearBiasGradient();
+    window.wrap(target, 0, rows * width).addRowsTo(biasGradient);
+  }
+
+  private void clearBiasGradient() {
+    // Only −0 leaves the bits of every summand unchanged.
+    Arrays.fill(biasGradient, -0f);
   }
 
   private void repeatBiases(ParameterVector theta, int firstBias, int count) {
     theta.copyTo(firstBias, deltas, 0, width);
     for (int done = width; done < count; done += Math.min(done, count - done)) {
       System.arraycopy(deltas, 0, deltas, done, Math.min(done, count - done));
-    }
-  }
-
-  private void addBiases(int count) {
-    for (int i = 0; i < count; i++) {
-      values[i] += deltas[i];
-    }
-  }
-
-  /** Adds the rows in their order, on which stored runs depend; four at a time, to save stores. */
-  private void sumDeltas(int count) {
-    float[] sums = biasGradient;
-    int a = 0;
-    for (; a + 4L * width <= count; a += 4 * width) {
-      int b = a + width;
-      int c = b + width;
-      int d = c + width;
-      for (int i = 0; i < width; i++) {
-        sums[i] = sums[i] + deltas[a + i] + deltas[b + i] + deltas[c + i] + deltas[d + i];
-      }
-    }
-    for (; a < count; a += width) {
-      for (int i = 0; i < width; i++) {
-        sums[i] += deltas[a + i];
-      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.model;
 
+import dev.starling.params.FloatWindow;
 import dev.starling.random.RandomStream;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,18 +56,17 @@ final class Dropout {
    * Multiplies activations, or their derivatives, by the batch's mask from the index {@code first}
    * on.
    */
-  void apply(float[] values, int first, int count) {
+  void apply(FloatWindow values, int first) {
     if (!isActive) {
       return;
     }
+    int count = values.length();
     int from = (windowStart + first % SEQUENCE_LENGTH) % SEQUENCE_LENGTH;
     for (int done = 0; done < count; from = 0) {
       int length = Math.min(count - done, SEQUENCE_LENGTH - from);
       System.arraycopy(sequence, from, mask, done, length);
       done += length;
     }
-    for (int i = 0; i < count; i++) {
-      values[i] *= mask[i];
-    }
+    values.multiplyBy(mask);
   }
 }

@@ -2,6 +2,7 @@ package dev.starling.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.params.FloatWindow;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,18 +29,25 @@ class DenseUnitsTest {
     dropout.draw(RandomStream.named(SEED, "noise", 0));
     try (ParameterVector biases = gaussian(width, random);
         ParameterVector products = gaussian(count, random);
-        ParameterVector derivatives = gaussian(count, random)) {
-      float[] values = products.toArray();
-      float[] deltas = derivatives.toArray();
+        ParameterVector derivatives = gaussian(count, random);
+        ParameterVector whole = ParameterVector.allocate(count)) {
+      FloatWindow window = new FloatWindow().wrap(whole, 0, count);
+      float[] repeatedBiases = new float[count];
       float[] memo = new float[count];
+      float[] slopes = new float[count];
       float[] sums = new float[width];
       for (int i = 0; i < count; i++) {
-        values[i] += biases.get(i % width);
+        repeatedBiases[i] = biases.get(i % width);
       }
-      activation.apply(values, memo, count);
-      dropout.apply(values, 0, count);
-      dropout.apply(deltas, 0, count);
-      activation.multiplyByDerivative(deltas, values, memo, count);
+      whole.copyFrom(products);
+      activation.apply(window, repeatedBiases, memo);
+      dropout.apply(window, 0);
+      float[] values = whole.toArray();
+      activation.derivative(window, memo, slopes);
+      whole.copyFrom(derivatives);
+      dropout.apply(window, 0);
+      window.multiplyBy(slopes);
+      float[] deltas = whole.toArray();
       for (int i = 0; i < count; i++) {
         sums[i % width] = i < width ? deltas[i] : sums[i % width] + deltas[i];
       }
