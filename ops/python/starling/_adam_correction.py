@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from typing import Any, Sequence
 
-from ._step_scaling import RAMP_STEPS, Factors, is_adam
+from ._step_scaling import RAMP_STEPS, Factors, is_adam, is_adamw
 
 
 def gain(size: int, progress: float) -> float:
@@ -28,4 +28,4 @@ def require_adam(optimizers: Sequence[Any]) -> None:
 def factors(optimizer: Any, group: dict[str, Any], size: int, progress: float) -> Factors:
     """SGD beside Adam needs no correction, because its step is proportional to the gradient."""
     factor = gain(size, progress) if is_adam(optimizer, group) else 1
-    return Factors(factor, factor)
+    return Factors(factor, factor if is_adamw(optimizer, group) else 1)

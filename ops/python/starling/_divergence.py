@@ -29,6 +29,7 @@ class Resets:
         # The optimizers that are known to create missing state in a step.
         self._lazy = {id(each) for each in optimizers_and_wrappers(optimizers) if not any(_states_of(each))}
         self._recovering: int | None = None
+        self._was_repaired = True
         self._failures = [0] * len(optimizers)
 
     def before_step(self, count: int, stepping: int | None) -> bool:
@@ -40,6 +41,7 @@ class Resets:
         elif stepping is not None and stepping in self.behind:
             self._forget_gradients([self._optimizers[stepping]])
         self._recovering = stepping if stepping in self.behind else None
+        self._was_repaired = self._recovering is None or _is_finite(self._trained(self._recovering))
         self.behind -= {stepping}
         return is_new
 
@@ -48,16 +50,21 @@ class Resets:
         index, self._recovering = self._recovering, None
         if index is None:
             return
-        # A frozen parameter, such as an attention mask, may hold infinities on purpose.
-        parameters = [each for each in parameters_of(self._optimizers[index]) if each.requires_grad]
-        has_failed = not _is_finite(parameters) and _is_finite([each.grad for each in parameters])
+        parameters = self._trained(index)
+        # Only a closure computes gradients within this step.
+        is_bad_batch = self._was_repaired and not _is_finite([each.grad for each in parameters])
+        has_failed = not _is_finite(parameters) and not is_bad_batch
         self._failures[index] = self._failures[index] + 1 if has_failed else 0
         if self._failures[index] >= MAX_FAILED_RESETS:
             raise StarlingError(
                 f"this member cannot recover from its divergence: {MAX_FAILED_RESETS} times in a row it took a healthy "
                 f"model, and after the next step of {type(self._optimizers[index]).__name__} a parameter held NaN or "
-                "infinity, although the gradients were finite. The optimizer keeps such values outside its state, or "
+                "infinity that the batch had not caused. The optimizer keeps such values outside its state, or "
                 "the parameter is not shared. Restart the script, which then takes the group's model")
+
+    def _trained(self, index: int) -> list[Any]:
+        """A frozen parameter, such as an attention mask, may hold infinities on purpose."""
+        return [each for each in parameters_of(self._optimizers[index]) if each.requires_grad]
 
     def _forget_gradients(self, optimizers: Sequence[Any]) -> None:
         """Zeroes the gradients and the moments. Other state is kept if it is finite."""

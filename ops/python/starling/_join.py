@@ -182,7 +182,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         A diverged model is not sent. The member takes a healthy member's model, and zeroes its gradients and the
             optimizer's moments. Other optimizer state begins anew if it holds NaN or infinity. If the member diverges
             again at once, it waits twice as many steps each time.
-        A step raises `StarlingError` if the optimizer has spoiled three healthy models in a row with finite gradients.
+        A step raises `StarlingError` if three healthy models in a row have not repaired the member.
         Weights are never taken for a jump if `load_state_dict` has loaded them, or if they change inside `paused`.
             A member keeps weights that have jumped if no other member is healthy.
 

@@ -136,9 +136,9 @@ class Member:
                                rule, lambda: (self.size, self.progress()), count)
         steps.install(self._cleanup)
 
-    def _before_load(self) -> None:
+    def _before_load(self, may_round: bool = False) -> None:
         if self._queues:
-            self._queues.before_load()
+            self._queues.before_load(may_round)
 
     def _note_load(self) -> None:
         """Tells the node that the weights may have been changed on purpose."""
@@ -378,7 +378,7 @@ class Member:
         That thread's copy from the GPU would break the capture of a CUDA graph, so capture inside a pause.
         """
         with self._paused():
-            self._before_load()
+            self._before_load(may_round=True)
             try:
                 yield
             finally:

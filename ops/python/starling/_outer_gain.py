@@ -3,10 +3,13 @@ from __future__ import annotations
 
 from typing import Any, Sequence
 
-from ._step_scaling import RAMP_STEPS, Factors, is_adam
+from ._step_scaling import RAMP_STEPS, Factors, is_adam, is_adamw, is_named
 
 MAX_GAIN = 4
 DEFAULT_STALENESS_TARGET = 16
+# Beside AdamW: the settings by which other libraries decouple the weight decay, and the optimizers that always do.
+DECOUPLING_KEYS = ("weight_decouple", "decouple", "decoupled_decay", "decouple_decay")
+DECOUPLED_NAMES = ("Adafactor", "Lion", "AdEMAMix", "Adan", "Sophia", "SOAP")
 
 
 def gain(size: int, progress: float) -> float:
@@ -17,10 +20,19 @@ def gain(size: int, progress: float) -> float:
 def factors(optimizer: Any, group: dict[str, Any], size: int, progress: float) -> Factors:
     """Divides SGD's step and the weight decay by G, because gossip multiplies all lasting change by G.
 
-    A normalized step is kept: a member's noisy gradient has already made it shorter than under DDP.
+    A normalized step is kept: a member's noisy gradient has already made it shorter than under DDP. A decay that is
+    added to the gradient is a part of the loss, and is kept too.
     """
-    is_normalized = is_adam(optimizer, group) or "eps" in group
-    return Factors(1, gain(size, progress)) if is_normalized else Factors(1 / gain(size, progress), 1)
+    optimizer = getattr(optimizer, "optim", optimizer)  # ZeroRedundancyOptimizer steps this one.
+    if is_adam(optimizer, group) or "eps" in group:
+        return Factors(1, gain(size, progress) if _is_decoupled(optimizer, group) else 1)
+    return Factors(1 / gain(size, progress), 1)
+
+
+def _is_decoupled(optimizer: Any, group: dict[str, Any]) -> bool:
+    if settings := [group[key] for key in DECOUPLING_KEYS if key in group]:
+        return any(settings)
+    return is_adamw(optimizer, group) or is_named(optimizer, *DECOUPLED_NAMES)
 
 
 def require_supported(optimizers: Sequence[Any], adam_correction: bool) -> None:

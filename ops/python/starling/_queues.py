@@ -66,10 +66,10 @@ class Queues:
         self._step_check.steps += 1
         self._step_check.is_idle = True
 
-    def before_load(self) -> None:
+    def before_load(self, may_round: bool) -> None:
         self._load_check.before_load()
         if self._gain:
-            self._gain.before_load()
+            self._gain.before_load(may_round)
 
     def rest(self) -> None:
         """Suspends the checks for `finish`, which replaces the weights on request, until the next step or load."""

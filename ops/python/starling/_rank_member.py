@@ -212,4 +212,5 @@ class RankMember(Member):
             return
         self._together("the end of a step", lambda: self._leader._after_step(counts, optimizer, optimizer_steps))
         if not self._member:
+            self._resets.after_step()
             self._observer.after_step(optimizer, optimizer_steps)

@@ -8,7 +8,6 @@ RAMP_STEPS = 300
 
 class Factors(NamedTuple):
     on_rate: float
-    # Applies only to a decay that is decoupled, and so multiplied by the learning rate.
     decay_divisor: float
 
 
@@ -18,11 +17,17 @@ Rule = Callable[[Any, dict[str, Any], int, float], Factors]
 
 def is_adam(optimizer: Any, group: dict[str, Any]) -> bool:
     """Includes the relatives of Adam, and Muon."""
-    return group.get("lr") is not None and ("betas" in group or _is_named(optimizer, "Muon"))
+    return group.get("lr") is not None and ("betas" in group or is_named(optimizer, "Muon"))
 
 
-def _is_named(optimizer: Any, name: str) -> bool:
-    return any(name in kind.__name__ for kind in type(optimizer).__mro__)
+def is_adamw(optimizer: Any, group: dict[str, Any]) -> bool:
+    """Includes Muon, and the relatives of Adam that are set to decouple their weight decay."""
+    return bool(is_named(optimizer, "AdamW", "Muon") or getattr(optimizer, "adam_w_mode", False)
+                or group.get("decoupled_weight_decay"))
+
+
+def is_named(optimizer: Any, *names: str) -> bool:
+    return any(name in kind.__name__ for kind in type(optimizer).__mro__ for name in names)
 
 
 class StepScaling:
@@ -30,8 +35,6 @@ class StepScaling:
 
     def __init__(self, optimizer: Any, rule: Rule) -> None:
         self._optimizer, self._rule = optimizer, rule
-        self._is_decoupled = (_is_named(optimizer, "AdamW") or _is_named(optimizer, "Muon")
-                              or bool(getattr(optimizer, "adam_w_mode", False)))
         self._substituted: list[tuple[dict[str, Any], str, Any, Any]] = []
 
     def apply(self, size: int, progress: float) -> None:
@@ -40,7 +43,7 @@ class StepScaling:
             on_rate, divisor = self._rule(self._optimizer, group, size, progress)
             if on_rate != 1 and group.get("lr") is not None:
                 self._substitute(group, "lr", group["lr"] * on_rate)
-            if divisor != 1 and "weight_decay" in group and (self._is_decoupled or group.get("decoupled_weight_decay")):
+            if divisor != 1 and "weight_decay" in group:
                 self._substitute(group, "weight_decay", group["weight_decay"] / divisor)
 
     def restore(self) -> None:

@@ -10,6 +10,7 @@ in the long run, by when gossip has averaged its noise. The bound 1/G keeps z fr
 """
 from __future__ import annotations
 
+import math
 from bisect import bisect_left, bisect_right
 from typing import Sequence
 
@@ -22,6 +23,8 @@ from ._torch_selection import Entry
 
 HORIZON_STEPS = 256
 CHUNK_VALUES = 1 << 20
+# A bound on the relative error of a long sum in float32.
+SUMMATION_ERROR = 1e-5
 
 
 class OuterGain:
@@ -34,21 +37,25 @@ class OuterGain:
         self._parameters, self._trained = parameters, trained
         self._gain, self._progress = 1.0, 0.0
         self._sums_before_load: list[float] | None = None
+        self._may_round = False
 
     def place(self, offsets: Sequence[int], length: int) -> None:
         self._average = _floats([*offsets, length][len(self._trained)])
         self._moved = MoveTimes(len(self._average), 0)
 
-    def before_load(self) -> None:
-        """Runs before the script may change the weights. An evaluation that puts them back keeps z."""
+    def before_load(self, may_round: bool) -> None:
+        """Runs before the script may change the weights. An evaluation that puts them back keeps z.
+
+        In a pause it may do so by arithmetic, which rounds, as a schedule-free optimizer's `eval` and `train` do.
+        """
         if self._sums_before_load is None:
-            self._sums_before_load = self._sums()
+            self._sums_before_load, self._may_round = [_sum(entry.memory) for entry in self._trained], True
+        self._may_round &= may_round
 
     def follow(self, size: int, progress: float) -> None:
         """Sets G. z begins at x when G exceeds 1 and after a load, so that neither is extrapolated."""
         new_gain = gain(size, progress)
-        was_loaded = self._sums_before_load is not None and self._sums_before_load != self._sums()
-        if new_gain > 1 and (self._gain == 1 or was_loaded):
+        if new_gain > 1 and (self._gain == 1 or self._was_loaded()):
             for offset in range(0, len(self._average), CHUNK_VALUES):
                 part = self._average[offset:offset + CHUNK_VALUES]
                 part.copy_(self._weights(offset, len(part)))
@@ -95,8 +102,9 @@ class OuterGain:
         self._parameters.read(offset, values)
         return torch.frombuffer(values, dtype=torch.float32)
 
-    def _sums(self) -> list[float]:
-        return [float(entry.memory.detach().sum(dtype=torch.float32)) for entry in self._trained]
+    def _was_loaded(self) -> bool:
+        return not all(_has_sum(entry.memory, total, self._may_round)
+                       for entry, total in zip(self._trained, self._sums_before_load or ()))
 
 
 class MoveTimes:
@@ -113,6 +121,19 @@ class MoveTimes:
         first, last = bisect_left(bounds, start), bisect_right(bounds, end)
         bounds[first:last], times[first:last] = [start, end], [progress, times[last - 1]]
         return parts
+
+
+def _sum(weights: Tensor) -> float:
+    return float(weights.detach().sum(dtype=torch.float32))
+
+
+def _has_sum(weights: Tensor, expected: float, may_round: bool) -> bool:
+    """Independent rounding errors add up in proportion to the norm, and equal ones in proportion to the sum."""
+    error = abs(_sum(weights) - expected)
+    if not may_round or not 0 < error < math.inf:
+        return error == 0
+    rounding = max(2 * torch.finfo(weights.dtype).eps, SUMMATION_ERROR)
+    return error <= rounding * (float(weights.detach().float().norm()) + abs(expected))
 
 
 def _floats(count: int) -> Tensor:

@@ -1,6 +1,7 @@
 """The keyword `outer_gain`, against a fake node and with two real members."""
 import contextlib
 import copy
+import functools
 import math
 from concurrent.futures import ThreadPoolExecutor
 
@@ -83,6 +84,27 @@ def test_the_extrapolation_begins_anew_only_with_other_weights_or_after_a_time_a
     assert node.read(member).tolist() == [shown] * 16
 
 
+@pytest.mark.parametrize("dtype", [torch.float32, torch.bfloat16])
+@pytest.mark.parametrize("is_load", [False, True])
+def test_the_rounding_errors_of_a_pause_keep_the_extrapolation_but_the_smallest_load_does_not(gained, dtype, is_load):
+    model, random = nn.ParameterList([torch.zeros(4096, dtype=dtype)]), np.random.default_rng(SEED)
+    member, node = gained(model)
+    shift(member, model, random.normal(size=4096))
+    weights = model[0].data
+    for _ in range(10):
+        other = weights + torch.tensor(random.normal(0, 0.3, 4096)).to(dtype)
+        restored = weights.add(other - weights, alpha=1 - 1 / 0.9)
+        restored.add_(other - restored, alpha=1 - 0.9)
+        assert not restored.equal(weights)
+        with member.paused():
+            if is_load:
+                model.load_state_dict({"0": restored})
+            else:
+                weights.copy_(restored)
+        shown = node.read(member)
+    assert np.allclose(shown, (1 if is_load else 4) * weights.float(), atol=1e-4)
+
+
 def test_rare_moves_do_not_make_a_converged_model_oscillate(gained):
     model = nn.ParameterList([torch.ones(16)])
     member, node = gained(model)
@@ -94,11 +116,23 @@ def test_rare_moves_do_not_make_a_converged_model_oscillate(gained):
     assert model[0].abs().max() == 0
 
 
+class Lion(torch.optim.Optimizer):
+    """Has the name and the settings of other libraries' optimizers."""
+
+    def __init__(self, parameters, **settings):
+        super().__init__(parameters, {"betas": (0.9, 0.99), **settings})
+
+    def step(self, closure):
+        closure()
+
+
 @pytest.mark.parametrize("kind, rate, decay", [
+    (Lion, 1, 0.125), (functools.partial(Lion, weight_decouple=False), 1, 0.5),
+    *((getattr(torch.optim, name), 1, 0.125) for name in ("Adafactor", "Muon") if hasattr(torch.optim, name)),
     (torch.optim.AdamW, 1, 0.125), (torch.optim.Adam, 1, 0.5), (torch.optim.RMSprop, 1, 0.5),
     (torch.optim.SGD, 0.25, 0.5)])
 def test_the_rate_and_the_decay_are_scaled_within_a_step_and_not_for_the_scheduler(gained, kind, rate, decay):
-    model, seen = nn.Linear(2, 2), []
+    model, seen = nn.Linear(2, 2, bias=False), []
     optimizer = kind(model.parameters(), lr=1, weight_decay=0.5)
     scheduler, (group,) = torch.optim.lr_scheduler.ExponentialLR(optimizer, 0.5), optimizer.param_groups
     gained(model, optimizer)
@@ -151,3 +185,23 @@ def test_a_newcomer_and_the_final_mean_take_the_weights_and_a_member_without_the
         assert list(pool.map(lambda member: member.finish(TIMEOUT_SECONDS), members)) == [3] * 3
         assert models[0][0].tolist() == pytest.approx([2] * 16, abs=0.5)
         assert not differing(models[0], models[1]) and not differing(models[0], models[2])
+
+
+def test_with_equal_weight_a_slow_members_loss_counts_as_much_as_a_fast_ones(group):
+    """The members' optima are 0 and 1. Weighted by their speeds, the group's optimum would be 0.2."""
+    models = [nn.ParameterList([torch.zeros(16)]) for _ in range(2)]
+    optimizers = [torch.optim.SGD(model.parameters(), 0.02) for model in models]
+    with contextlib.ExitStack() as cleanup, ThreadPoolExecutor(2) as pool:
+        def join(model, optimizer):
+            return cleanup.enter_context(starling.join(model, optimizer, outer_gain=True, equal_weight=True,
+                                                       min_members=2, replace=False, **group))
+
+        def steps():
+            for index in (0, 0, 0, 0, 1):
+                models[index][0].grad = models[index][0].data - index
+                optimizers[index].step()
+            history.append([model[0][0].item() for model in models])
+
+        members, history = list(pool.map(join, models, optimizers)), []
+        until(lambda: len(history) > 150 and np.allclose(history[-150:], 0.5, atol=0.1), steps)
+        assert [member.stats()["resets"] for member in members] == [0, 0]

@@ -17,6 +17,7 @@ import torch
 import torch.distributed as dist
 from support import TIMEOUT_SECONDS, until
 from torch import nn
+from torch.distributed.optim import ZeroRedundancyOptimizer
 
 import starling
 from starling import _shared_file as header
@@ -184,7 +185,46 @@ def test_ranks_give_equal_answers_although_the_node_changes_its_own_at_any_time(
     assert (shard, other_shard) == ([1, 15, 29], [8, 22, 36])
 
 
+def train_step(node, model, optimizer, value, is_reset):
+    optimizer.zero_grad()
+    model(torch.full((2, 4), value)).square().sum().backward()
+    if node and is_reset:
+        node.assign(0, np.ones(node.length))
+        node.words[header.RESETS] += 1
+    optimizer.step()
+
+
+def test_one_reset_repairs_all_shards_of_zero_and_the_gain_divides_their_decay(on_ranks, fake, monkeypatch):
+    monkeypatch.setattr("starling._member.Member._silent_seconds", lambda _: 0)
+
+    def work(*_):
+        model = parallel(nn.Linear(4, 4), "ddp")
+        optimizer = ZeroRedundancyOptimizer(model.parameters(), torch.optim.AdamW, lr=0.1, weight_decay=0.4)
+        _, node = join(fake, model, optimizer, outer_gain=True)
+        if node:
+            node.words[header.RANK_SIZE], node.doubles[header.PROGRESS] = 4, 600
+        train_step(node, model, optimizer, np.nan, is_reset=False)
+        assert [state["exp_avg"].isnan().all() for state in optimizer.optim.state.values()] == [True]
+        train_step(node, model, optimizer, 1.0, is_reset=True)
+        return sum(values_of(model), []), optimizer.param_groups[0]["weight_decay"]
+
+    assert on_ranks([2], work) == [(pytest.approx([1 - 0.1 * 0.4 / 4] * 20), 0.4)] * 2
+
+
 if HAS_FSDP2:
+    def test_a_rank_whose_optimizer_keeps_spoiling_its_own_shard_stops_with_the_reason(on_ranks, fake):
+        def work(_, rank):
+            model = fully_shard(nn.Linear(4, 4))
+            optimizer = torch.optim.SGD(model.parameters(), np.nan if rank else 0.1)
+            _, node = join(fake, model, optimizer)
+            try:
+                for _ in range(3):
+                    train_step(node, model, optimizer, 1.0, is_reset=True)
+            except starling.StarlingError as error:
+                return str(error)
+
+        assert "cannot recover from its divergence" in on_ranks([2], work)[1]
+
     def test_idle_shards_reach_a_newcomer_unless_a_rank_pauses_and_finish_works_after_an_evaluation(on_ranks, fake):
         def work(_, rank):
             model = fully_shard(nn.Linear(4, 4, bias=False))

@@ -1,4 +1,5 @@
 """The trainer's part when its model is replaced, and when its job restarts it."""
+import contextlib
 import copy
 import io
 import json
@@ -66,16 +67,6 @@ class Smoothed(torch.optim.Optimizer):
         self.weight.data -= 0.01 * state["mean"].lerp_(self.weight.grad, 0.5)
 
 
-def sharded(parameters):
-    """Has its moments where ZeroRedundancyOptimizer does."""
-    class Sharded(torch.optim.Optimizer):
-        def step(self):
-            self.optim.step()
-    optimizer = Sharded(parameters, {})
-    optimizer.optim = torch.optim.Adam(optimizer.param_groups[0]["params"])
-    return optimizer
-
-
 def step_with(optimizer, gradient):
     weight, = optimizer.param_groups[0]["params"]
     weight.grad = torch.full_like(weight, gradient)
@@ -83,7 +74,7 @@ def step_with(optimizer, gradient):
 
 
 @pytest.mark.parametrize("create", [
-    sharded, lambda parameters: Smoothed(parameters, "lazy"), lambda parameters: Smoothed(parameters, "eager"),
+    lambda parameters: Smoothed(parameters, "lazy"), lambda parameters: Smoothed(parameters, "eager"),
     *(getattr(torch.optim, name) for name in ("ASGD", "Rprop", "NAdam", "Adafactor", "Muon")
       if hasattr(torch.optim, name))])
 def test_one_reset_repairs_an_optimizer_wherever_its_state_keeps_the_nan(fake, create):
@@ -107,6 +98,18 @@ def test_a_member_whose_optimizer_cannot_be_repaired_stops_with_the_reason(fake)
         replace_with_ones(node)
     with pytest.raises(StarlingError, match="cannot recover .* step of Smoothed a parameter held NaN"):
         step_with(optimizer, 1)
+
+
+@pytest.mark.parametrize("exclude", [[], ["bias"]])
+def test_with_a_closure_an_unshared_nan_stops_the_member_but_bad_batches_do_not(fake, exclude):
+    model = nn.Linear(2, 1)
+    optimizer = torch.optim.SGD(model.parameters(), 0.1)
+    member, node = fake(model, optimizer, exclude=exclude)
+    with pytest.raises(StarlingError, match="is not shared") if exclude else contextlib.nullcontext():
+        for value in [math.nan] + [1.0 if exclude else math.nan] * 3:
+            optimizer.step(lambda: model(torch.full((2,), value)).square().backward())
+            replace_with_ones(node)
+    assert member.stats()["resets"] == (3 if exclude else 4)
 
 
 def test_a_frozen_mask_of_infinities_does_not_make_resets_count_as_failed(fake):

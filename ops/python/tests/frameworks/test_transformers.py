@@ -2,8 +2,9 @@
 import pytest
 import torch
 from safetensors.torch import load_file
-from transformers import EarlyStoppingCallback, Trainer, TrainerCallback, TrainingArguments
+from transformers import Adafactor, EarlyStoppingCallback, Trainer, TrainerCallback, TrainingArguments
 
+from starling import _shared_file as header
 from starling.transformers import GossipCallback
 
 from .conftest import claimed_by_another_member, is_consensus
@@ -187,3 +188,23 @@ def test_members_that_would_all_take_the_first_gpu_are_told(tmp_path, monkeypatc
     trainer.callback_handler.callbacks.insert(0, pretend)
     trainer.train()
     assert ("starling-run --gpus 0,1" in caplog.text) == warns
+
+
+@pytest.mark.parametrize("settings", [{}, {"lr": 0.01, "relative_step": False, "scale_parameter": False, "beta1": 0.9}])
+def test_one_reset_repairs_adafactor_and_the_gain_divides_its_decay(fake, settings):
+    model = torch.nn.Linear(2, 2)
+    optimizer = Adafactor(model.parameters(), weight_decay=4, **settings)
+    _, node = fake(model, optimizer, outer_gain=True)
+    node.words[header.RANK_SIZE], node.doubles[header.PROGRESS] = 4, 600
+
+    def step(value):
+        model(torch.full((2,), value)).square().sum().backward()
+        optimizer.step()
+        optimizer.zero_grad()
+        return torch.nn.utils.parameters_to_vector(model.parameters())
+
+    assert step(torch.nan).isnan().all() and step(1.0).isnan().all()
+    node.assign(0, [1] * node.length)
+    node.words[header.RESETS] += 1
+    assert step(1.0).tolist() == pytest.approx([0.99] * 6)
+    assert all(0.9 < value < 0.98 for value in step(1.0))
