@@ -1,8 +1,8 @@
-"""Takes the measurements, and writes docs/figures.md and the headline tables of README.md.
+"""Takes the measurements, and writes docs/figures.md and the rows of README.md that link to it.
 
 Build with `mvn -P bench -DskipTests package` first. STARLING_PYTHON selects the Python that has PyTorch. The
 measurements `links` and `lan-*`, and the machines of `scaling`, need root. The results are saved to
-ops/bench/figures/results.json after each measurement. If they come from several machines, the pages say so.
+ops/bench/figures/results.json after each measurement. If they come from several machines, the page says so.
 Exits with 1 if a measurement failed or was left out for lack of time; its figures read "not measured".
 """
 from __future__ import annotations
@@ -17,6 +17,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+import headline
 import machine
 import tables
 from cells import Results
@@ -87,7 +88,7 @@ def take(measurement: Measurement, session: Session, quick: bool) -> dict[str, A
 def save(results: Results, elsewhere: Path | None) -> None:
     """Writes the results and the pages, in place or into another directory."""
     texts = {RESULTS: json.dumps(results, indent=1, ensure_ascii=False) + "\n", PAGE: tables.page(results),
-             README: tables.with_headline(README.read_text(encoding="utf-8"), results)}
+             README: headline.with_rows(README.read_text(encoding="utf-8"), results)}
     for file, text in texts.items():
         target = elsewhere / file.name if elsewhere else file
         draft = target.with_name(target.name + ".new")

@@ -1,7 +1,6 @@
-"""Builds docs/figures.md and the headline tables of the README from saved results."""
+"""Builds docs/figures.md from saved results."""
 from __future__ import annotations
 
-import re
 import statistics
 from typing import Callable
 
@@ -29,6 +28,9 @@ SCALING_LABELS = {OWN: "Starling, two cores", "starling, two JVMs": "Starling, t
                   "starling, two machines": "Starling, two machines at 1 Gbit/s",
                   "one PyTorch process": "one PyTorch process on one core",
                   "post-local SGD": "post-local SGD, two processes"}
+# The cases of `bench sgd --case AdamW`, in its order.
+ADAMW_CASES = ("AdamW, MLP 32-512-512-5, batch size 32", "AdamW, MLP 32-128-128-128-5, batch size 256",
+               "AdamW, `tabular`, batch size 256")
 RECOVERY = tuple(f"departures.0.{phase}Seconds" for phase in ("detection", "decision", "recovery"))
 
 
@@ -46,12 +48,12 @@ def circumstance(results: Results, key: str) -> str:
     return distinct([value if len(names) == 1 else f"{value} for {', '.join(each)}" for value, each in names.items()])
 
 
-def mixture_warning(results: Results, link: str) -> str:
+def mixture_warning(results: Results) -> str:
     """Returns a paragraph if the results differ in more than Starling's build, and else nothing."""
     setups = [{**result["machine"], "commit": ""} for result in results.values()]
     if all(setup == setups[0] for setup in setups):
         return ""
-    return (f"\n**These figures come from [different machines or software]({link}).** Compare them only within one"
+    return ("\n**These figures come from [different machines or software](#machine).** Compare them only within one"
             " measurement.\n")
 
 
@@ -72,31 +74,6 @@ def machine(results: Results) -> Table:
 
 def time_to_accuracy(it: Measured, contender: str) -> str:
     return it.mean(f"{contender}.seconds").text(seconds) + (" (a run timed out)" if it.timed_out(contender) else "")
-
-
-def headline(results: Results) -> Table:
-    def cost(it: Measured, contender: str) -> str:
-        sent = it.mean(f"{contender}.bytes")
-        return time_to_accuracy(it, contender) + ("" if sent.value is None else f", {sent.text(size)}")
-
-    def row(name: str, title: str, rivals: list[str]) -> list[str]:
-        it = Measured.of(results, name)
-        times = {each: time for each in (OWN, *rivals) if (time := it.mean(f"{each}.seconds").value) is not None}
-        # A missing rival might have been the fastest.
-        if len(times) <= len(rivals):
-            return [title, cost(it, OWN), NOT_MEASURED, NOT_MEASURED, cost(it, "DDP")]
-        fastest = min(rivals, key=times.__getitem__)
-        ratio = "unknown" if it.timed_out(OWN) or it.timed_out(fastest) else f"{times[OWN] / times[fastest]:.2f}"
-        return [title, cost(it, OWN), f"{cost(it, fastest)} ({LAN_METHODS[fastest]})", ratio, cost(it, "DDP")]
-
-    return [["Case", "Starling", "Fastest PyTorch method", "Starling's time / that time", "Plain DDP"],
-            *(row(name, *case) for name, case in LAN_CASES.items())]
-
-
-def speed_up(results: Results) -> Table:
-    it = Measured.of(results, "scaling")
-    return [["Setup", "Speed-up over one Starling learner on one core: median (range)"],
-            *([title, speed_up_with_range(it, contender)] for contender, title in SCALING_LABELS.items())]
 
 
 def speed_up_with_range(it: Measured, contender: str) -> str:
@@ -139,17 +116,21 @@ def straggler(results: Results) -> Table:
 
 
 def throughput(results: Results) -> Table:
-    def row(title: str, name: str, form: Callable[[float], str], unit: str, others: dict[str, str]) -> Table:
-        it = Measured.of(results, name)
+    def row(title: str, name: str, form: Callable[[float], str], unit: str, others: dict[str, str],
+            case: int | None = None) -> Table:
+        it = Measured.of(results, name, case)
         return [["", "", other, it.ratio_with_range(contender)] if index else
                 [f"{title} ({it.label})", it.mean(OWN).text(form, unit), other, it.ratio_with_range(contender)]
                 for index, (contender, other) in enumerate(others.items())]
 
-    sgd = {TORCH: TORCH, "DL4J": "DL4J", "GEMM alone": "the matrix products alone"}
+    products = {"GEMM alone": "the matrix products alone"}
+    sgd = {TORCH: TORCH, "DL4J": "DL4J", **products}
     return [
         ["Workload", "Starling", "Compared with", "Starling / the other (range)"],
         *row("SGD, MLP 784-100-10, batch size 32", "mlp-32", count, "samples/s", sgd),
         *row("the same, batch size 128", "mlp-128", count, "samples/s", sgd),
+        *(line for case, title in enumerate(ADAMW_CASES)
+          for line in row(title, "adamw", count, "samples/s", {TORCH: TORCH, **products}, case)),
         *row("SGD, LeNet, batch size 32", "lenet", count, "samples/s", {TORCH: TORCH}),
         *row("SGD with one push per step, two processes", "gossip", count, "steps/s",
              {"PyTorch + gloo": "PyTorch with Gloo", "gossip off": "Starling without gossip"}),
@@ -237,8 +218,12 @@ def commands(results: Results) -> Table:
         [f"`{name}`", measurement.describe()] for name, (measurement, _) in MEASUREMENTS.items()]
 
 
+def markdown_row(row: list[str]) -> str:
+    return "| " + " | ".join(cell.replace("|", r"\|") for cell in row) + " |"
+
+
 def markdown(table: Table) -> str:
-    lines = ["| " + " | ".join(cell.replace("|", r"\|") for cell in row) + " |" for row in table]
+    lines = [markdown_row(row) for row in table]
     return "\n".join([lines[0], "|---" * len(table[0]) + "|", *lines[1:]]) + "\n"
 
 
@@ -259,23 +244,7 @@ SECTIONS: dict[str, tuple[Callable[[Results], Table], ...]] = {
 
 def page(results: Results) -> str:
     """Returns the text of docs/figures.md."""
-    parts = [INTRODUCTION + mixture_warning(results, "#machine")]
+    parts = [INTRODUCTION + mixture_warning(results)]
     for title, builders in SECTIONS.items():
         parts += [f"## {title}\n", *(markdown(build(results)) for build in builders)]
     return "\n".join(parts)
-
-
-def with_headline(readme: str, results: Results) -> str:
-    """Replaces the README's tables, which stand between `<!-- figures: NAME -->` and `<!-- end of figures -->`."""
-    shown = {name: result for name, result in results.items() if name in (*LAN_CASES, "scaling")}
-    readme = with_block(readme, "speed-up", markdown(speed_up(results)))
-    return with_block(
-        readme, "headline", markdown(headline(results)) + mixture_warning(shown, "docs/figures.md#machine"))
-
-
-def with_block(readme: str, name: str, content: str) -> str:
-    markers = re.compile(f"(<!-- figures: {name} -->\n)(?:(?!<!--).)*(<!-- end of figures -->)", re.DOTALL)
-    text, found = markers.subn(lambda marks: f"{marks[1]}\n{content}\n{marks[2]}", readme)
-    if found != 1:
-        raise ValueError(f"the README must have the markers of the {name} table once, but has them {found} times")
-    return text

@@ -10,13 +10,14 @@ ROOT = FIGURES.parents[2]
 sys.path.insert(0, str(FIGURES))
 
 import cells  # noqa: E402
+import headline  # noqa: E402
 import measurements  # noqa: E402
 import tables  # noqa: E402
 from processes import Failure, Session  # noqa: E402
 
 MACHINE = {"processor": "2 cores", "system": "Linux", "java": "17", "torch": "2.10.0", "commit": "abc"}
-README = ("before\n<!-- figures: speed-up -->\n| former |\n<!-- end of figures -->\n"
-          "between\n<!-- figures: headline -->\n| old |\n<!-- end of figures -->\nafter\n")
+OLD_ROW = "| [old](docs/figures.md#throughput) | 1 |\n"
+README = f"[Text](docs/figures.md#machine)\n\n| [by hand](docs/tabular.md) | 2 |\n{2 * OLD_ROW}| by hand | 3 |\n"
 
 
 def result(*records, **machine):
@@ -43,7 +44,7 @@ def lan_result(folder, notes, min_median_max="1.5,2,2.5"):
 def test_the_pages_show_the_saved_results():
     results = json.loads((FIGURES / "results.json").read_text(encoding="utf-8"))
     readme, page = ((ROOT / file).read_text(encoding="utf-8") for file in ("README.md", "docs/figures.md"))
-    assert readme == tables.with_headline(readme, results), "run: python3 ops/bench/figures --tables"
+    assert readme == headline.with_rows(readme, results), "run: python3 ops/bench/figures --tables"
     assert page == tables.page(results), "run: python3 ops/bench/figures --tables"
 
 
@@ -51,19 +52,37 @@ def test_the_page_is_marked_as_generated_and_has_a_figure_of_each_measurement():
     page = tables.page({})
     assert page.startswith("<!-- generated")
     cited = page[page.index("## Machine"):page.index("## Commands")]
-    assert set(re.findall("`([a-z0-9-]+)`", cited)) - {"train"} == set(measurements.MEASUREMENTS)
+    assert set(re.findall("`([a-z0-9-]+)`", cited)) - {"train", "tabular"} == set(measurements.MEASUREMENTS)
 
 
-def test_only_the_text_between_the_markers_changes():
-    once = tables.with_headline(README, {})
-    assert once == (README.replace("| former |\n", f"\n{text('speed_up', {})}\n")
-                    .replace("| old |\n", f"\n{text('headline', {})}\n"))
-    assert tables.with_headline(once, {}) == once
+def test_only_the_rows_that_link_to_the_figures_change():
+    once = headline.with_rows(README, {})
+    assert once == README.replace(2 * OLD_ROW, headline.rows({}))
+    assert headline.with_rows(once, {}) == once
 
 
-def test_a_readme_without_the_closing_marker_is_refused():
-    with pytest.raises(ValueError, match="has them 0 times"):
-        tables.with_headline(README.replace("end of", "", 1), {})
+@pytest.mark.parametrize("blocks", [0, 2])
+def test_a_readme_needs_one_block_of_generated_rows(blocks):
+    with pytest.raises(ValueError, match=f"but has {blocks}"):
+        headline.with_rows(blocks * README, {})
+
+
+@pytest.mark.parametrize("least, most, expected", [
+    (1.1, 2, "wins"), (0.5, 0.9, "**loses**"), (0.9, 2, "no clear lead"), (1, 1, "no clear lead"),
+    (None, None, "unknown")])
+def test_a_lead_is_clear_only_if_the_ranges_do_not_overlap(least, most, expected):
+    record = {"starling, two machines.min": least, "starling, two machines.max": most}
+    assert f"| one machine: 1 | {expected} |" in headline.rows({"scaling": result(record)})
+
+
+def test_each_case_of_adamw_has_its_own_figures():
+    results = {"adamw": result(*({"starling": 1000 * each, "PyTorch": 1000, **ratio("PyTorch", each)}
+                                 for each in (0.5, 2, 3)))}
+    table = text("throughput", results)
+    assert "128-5, batch size 256 (`adamw`) | 2,000 samples/s | PyTorch | 2.00 (1.90 to 2.20) |" in table
+    wide, tabular = headline.rows(results).splitlines()[:2]
+    assert "512" in wide and wide.endswith("| 500 | PyTorch: 1,000 | **loses** |")
+    assert "tabular" in tabular and tabular.endswith("| 3,000 | PyTorch: 1,000 | wins |")
 
 
 def test_a_ratio_has_its_range_or_is_not_measured():
@@ -80,20 +99,19 @@ def test_results_of_two_commits_do_not_pass_for_one_set():
     assert "builds measured | 2 |" in text("machine", {"a": result(), "b": result(commit="def"), "c": result()})
 
 
-def test_the_pages_say_which_results_come_from_another_machine():
+def test_the_page_says_which_results_come_from_another_machine():
     results = {"lan-iid": result(), "lan-skew": result(commit="def"), "scaling": result(processor="8 cores")}
     assert "| 2 cores for `lan-iid`, `lan-skew`; 8 cores for `scaling` |" in tables.page(results)
     assert "different machines" in tables.page(results)
-    assert "different machines" in tables.with_headline(README, results)
-    assert "different machines" not in tables.with_headline(
-        README, {**results, "scaling": result(), "idle": results["scaling"]})
+    assert "different machines" not in tables.page({**results, "scaling": result()})
 
 
 def test_one_learner_has_a_row_but_is_no_pytorch_method(tmp_path):
     notes = {name: "seed 1: 9.00 s and 300.0 MB" for name in ["starling", *tables.LAN_METHODS]}
     results = {"lan-iid": lan_result(tmp_path, {**notes, "one learner": "seed 1: 1.00 s and 0.1 MB"})}
     assert "| one Starling learner on one core | 1.0 s |" in text("lan", results)
-    assert "(DDP) | 1.00 |" in text("headline", results)
+    assert "| DDP: 9.0 s (300 MB) | no clear lead |" in headline.rows(results)
+    assert "| one machine: 1.0 s (100 kB) | **loses** |" in headline.rows(results)
 
 
 def test_a_speed_up_has_its_times_its_range_and_the_tuned_values(tmp_path):
@@ -101,7 +119,7 @@ def test_a_speed_up_has_its_times_its_range_and_the_tuned_values(tmp_path):
             "seed 2: loss 0.2000 in 12 s, for which one learner needs 30 s; "
             "learning rate 0.004, batch size 256, period 16")
     results = {"scaling": lan_result(tmp_path, {"post-local SGD": note})}
-    assert "two processes | 2.00 (1.50 to 2.50) |" in text("speed_up", results)
+    assert "| post-local SGD: 2.00 |" in headline.rows(results)
     table = text("scaling", results)
     assert "two processes | 12.0 s | 24.0 s | 2.00 (1.50 to 2.50) | rate 0.004, batch 256, period 16 |" in table
     assert "1 Gbit/s | not measured |" in table
@@ -112,7 +130,7 @@ def test_the_range_of_a_speed_up_contains_its_median_although_the_printed_times_
     note = "; ".join(f"seed {seed}: loss 0.3 in 12 s, for which one learner needs {seconds} s"
                      for seed, seconds in enumerate((18.8, 18.3, 18.3), 1))
     results = {"scaling": lan_result(tmp_path, {"starling": note}, "1.52200,1.52331,1.56556")}
-    assert "two cores | 1.52 (1.52 to 1.57) |" in text("speed_up", results)
+    assert "| 18.3 s | 1.52 (1.52 to 1.57) |" in text("scaling", results)
 
 
 def test_the_headline_shows_time_and_bytes_beside_a_faster_rival(tmp_path):
@@ -120,22 +138,22 @@ def test_the_headline_shows_time_and_bytes_beside_a_faster_rival(tmp_path):
     notes["starling"] = "seed 1: 4.00 s and 20.0 MB; seed 2: 3.00 s and 30.0 MB; seed 3: 1.00 s and 70.0 MB"
     notes["DDP PowerSGD"] = "seed 1: 2.00 s and 5.0 MB"
     results = {"lan-iid": lan_result(tmp_path, notes)}
-    assert ("| 3.0 s, 30.0 MB | 2.0 s, 5.00 MB (DDP with the PowerSGD hook) | 1.50 | 9.0 s, 300 MB |"
-            in text("headline", results))
+    assert "| 3.0 s (30.0 MB) | DDP with the PowerSGD hook: 2.0 s (5.00 MB) |" in headline.rows(results)
     assert "| Starling | 3.0 s | 1.0 s to 4.0 s | 30.0 MB |" in text("lan", results)
 
 
 def test_the_headline_names_no_fastest_rival_unless_all_were_measured(tmp_path):
     notes = {name: "seed 1: 9.00 s and 300.0 MB" for name in ("starling", "DDP")}
-    assert "300 MB | not measured | not measured |" in text("headline", {"lan-iid": lan_result(tmp_path, notes)})
+    row = headline.lan({"lan-iid": lan_result(tmp_path, notes)}, "lan-iid", list(tables.LAN_METHODS))
+    assert row[2:] == ["9.0 s (300 MB)", "not measured", "unknown"]
 
 
-def test_the_run_with_the_straggler_counts_and_a_timeout_gives_no_ratio(tmp_path):
+def test_the_run_with_the_straggler_counts_and_a_timeout_gives_no_winner(tmp_path):
     notes = {"starling": "seed 1: 2.00 s and 1.0 MB, then more than 40.00 s and 8.0 MB",
              "DDP": "seed 1: 1.00 s and 2.0 MB, then 5.00 s and 3.0 MB",
              "post-local SGD": "seed 1: 0.50 s and 1.0 MB, then 6.00 s and 1.0 MB"}
-    table = text("headline", {"lan-straggler": lan_result(tmp_path, notes)})
-    assert "| 40.0 s (a run timed out), 8.00 MB | 5.0 s, 3.00 MB (DDP) | unknown |" in table
+    table = headline.rows({"lan-straggler": lan_result(tmp_path, notes)})
+    assert "| 40.0 s (a run timed out) (8.00 MB) | DDP: 5.0 s (3.00 MB) | unknown |" in table
 
 
 def test_each_link_gets_the_figures_from_its_own_notes(tmp_path):

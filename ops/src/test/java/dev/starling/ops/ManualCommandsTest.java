@@ -78,7 +78,7 @@ class ManualCommandsTest {
     List<List<String>> commands = ManualPage.read(Path.of("../README.md")).commands();
     assertThat(commands).isNotEmpty();
     for (List<String> typed : commands) {
-      if (typed.get(0).equals("node") || typed.contains("--sites")) {
+      if (Set.of("node", "status").contains(typed.get(0)) || typed.contains("--sites")) {
         // These need processes of their own; shouldBeUnderstood parses them.
         continue;
       }
@@ -88,31 +88,35 @@ class ManualCommandsTest {
         words.subList(cluster, cluster + 2).clear();
         words.remove("--send-data");
       }
-      words.replaceAll(word -> word.equals("runs/plants") ? "" + folder.resolve("plants") : word);
-      words.replaceAll(word -> word.equals("new.csv") ? "" + folder.resolve("plants.csv") : word);
+      words.replaceAll(word -> word.matches("runs/.*|.*\\.csv") ? "" + folder.resolve(word) : word);
       if (MAKING_RUNS.contains(words.get(0))) {
-        words.addAll(List.of("--updates", "20", "--no-bounds"));
+        words.remove("--no-baselines");
+        words.addAll(List.of("--updates", "20", "--no-baselines"));
       } else if (words.get(0).equals("experiment")) {
         words.addAll(List.of("--set", "sweep.run.seconds=100"));
       }
-      if (!words.contains("--out") && !words.get(0).equals("predict")) {
+      if (!words.contains("--out")) {
         words.addAll(List.of("--out", folder.resolve(words.get(0)).toString()));
       }
       Capture run = Capture.of(words.toArray(new String[0]));
       assertThat(run.exit()).as("%s: %s", words, run.err()).isEqualTo(ExitCode.OK);
     }
+    assertThat(folder.resolve("runs/flights/model.onnx")).isNotEmptyFile();
+    assertThat(folder.resolve("predictions.csv")).content().hasLineCount(41);
   }
 
   private List<String> withDataFromHere(List<String> typed) throws IOException {
     List<String> words = new ArrayList<>(typed);
-    int data = words.indexOf("--data") + 1;
-    if (data > 0 && words.get(data).contains(".csv")) {
-      String file = words.get(data).replaceFirst("^csv:", "").replaceFirst("\\?.*", "");
-      Path table = Files.writeString(folder.resolve(file), TABLE);
-      words.set(data, words.get(data).replace(file, table.toString()));
-    } else if (data > 0 && words.get(data).equals("fashion-mnist")) {
-      // Of the same kind, and on every machine.
-      words.set(data, "fashion-mini");
+    for (String option : List.of("--data", "--test")) {
+      int data = words.indexOf(option) + 1;
+      if (data > 0 && words.get(data).contains(".csv")) {
+        String file = words.get(data).replaceFirst("^csv:", "").replaceFirst("\\?.*", "");
+        Path table = Files.writeString(folder.resolve(file), TABLE);
+        words.set(data, words.get(data).replace(file, table.toString()));
+      } else if (data > 0 && words.get(data).equals("fashion-mnist")) {
+        // Of the same kind, and on every machine.
+        words.set(data, "fashion-mini");
+      }
     }
     words.replaceAll(word -> word.startsWith("dl4j:") ? "mlp:4" : word);
     return words;
