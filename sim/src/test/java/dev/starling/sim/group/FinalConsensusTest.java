@@ -246,6 +246,20 @@ class FinalConsensusTest {
     assertThat(members.get(diverged).state().isDiverged()).isFalse();
   }
 
+  @ParameterizedTest(name = "member {0}")
+  @ValueSource(ints = {0, 1})
+  void shouldGiveTheOnlyHealthyTrainerTheModelThatItsDivergedPeerCopies(int healthy) {
+    List<VirtualMember> members = group(1, SLOW, 2);
+    finish(List.of(members.get(healthy)), 3);
+    fixture.runFor(1);
+    // The mirror holds 3. A trainer with 16-bit weights differs from its mirror by such a rounding.
+    members.get(healthy).parameters()[LENGTH - 1] += 0x1p-6f;
+
+    finish(List.of(members.get(1 - healthy)), Float.NaN);
+
+    assertConsensus(members, 3, 1);
+  }
+
   /** Returns members in the order of their slots. */
   private List<VirtualMember> group(long seed, GroupLink link, int size) {
     fixture = new GroupFixture(seed);
