@@ -22,12 +22,24 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class TabularEndToEndTest {
   @TempDir static Path folder;
+  private static String printed;
 
   @BeforeAll
   static void train() throws IOException {
     write("t.csv", 1);
     write("later.csv", 2);
-    succeeded(run("simulate", "t.csv", "first", "--model", "tabular:16", "--updates", "150"));
+    printed =
+        succeeded(run("simulate", "t.csv", "first", "--model", "tabular:16", "--updates", "150"));
+  }
+
+  @Test
+  void shouldPrintTheSourceAsGivenAndCountAnEmbeddedColumnOnce() throws IOException {
+    assertThat(printed)
+        .contains("t.csv: 2 learners", " with 2 features ", "t.csv, tabular:16")
+        .doesNotContain("embed=");
+    assertThat(Files.readString(folder.resolve("first/summary.json")))
+        .contains("t.csv?embed=yes")
+        .doesNotContain("dataName");
   }
 
   @Test

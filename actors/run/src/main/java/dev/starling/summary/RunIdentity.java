@@ -1,6 +1,7 @@
 package dev.starling.summary;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.starling.data.source.DataSources;
 import java.util.Objects;
 
 /**
@@ -46,6 +47,11 @@ public record RunIdentity(
   @JsonIgnore
   public boolean isInterrupted() {
     return "interrupted".equals(exit);
+  }
+
+  /** Returns {@link #data} for people; null if unknown. */
+  public String dataName() {
+    return data == null ? null : DataSources.displayName(data);
   }
 
   private static void require(boolean holds, String key, Object value, String right) {

@@ -262,6 +262,11 @@ public final class DataSources {
     return text.toString();
   }
 
+  /** Returns {@code spec} for people: without the option that the model {@code tabular} adds. */
+  public static String displayName(String spec) {
+    return spec.replaceFirst("(?<=[?&])embed=yes&|[?&]embed=yes$", "");
+  }
+
   /**
    * Returns {@code spec} with its path, if any, made absolute, so that it is independent of the
    * working directory.

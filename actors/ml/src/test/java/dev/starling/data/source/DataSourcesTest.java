@@ -19,6 +19,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DataSourcesTest {
   private static final long SEED = 7;
 
+  @ParameterizedTest
+  @CsvSource({
+    "t.csv?embed=yes, t.csv",
+    "t.csv?embed=yes&by=a, t.csv?by=a",
+    "t.csv?target=y&embed=yes, t.csv?target=y",
+    "t.csv?target=y&embed=yes&by=a, t.csv?target=y&by=a",
+    "t.csv?embed=no, t.csv?embed=no",
+    "parts/embed=yes, parts/embed=yes"
+  })
+  void shouldLeaveTheOptionOfTabularOutOfADisplayName(String spec, String shown) {
+    assertThat(DataSources.displayName(spec)).isEqualTo(shown);
+  }
+
   @Test
   void shouldOpenFashionMiniWithItsOwnTestSet() {
     DataSplit split = DataSources.open("fashion-mini", SEED);

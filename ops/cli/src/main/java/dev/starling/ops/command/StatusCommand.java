@@ -86,7 +86,8 @@ public final class StatusCommand implements Callable<Integer> {
     if (format == OutputFormat.JSON) {
       return StatusJson.of(status);
     }
-    return (watch && console.isTerminal() ? CLEAR_SCREEN : "") + StatusText.of(status);
+    return (watch && console.isTerminal() ? CLEAR_SCREEN : "")
+        + StatusText.of(status, cluster.text());
   }
 
   private void printForUser(String line) {

@@ -432,14 +432,17 @@ public final class TrainCommand implements Callable<Integer> {
         .config()
         .warningsInRealTime()
         .forEach(line -> console.people().println("starling: " + line));
-    return new TrainingRun(
+    TrainingRun run =
+        new TrainingRun(
             withSender(request),
             trainer,
             () -> RunPage.open(request, console, interruption),
             console,
-            interruption)
-        .execute()
-        .number();
+            interruption);
+    if (standing != null) {
+      run.nameCluster(ClusterOption.text(standing.node, standing.name));
+    }
+    return run.execute().number();
   }
 
   /** Applies {@code --send-data}, which a resumed run remembers. */

@@ -9,6 +9,7 @@ import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.Party;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.sites.KnownSites;
+import dev.starling.ops.terminal.ShellWord;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,6 +51,18 @@ public final class ClusterOption {
   private String name;
 
   @Mixin private TlsOptions tls;
+
+  /** Returns the address and the name as options of a suggested command. */
+  public String text() {
+    return text(node, name);
+  }
+
+  /** Formats a node's address and its cluster's name as options of a suggested command. */
+  public static String text(String node, String name) {
+    return "--cluster "
+        + ShellWord.of(node)
+        + (name.equals(DEFAULT_NAME) ? "" : " --cluster-name " + ShellWord.of(name));
+  }
 
   /** Connects to the site given by {@code --cluster}, and finds the others. */
   public KnownSites sites() {

@@ -195,7 +195,7 @@ public final class HtmlReport {
             : summary.updates().total() / run.learners();
     return Stream.of(
             NumberFormats.count(run.learners()) + (run.learners() == 1 ? " learner" : " learners"),
-            run.data(),
+            run.dataName(),
             run.split(),
             run.model(),
             NumberFormats.count(mean) + " updates per learner",

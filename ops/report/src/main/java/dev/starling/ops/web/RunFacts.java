@@ -3,6 +3,7 @@ package dev.starling.ops.web;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.data.source.DataSources;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
@@ -59,7 +60,7 @@ public record RunFacts(
         run.id(),
         run.learners(),
         List.of(
-            run.data().source(),
+            DataSources.displayName(run.data().source()),
             run.model(),
             run.gossip().algorithm().name(),
             run.topology(),
@@ -75,7 +76,7 @@ public record RunFacts(
     return new RunFacts(
         name,
         run.learners(),
-        Stream.of(run.data(), run.model(), run.algorithm(), run.topology(), run.split())
+        Stream.of(run.dataName(), run.model(), run.algorithm(), run.topology(), run.split())
             .filter(Objects::nonNull)
             .toList(),
         0,

@@ -23,6 +23,11 @@ public final class StatusText {
   private StatusText() {}
 
   public static String of(ClusterStatus status) {
+    return of(status, "--cluster HOST");
+  }
+
+  /** Formats the status, and names the cluster by these options in a suggested command. */
+  public static String of(ClusterStatus status, String clusterOptions) {
     StringBuilder text = new StringBuilder();
     text.append(
         String.format(
@@ -44,7 +49,7 @@ public final class StatusText {
           .append(System.lineSeparator())
           .toString();
     }
-    text.append(waiting(status));
+    text.append(waiting(status, clusterOptions));
     if (status.runId().isEmpty()) {
       return text.append("no run is active").append(System.lineSeparator()).toString();
     }
@@ -66,7 +71,7 @@ public final class StatusText {
     return text.toString();
   }
 
-  private static String waiting(ClusterStatus status) {
+  private static String waiting(ClusterStatus status, String clusterOptions) {
     StringBuilder text = new StringBuilder();
     for (ClusterStatus.WaitingRun run : status.waiting()) {
       text.append(
@@ -75,8 +80,9 @@ public final class StatusText {
     }
     return text.isEmpty()
         ? ""
-        : "%s            fetch them with: starling train --resume RUN_DIR --cluster HOST%n"
-            .formatted(text);
+        : ("%s            fetch them with: starling train --resume RUN_DIR %s%n"
+                + "            RUN_DIR is the run's directory on the machine that submitted it%n")
+            .formatted(text, clusterOptions);
   }
 
   private static String row(NodeStatus node) {

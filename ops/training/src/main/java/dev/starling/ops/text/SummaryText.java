@@ -150,7 +150,7 @@ public final class SummaryText {
         "run",
         "%s: %s%s",
         run.id(),
-        Stream.of(NumberFormats.learners(run.learners()), run.data(), run.model(), run.split())
+        Stream.of(NumberFormats.learners(run.learners()), run.dataName(), run.model(), run.split())
             .filter(Objects::nonNull)
             .collect(Collectors.joining(", ")),
         algorithm(run));
@@ -159,7 +159,7 @@ public final class SummaryText {
         "trained for %s s %s, stop reason: %s",
         NumberFormats.fixed(run.seconds(), 1),
         "virtual".equals(run.host()) ? "of simulated time" : "on " + MembershipText.nodes(summary),
-        run.exit());
+        hasEndedOnPlateau(summary) ? "validation loss plateau" : run.exit());
     if (hasLevelledOff(summary)) {
       add(
           "",
@@ -167,6 +167,18 @@ public final class SummaryText {
           NumberFormats.count(summary.validation().annealFrom()),
           NumberFormats.count(summary.validation().annealUntil()));
     }
+  }
+
+  /** The stored reason is {@code updates} both at the anneal's end and at an earlier limit. */
+  private static boolean hasEndedOnPlateau(RunSummary summary) {
+    RunIdentity run = summary.run();
+    long meanUpdates =
+        summary.updates() == null
+            ? run.updatesPerLearner()
+            : summary.updates().total() / run.learners();
+    return "updates".equals(run.exit())
+        && hasLevelledOff(summary)
+        && meanUpdates >= summary.validation().annealUntil();
   }
 
   private static boolean hasLevelledOff(RunSummary summary) {

@@ -36,6 +36,7 @@ final class FollowedRun implements AutoCloseable {
   private final RunFollower follower;
   private final LiveView view;
   private final Console console;
+  private Runnable startNotice = () -> {};
 
   FollowedRun(TrainRequest request, Console console, Interruption interruption) {
     this.request = request;
@@ -44,6 +45,15 @@ final class FollowedRun implements AutoCloseable {
     run = request.run();
     follower = RunFollower.withReportInterval(run.measuring().evaluationSeconds());
     view = new LiveView(console, run, request.quiet(), request.verbose());
+  }
+
+  /** Sets a callback that prints a line when training starts. */
+  void onBegun(Runnable notice) {
+    startNotice =
+        () -> {
+          view.end();
+          notice.run();
+        };
   }
 
   /** Reports a fatal error of the node. Callable from any thread. */
@@ -94,8 +104,12 @@ final class FollowedRun implements AutoCloseable {
             place.endRun(run.id());
           }
         });
-    // Until training starts, the nodes may need files from this process.
-    follower.onBegun(interruption::allowExitOnHangUp);
+    follower.onBegun(
+        () -> {
+          startNotice.run();
+          // Until training starts, the nodes may need files from this process.
+          interruption.allowExitOnHangUp();
+        });
     view.countEpochs(assembly.epochsPerUpdate());
     RunResult result =
         follower.follow(

@@ -12,6 +12,7 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.run.RunAssembly;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.NumberFormats;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ public final class RemoteTrainer implements Trainer {
   private final Console console;
   private final Interruption interruption;
   private CompletionStage<String> clusterLost = new CompletableFuture<>();
+  private Optional<Runnable> startNotice = Optional.empty();
 
   /**
    * @param cluster connects to the cluster; called when the run is about to start
@@ -45,6 +47,11 @@ public final class RemoteTrainer implements Trainer {
   public RemoteTrainer failingOn(CompletionStage<String> cause) {
     clusterLost = cause;
     return this;
+  }
+
+  /** Sets a callback that prints a line once the nodes can no longer refuse the run. */
+  void onBegun(Runnable notice) {
+    startNotice = Optional.of(notice);
   }
 
   /** Asks a cluster for its reachable nodes. */
@@ -72,6 +79,7 @@ public final class RemoteTrainer implements Trainer {
                     + NumberFormats.bytes(bytes)
                     + " of data to each node that lacks them");
       }
+      startNotice.ifPresent(followed::onBegun);
       clusterLost.thenAccept(cause -> followed.onEvent(new RunEvent.Failed(cause)));
       followed.train(assembly, new RemoteCluster(client), directory, rows, finished);
     }

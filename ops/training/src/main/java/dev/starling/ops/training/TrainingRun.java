@@ -59,6 +59,7 @@ public final class TrainingRun {
   private ResultFiles results;
   private Outcome outcome;
   private ModelFiles model;
+  private String clusterOptions = "--cluster HOST";
 
   /**
    * @param display opened once the data have been read, and closed when the run is over
@@ -76,6 +77,11 @@ public final class TrainingRun {
     this.console = console;
     this.text = request.json() ? console.people() : console.result();
     this.interruption = interruption;
+  }
+
+  /** Sets the options that name the run's cluster in a suggested command. */
+  public void nameCluster(String options) {
+    clusterOptions = options;
   }
 
   /**
@@ -244,12 +250,12 @@ public final class TrainingRun {
   private String resumeCommand(RunDirectory directory) {
     return "starling train --resume "
         + ShellWord.of(directory.root().toString())
-        + (trainer.outlivesClient() ? " --cluster HOST" : "");
+        + (trainer.outlivesClient() ? " " + clusterOptions : "");
   }
 
   /** Says nothing of a simulation, whose output depends only on its seed. */
   private void tellTotalTime() {
-    if (!(trainer instanceof VirtualTrainer)) {
+    if (!(trainer instanceof VirtualTrainer) && !(request.quiet() && request.json())) {
       double seconds = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
       text.println(
           "total time  " + NumberFormats.fixed(seconds, 1) + " s since this command started");
@@ -290,7 +296,7 @@ public final class TrainingRun {
     if (run.limits().untilAccuracy() > 0 && assembly.data().train().classes() == 0) {
       throw new IllegalArgumentException(
           "run.until is a target accuracy, but %s is a regression data set: use --updates"
-                  .formatted(run.data().source())
+                  .formatted(DataSources.displayName(run.data().source()))
               + " or --seconds");
     }
   }
@@ -327,11 +333,11 @@ public final class TrainingRun {
       say(
           "%s: %s %s %d training samples with %s (%s); %d validation, %d test"
               .formatted(
-                  run.data().source(),
+                  DataSources.displayName(run.data().source()),
                   NumberFormats.learners(run.learners()),
                   run.learners() == 1 ? "has" : "share",
                   assembly.trainingRows(),
-                  NumberFormats.features(assembly.data().train().features()),
+                  NumberFormats.features(featureCount(assembly)),
                   run.data().split(),
                   assembly.data().validation().size(),
                   assembly.shards().isPresent()
@@ -347,6 +353,15 @@ public final class TrainingRun {
     }
     say("");
     return split;
+  }
+
+  /** Counts an embedded categorical column once, and a one-hot column once per category. */
+  private static int featureCount(RunAssembly assembly) {
+    return assembly.embeddings().isEmpty()
+        ? assembly.data().train().features()
+        : assembly.data().schema().columns().stream()
+            .mapToInt(column -> column.isCategorical() ? 1 : column.features())
+            .sum();
   }
 
   /** Truncates a long partition table; the run directory has the full one. */
@@ -366,12 +381,14 @@ public final class TrainingRun {
     if (trainer.outlivesClient()) {
       interruption.detachOnHangUp();
     }
-    if (trainer instanceof RemoteTrainer) {
-      say(
-          "run "
-              + run.id()
-              + " continues if this terminal closes; reattach with: "
-              + resumeCommand(directory));
+    if (trainer instanceof RemoteTrainer remote) {
+      remote.onBegun(
+          () ->
+              say(
+                  "run "
+                      + run.id()
+                      + " continues if this terminal closes; reattach with: "
+                      + resumeCommand(directory)));
     }
     EarlierRun begun = request.begun();
     try (MetricsCsv metrics = begun == null ? directory.openMetrics() : begun.openMetrics()) {

@@ -104,8 +104,8 @@ class StatusTextTest {
 
     assertThat(StatusText.of(named)).contains("learner 3 (clinic 3): ", "learner 12 (clinic 12): ");
     assertThat(StatusJson.of(named)).contains("\"site\":\"clinic 12\"");
-    assertThat(StatusText.of(named))
-        .contains("results of run earlier: trained for 1:15", "--resume");
+    assertThat(StatusText.of(named, "--cluster n1:7"))
+        .contains("results of run earlier: trained for 1:15", "--resume RUN_DIR --cluster n1:7");
     assertThat(StatusJson.of(named))
         .contains("\"waiting\":[{\"id\":\"earlier\",\"seconds\":75.0,\"exit\":\"updates\"}]");
     assertThat(StatusText.of(plain)).contains("learner 3: ");

@@ -24,6 +24,7 @@ import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
 import dev.starling.summary.UnlistedEvents;
 import dev.starling.summary.UpdateSummary;
+import dev.starling.summary.ValidationSummary;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,17 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SummaryTextTest {
+
+  @Test
+  void shouldNameThePlateauAsTheStopReasonUnlessALimitCutTheAnnealShort() {
+    ValidationSummary complete = new ValidationSummary(null, null, null, 1335L, 2003L);
+    ValidationSummary cutShort = new ValidationSummary(null, null, null, 1800L, 2700L);
+
+    assertThat(text(summary(true).toBuilder().validation(complete).build()))
+        .contains("stop reason: validation loss plateau\n");
+    assertThat(text(summary(true).toBuilder().validation(cutShort).build()))
+        .contains("stop reason: updates\n");
+  }
 
   @Test
   void shouldPutWhatWasMeasuredBesideWhatWasToBe() {
