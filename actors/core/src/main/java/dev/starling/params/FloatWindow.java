@@ -63,8 +63,8 @@ public final class FloatWindow {
   }
 
   /**
-   * Adds the window's rows, each as long as {@code sums}, in their order; four at a time, to save
-   * stores.
+   * Adds the window's rows, each as long as {@code sums}, in their order, on which stored runs
+   * depend; four at a time, to save stores.
    */
   public void addRowsTo(float[] sums) {
     long rowBytes = (long) sums.length * Float.BYTES;

@@ -207,7 +207,8 @@ public final class Kernels {
   private static void gemm(
       int transA, int transB, int inner, MatrixView a, MatrixView b, float beta, MatrixView c) {
     OpenBlas.keepOneThread();
-    if (transB == openblas.CblasNoTrans && TiledProducts.suits(b, c)) {
+    // A view has one cursor, which cannot point to two tiles.
+    if (transB == openblas.CblasNoTrans && a != b && TiledProducts.suits(b, c)) {
       TiledProducts.multiply(transA, a, b, beta, c);
       return;
     }

@@ -33,6 +33,7 @@ final class TiledProductsTest {
         for (int i = 0; i < values.length(); i++) {
           values.set(i, (float) random.nextDouble() - 0.5f);
         }
+        compareSquare(values);
         for (int tries = 0; tries < 100 * PRODUCTS && equal < PRODUCTS; tries++) {
           MatrixView b = new MatrixView().wrap(values, 0, side(random), side(random));
           MatrixView c = new MatrixView().wrap(values, 0, side(random), b.columns());
@@ -45,6 +46,20 @@ final class TiledProductsTest {
       System.out.println(equal + " products are equal");
     }
 
+    private static void compareSquare(ParameterVector values) {
+      int side = 128;
+      MatrixView a = new MatrixView().wrap(values, 0, side, side);
+      try (ParameterVector square = ParameterVector.allocate(side * side)) {
+        MatrixView c = new MatrixView().wrap(square, 0, side, side);
+        Kernels.multiply(a, new MatrixView().wrap(values, 0, side, side), c);
+        float[] ofTwoViews = square.toArray();
+
+        Kernels.multiply(a, a, c);
+
+        assertThat(square.toArray()).isEqualTo(ofTwoViews);
+      }
+    }
+
     private static int side(RandomStream random) {
       return 1 + random.nextInt(MAX_SIDE >> random.nextInt(6));
     }
@@ -53,7 +68,7 @@ final class TiledProductsTest {
         ParameterVector values, int rows, MatrixView b, RandomStream random) {
       boolean isTransposed = random.nextInt(2) == 0;
       int transA = isTransposed ? openblas.CblasTrans : openblas.CblasNoTrans;
-      float beta = random.nextInt(2);
+      int beta = isTransposed ? random.nextInt(2) : 0;
       MatrixView a =
           new MatrixView()
               .wrap(
@@ -81,8 +96,14 @@ final class TiledProductsTest {
             expected.cursorAt(0, expected.length()),
             b.columns());
 
-        TiledProducts.multiply(
-            transA, a, b, beta, new MatrixView().wrap(actual, 0, rows, b.columns()));
+        MatrixView c = new MatrixView().wrap(actual, 0, rows, b.columns());
+        if (!isTransposed) {
+          Kernels.multiply(a, b, c);
+        } else if (beta == 0) {
+          Kernels.multiplyTransposedLeft(a, b, c);
+        } else {
+          Kernels.addTransposedLeft(a, b, c);
+        }
 
         assertThat(Arrays.mismatch(actual.toArray(), expected.toArray()))
             .as("seed %d: A %s, transposed %s, B %s, beta %s", SEED, a, isTransposed, b, beta)

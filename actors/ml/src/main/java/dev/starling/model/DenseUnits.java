@@ -21,7 +21,7 @@ final class DenseUnits {
   /** In a hidden layer, holds the slopes of the activation. */
   private final float[] values;
 
-  /** Holds the biases, repeated for each row, during the forward pass. */
+  /** Holds the biases, repeated for each row, during the forward pass, and deltas afterwards. */
   private final float[] deltas;
 
   /** The activation's memo of each block. */
