@@ -228,7 +228,7 @@ final class DescriptionReader {
     return settings.get(Keys.SCHEDULE).equals("constant")
         ? StepSchedule.constant(learningRate)
         : new StepSchedule(
-            StepSchedule.Shape.valueOf(settings.get(Keys.SCHEDULE).toUpperCase(Locale.ROOT)),
+            StepSchedule.Shape.named(settings.get(Keys.SCHEDULE)),
             learningRate,
             limits.updates(),
             (long) (limits.seconds() * NANOS_PER_SECOND));

@@ -60,6 +60,7 @@ public final class SiteConfig {
     }
     refuseValue(Keys.KEEP_BEST, "on");
     refuseValue(Keys.SCHEDULE, ValidationRules.PLATEAU);
+    refuseValue(Keys.SCHEDULE, "warmup-cosine");
     for (Map.Entry<String, ConfigValue> entry : merged.entrySet()) {
       String key = entry.getKey();
       if (!isOwn(key) && !FILES.contains(key) && isChosen(key, entry.getValue(), layers)) {

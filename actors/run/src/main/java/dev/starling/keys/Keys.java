@@ -384,9 +384,9 @@ public final class Keys {
                   + " 1) for linear; in proportion less for batches below 32, and a third with anchored-gossip");
 
   public static final Key<String> SCHEDULE =
-      choice("steps.schedule", "auto", "constant", "cosine", "plateau")
+      choice("steps.schedule", "auto", "constant", "cosine", "plateau", "warmup-cosine")
           .help(
-              "Learning-rate schedule: cosine decay to 0 over the run; constant; or plateau, which holds the rate until the validation loss levels off, and then ends the run with a linear decay.",
+              "Learning-rate schedule: cosine decay to 0 over the run; warmup-cosine, which also raises the rate from 0 over the first 100 updates; constant; or plateau, which holds the rate until the validation loss levels off, and then ends the run with a linear decay.",
               "The decay follows the time or the learners' mean number of updates, as far as each learner"
                   + " knows it. At a constant rate, learners with non-IID data keep pulling apart. Under plateau, the limits of the run are only a cap.")
           .auto("cosine", "plateau for the model tabular without a stated length, else cosine");

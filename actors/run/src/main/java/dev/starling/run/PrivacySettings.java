@@ -91,7 +91,7 @@ public record PrivacySettings(
     // A run among sites also has slots for sites that may never join.
     int learners = run.data().isAtSites() ? run.data().placement().shares().size() : run.learners();
     StepSchedule schedule = optimizer.schedule();
-    double rms = schedule.shape() == StepSchedule.Shape.COSINE ? COSINE_RMS : 1;
+    double rms = schedule.shape().isCosine() ? COSINE_RMS : 1;
     double noisePerRate =
         rms
             * run.stepsPerLearner()

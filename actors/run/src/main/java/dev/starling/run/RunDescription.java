@@ -22,7 +22,6 @@ import dev.starling.model.ModelTraits;
 import dev.starling.run.shard.TablePlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The complete specification of a run, as plain values. The submitter creates it, every node
@@ -404,7 +403,7 @@ public record RunDescription(
 
     /** Returns the name of the learning-rate schedule, as in {@code steps.schedule}. */
     public String schedule() {
-      return optimizer.schedule().shape().name().toLowerCase(Locale.ROOT);
+      return optimizer.schedule().shape().text();
     }
   }
 

@@ -40,7 +40,7 @@ class RunConfigErrorTest {
         "steps.size = 0 § steps.size must be above 0, was 0",
         "steps.momentum = 1 § steps.momentum must lie in [0, 0.9999], was 1",
         "steps.atomic = maybe § steps.atomic = maybe: must be one of true, false",
-        "steps.schedule = linear § steps.schedule = linear: must be one of constant, cosine, plateau",
+        "steps.schedule = linear § steps.schedule = linear: must be one of constant, cosine, plateau, warmup-cosine",
         "run.init = mine § run.init = mine: must be one of common, own",
         "clock.speeds = [1, fast] § clock.speeds = [1, fast]: must be a list of numbers, such as"
             + " [0.5, 1.5]",

@@ -53,9 +53,11 @@ class VersionKeysTest {
   }
 
   @Test
-  void shouldSendSitesNothingAboutTheBestModelOrThePlateau() {
+  void shouldSendSitesNothingAboutTheBestModelOrTheNewSchedules() {
     assertThat(new SiteConfig(Optional.empty(), List.of("run.keep-best=off")).forSites()).isEmpty();
-    for (String setting : List.of("run.keep-best = on", "steps.schedule = plateau")) {
+    for (String setting :
+        List.of(
+            "run.keep-best = on", "steps.schedule = plateau", "steps.schedule = warmup-cosine")) {
       assertThatThrownBy(() -> new SiteConfig(Optional.empty(), List.of(setting.replace(" ", ""))))
           .hasMessageContaining(setting + ": does not apply among sites");
     }

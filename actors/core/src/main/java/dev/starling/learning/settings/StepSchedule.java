@@ -1,5 +1,7 @@
 package dev.starling.learning.settings;
 
+import java.util.Locale;
+
 /**
  * Learning-rate schedule: constant, η = η₀, {@link Shape#PLATEAU}, or cosine annealing without
  * restarts, η = ½·η₀·(1 + cos(π·x)) (Loshchilov and Hutter, "SGDR", ICLR 2017). η is 0 from x = 1
@@ -14,8 +16,11 @@ package dev.starling.learning.settings;
  */
 public record StepSchedule(Shape shape, double initialRate, long horizonUpdates, long horizonNs) {
 
+  /** The length of the warm-up of {@link Shape#WARMUP_COSINE}. */
+  public static final int COSINE_WARMUP_UPDATES = 100;
+
   private static final int MAX_POWER = 23;
-  private static final double WARMUP_UPDATES = 20;
+  private static final double PLATEAU_WARMUP_UPDATES = 20;
 
   /** The last share of the horizon, over which a plateau schedule decays if no plateau has come. */
   private static final double DECAY_SHARE = 0.25;
@@ -30,7 +35,26 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
      * Warmup-stable-decay: a linear warm-up, then the initial rate until the validation loss levels
      * off and the host starts an {@link Anneal}. The horizon is only a cap.
      */
-    PLATEAU
+    PLATEAU,
+    /**
+     * {@link #COSINE} times a linear warm-up. Adam's first steps move every weight by the whole
+     * rate, which at a high rate leaves a wide ReLU layer almost entirely dead.
+     */
+    WARMUP_COSINE;
+
+    /** Returns the shape of a value of {@code steps.schedule}. */
+    public static Shape named(String name) {
+      return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    /** Returns the value of {@code steps.schedule}. */
+    public String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public boolean isCosine() {
+      return this == COSINE || this == WARMUP_COSINE;
+    }
   }
 
   public StepSchedule {
@@ -41,7 +65,7 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
       throw new IllegalArgumentException(
           "a horizon must not be negative: " + horizonUpdates + " updates, " + horizonNs + " ns");
     }
-    if (shape == Shape.COSINE && horizonUpdates == 0 && horizonNs == 0) {
+    if (shape.isCosine() && horizonUpdates == 0 && horizonNs == 0) {
       throw new IllegalArgumentException(
           "a cosine schedule needs the length of the run: limit its updates or its time, or use a constant learning rate");
     }
@@ -63,13 +87,17 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
     }
     double progress = progressAt(updates, elapsedNs);
     if (shape == Shape.PLATEAU) {
-      double ramp = Math.min((updates + 1) / WARMUP_UPDATES, (1 - progress) / DECAY_SHARE);
+      double ramp = Math.min((updates + 1) / PLATEAU_WARMUP_UPDATES, (1 - progress) / DECAY_SHARE);
       return initialRate * Math.max(0, Math.min(1, ramp));
     }
-    if (progress == 0) {
-      return initialRate;
+    double rate = initialRate;
+    if (shape == Shape.WARMUP_COSINE) {
+      rate *= Math.min(1, (updates + 1) / COSINE_WARMUP_UPDATES);
     }
-    return progress >= 1 ? 0 : 0.5 * initialRate * (1 + cosineOfHalfTurns(progress));
+    if (progress == 0) {
+      return rate;
+    }
+    return progress >= 1 ? 0 : 0.5 * rate * (1 + cosineOfHalfTurns(progress));
   }
 
   /** Returns x, which is 0 without a horizon. */

@@ -38,6 +38,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--interface", required=True, help="network interface for Gloo")
     parser.add_argument("--hidden", required=True, help="widths of the hidden layers, separated by commas")
     parser.add_argument("--lr", type=float, required=True)
+    parser.add_argument("--lr-warmup-steps", type=int, default=1, help="linear warm-up of the cosine schedule")
     for name in ("rank", "ranks", "batch", "seed"):
         parser.add_argument("--" + name, type=int, required=True)
     for name in ("accuracy", "evaluation-seconds", "weight-decay"):
@@ -137,7 +138,7 @@ def loss_after(options: argparse.Namespace, seconds: float) -> float:
     has_fused_kernel = tuple(map(int, torch.__version__.split(".")[:2])) >= (2, 4)
     kernel: dict[str, Any] = {"fused": True} if has_fused_kernel else {}
     optimizer = torch.optim.AdamW(module.parameters(), options.lr, weight_decay=options.weight_decay, **kernel)
-    batches = endless_batches(len(y), options.batch)
+    batches = enumerate(endless_batches(len(y), options.batch), 1)
     dist.barrier()
     start = time.perf_counter()
 
@@ -145,8 +146,9 @@ def loss_after(options: argparse.Namespace, seconds: float) -> float:
         return min(1.0, (time.perf_counter() - start) / seconds)
 
     def step(model: nn.Module) -> None:
-        rows = next(batches)
-        optimizer.param_groups[0]["lr"] = options.lr * (1 + math.cos(math.pi * progress())) / 2
+        number, rows = next(batches)
+        rate = options.lr * min(1.0, number / options.lr_warmup_steps)
+        optimizer.param_groups[0]["lr"] = rate * (1 + math.cos(math.pi * progress())) / 2
         optimizer.zero_grad(set_to_none=True)
         F.cross_entropy(model(x[rows]), y[rows]).backward()
         optimizer.step()

@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * The training task of {@link ScalingBenchmark}: an MLP with two hidden layers, AdamW and a cosine
- * schedule.
+ * schedule with a warm-up. Without one, the best rate of every contender leaves only a few units
+ * alive, and their number decides the result.
  *
  * @param samples the rows of the training set
  * @param hidden the width of each hidden layer
@@ -25,6 +26,7 @@ record ScalingWorkload(int samples, int hidden) {
         "data.split=iid",
         "steps.batch=" + tuning.batch(),
         "steps.optimizer=adam",
+        "steps.schedule=warmup-cosine",
         "steps.size=" + tuning.learningRate(),
         "steps.weight-decay=" + WEIGHT_DECAY,
         "output.report=false");

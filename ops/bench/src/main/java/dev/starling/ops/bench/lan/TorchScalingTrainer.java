@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.lan;
 
+import dev.starling.learning.settings.StepSchedule;
 import dev.starling.ops.bench.process.TorchScript;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -45,6 +46,7 @@ final class TorchScalingTrainer implements TunedTrainer.Runs {
         "--setting=" + (ranks == 1 ? Tuning.START_WITH_PERIOD : tuning).period(),
         "--lr=" + tuning.learningRate(),
         "--weight-decay=" + ScalingWorkload.WEIGHT_DECAY,
+        "--lr-warmup-steps=" + StepSchedule.COSINE_WARMUP_UPDATES,
         "--interface=lo",
         "--rendezvous=file://" + data.folder(seed).resolve("store-" + runs).toAbsolutePath(),
         "--rank=" + rank,
