@@ -23,6 +23,17 @@ import org.junit.jupiter.api.Test;
 class LearningRulesTest {
 
   @Test
+  void shouldRaiseTheRateLinearlyOverAHundredUpdatesBeforeFollowingTheCosine() {
+    StepSchedule cosine = StepSchedule.cosine(0.4, 0, 1000);
+    StepSchedule warmed = new StepSchedule(StepSchedule.Shape.WARMUP_COSINE, 0.4, 0, 1000);
+
+    assertThat(warmed.rateAt(0, 0)).isEqualTo(0.004);
+    assertThat(warmed.rateAt(49, 100)).isEqualTo(cosine.rateAt(49, 100) / 2);
+    assertThat(warmed.rateAt(99, 200)).isEqualTo(cosine.rateAt(99, 200));
+    assertThat(warmed.rateAt(500, 1000)).isZero();
+  }
+
+  @Test
   void shouldDecayTheStepSizeAsHalfACosine() {
     StepSchedule schedule = StepSchedule.cosine(0.4, 100, 0);
     assertThat(schedule.rateAt(0, 0)).isEqualTo(0.4);

@@ -37,6 +37,17 @@ class LengthRulesTest {
   }
 
   @Test
+  void shouldEndACosineWithAWarmUpAtTheStatedLength() {
+    var steps =
+        RunConfig.load(Optional.empty(), List.of("steps.schedule=warmup-cosine", "run.updates=700"))
+            .describe()
+            .steps();
+
+    assertThat(steps.schedule()).isEqualTo("warmup-cosine");
+    assertThat(steps.optimizer().schedule().horizonUpdates()).isEqualTo(700);
+  }
+
+  @Test
   void shouldShareTwentyEpochsAmongTheLearnersDownTo2000UpdatesEach() {
     assertThat(updates(large, "run.learners=1")).isEqualTo(20 * 140_000 / 64);
     assertThat(updates(large, "run.learners=2")).isEqualTo(20 * 140_000 / 64 / 2);

@@ -40,7 +40,7 @@ final class DeadUnits {
     return counts.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "dead ReLU units, which output 0 for all of %s samples: %s; if the model underfits, lower the learning rate or the weight decay, or try --step-schedule warmup-cosine"
+            "dead ReLU units, which output 0 for all of %s samples: %s; if the model underfits, lower the learning rate or the weight decay"
                 .formatted(NumberFormats.count(samples.size()), counts));
   }
 
