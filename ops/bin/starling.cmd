@@ -39,6 +39,10 @@ set "_flags=%_flags% -XX:CompileCommand=quiet"
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.cluster.lane.DutyCycle::*"
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.cluster.frames.*::poll"
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.learning.exchange.*::poll"
+rem The loops over a model are vectorized only by C2. They work in short blocks, and would pass its thresholds late.
+set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.params.AdamKernel::*,0.02"
+set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.params.FloatWindow::*,0.02"
+set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.model.Activation*::*,0.02"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.
 set "_flags=%_flags% -XX:MetaspaceSize=128m -Dsun.reflect.inflationThreshold=2000"
 

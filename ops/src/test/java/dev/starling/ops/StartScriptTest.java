@@ -74,6 +74,16 @@ class StartScriptTest {
   }
 
   @Test
+  void shouldCompileTheLoopsOverAModelEarly() throws Exception {
+    String command = start(Map.of(), "node");
+
+    for (String loops : List.of("params.AdamKernel", "params.FloatWindow", "model.Activation")) {
+      assertThat(command)
+          .contains("CompileThresholdScaling," + Class.forName("dev.starling." + loops).getName());
+    }
+  }
+
+  @Test
   void shouldKeepTheOptimizingCompilerForCommandsThatReadATable() throws Exception {
     assertThat(start(Map.of(), "status")).contains("TieredStopAtLevel");
     assertThat(start(Map.of(), "predict")).doesNotContain("TieredStopAtLevel");
