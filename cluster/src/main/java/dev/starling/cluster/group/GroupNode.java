@@ -39,6 +39,7 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SystemEpochClock;
@@ -192,20 +193,26 @@ public final class GroupNode implements AutoCloseable {
             lane);
     AgentRunner.startOnThread(runner, GroupNode::daemon);
     CompletableFuture.delayedExecutor(settings.joinTimeout().toMillis(), TimeUnit.MILLISECONDS)
-        .execute(timeoutOf(joined, settings));
+        .execute(timeoutOf(joined, settings, protocol.lastRefusal()));
   }
 
   /** Static, so that the pending timer does not keep the model's memory reachable. */
-  private static Runnable timeoutOf(CompletableFuture<?> joined, GroupSettings settings) {
+  private static Runnable timeoutOf(
+      CompletableFuture<?> joined, GroupSettings settings, Supplier<Optional<String>> refusal) {
     String problem =
-        ("could not join group %s within %d s: it needs %d member(s) that have a model; check"
-                + " nodes and bind, open %s, lower mtu if a tunnel drops large packets, or raise join-timeout")
+        "could not join group %s within %d s: it needs %d member(s) that have a model; "
             .formatted(
                 settings.group(),
                 settings.joinTimeout().toSeconds(),
-                settings.member().minMembers(),
-                settings.portsText());
-    return () -> joined.completeExceptionally(new NodeException(problem, null));
+                settings.member().minMembers());
+    String advice =
+        "check nodes and bind, open %s, lower mtu if a tunnel drops large packets, or raise the join timeout"
+            .formatted(settings.portsText());
+    return () ->
+        joined.completeExceptionally(
+            new NodeException(
+                problem + refusal.get().map(reason -> reason + "; otherwise ").orElse("") + advice,
+                null));
   }
 
   private Route openPlane(SharedDriver driver, int mtuBytes) {

@@ -32,8 +32,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +70,8 @@ final class GroupProtocol implements HeartbeatPort {
 
   /** The ids of the members about which a warning was logged. */
   private final Set<Long> warned = new HashSet<>();
+
+  private final AtomicReference<String> lastRefusal = new AtomicReference<>();
 
   private Secret secret;
 
@@ -210,7 +215,17 @@ final class GroupProtocol implements HeartbeatPort {
     }
     LOG.warn("Not mixing with a member: {}", problem);
     warned.add(sender.id());
+    lastRefusal.set(problem);
     roster.onLeft(sender.address());
+  }
+
+  /**
+   * Returns a view, for any thread, of why a member was last refused. It does not keep this
+   * protocol reachable.
+   */
+  Supplier<Optional<String>> lastRefusal() {
+    AtomicReference<String> reason = lastRefusal;
+    return () -> Optional.ofNullable(reason.get());
   }
 
   /** Describes a misfit that has the same tensors. */

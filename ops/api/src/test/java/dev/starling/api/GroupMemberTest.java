@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
@@ -59,6 +60,25 @@ class GroupMemberTest {
   @AfterEach
   void leave() {
     members.forEach(GroupMember::close);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldTellBothOfTwoWaitingMembersThatTheyDisagree() {
+    GroupOptions pair = here.minMembers(2).joinTimeout(Duration.ofSeconds(10));
+
+    List<CompletableFuture<GroupMember>> joins =
+        Stream.of(pair, pair.equalWeight(true))
+            .map(
+                options ->
+                    CompletableFuture.supplyAsync(
+                        () -> join(new float[10], options), work -> new Thread(work).start()))
+            .toList();
+
+    for (CompletableFuture<GroupMember> each : joins) {
+      assertThatThrownBy(each::join)
+          .hasMessageContaining("unlike this member: all members must agree");
+    }
   }
 
   @Test
