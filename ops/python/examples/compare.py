@@ -157,6 +157,7 @@ def synchronize(model: nn.Module, run: Run) -> tuple[nn.Module, Callable[[int], 
 def train(rank: int, hosts: list[Host], run: Run, seed: int, workload: Workload, options: argparse.Namespace,
           folder: Path, barrier: Any) -> None:
     """Runs one member, and writes its result into the folder."""
+    torch.set_num_threads(1)  # LLVM's OpenMP forgets the parent's setting in a fork.
     host = hosts[rank]
     if host.namespace:
         enter(host.namespace)
