@@ -79,8 +79,13 @@ def in_processes(count: int, work: Callable[[int, Any], dict[str, float]]) -> di
     """Runs work(rank, barrier) in forked processes, and returns the means of their results."""
     context = multiprocessing.get_context("fork")
     barrier, results = context.Barrier(count), context.Queue()
+
+    def run(rank: int) -> None:
+        torch.set_num_threads(1)  # LLVM's OpenMP forgets the parent's setting in a fork.
+        results.put(work(rank, barrier))
+
     for rank in range(count):
-        context.Process(target=lambda rank=rank: results.put(work(rank, barrier)), daemon=True).start()
+        context.Process(target=run, args=(rank,), daemon=True).start()
     all_results = [results.get(timeout=600) for _ in range(count)]
     return {key: round(statistics.mean(result[key] for result in all_results), 4) for key in all_results[0]}
 
