@@ -21,6 +21,21 @@ public record GroupView(List<Peer> peers, boolean isSearchOver, long finalMean) 
     peers = List.copyOf(peers);
   }
 
+  /**
+   * Whether the member {@code self}, which has no model yet, has to give up because {@code misfit}
+   * has another model or other settings. A running group prevails over new members, and the senior
+   * member prevails at a group's start. A new misfit decides nothing until the search is over,
+   * since a running group may still answer.
+   */
+  public boolean mustYield(MemberIdentity self, MemberReport misfit) {
+    MemberIdentity other = misfit.identity();
+    return misfit.state().phase().hasModel()
+        || (isSearchOver
+            && other.isSeniorTo(self)
+            && peers.stream()
+                .noneMatch(peer -> peer.hasModel() || peer.identity().isSeniorTo(other)));
+  }
+
   Optional<Peer> peer(long id) {
     return peers.stream().filter(peer -> peer.id() == id).findFirst();
   }

@@ -68,8 +68,11 @@ final class GroupProtocol implements HeartbeatPort {
   /** By address, the last heartbeat of each member with another layout that has not sent it. */
   private final Map<String, Heartbeat> misfits = new HashMap<>();
 
-  /** The ids of the members about which a warning was logged. */
+  /** The ids of the members about which a warning was logged or is due. */
   private final Set<Long> warned = new HashSet<>();
+
+  /** The misfits that were met during the search, by the description of the difference. */
+  private final Map<String, Heartbeat> undecided = new HashMap<>();
 
   private final AtomicReference<String> lastRefusal = new AtomicReference<>();
 
@@ -134,6 +137,7 @@ final class GroupProtocol implements HeartbeatPort {
     } else {
       roster.broadcast();
     }
+    decideOnMisfits();
     updateLane();
   }
 
@@ -185,15 +189,19 @@ final class GroupProtocol implements HeartbeatPort {
 
   private void onMisfit(Heartbeat heartbeat) {
     Identity sender = heartbeat.identity();
-    if (warned.contains(sender.id())) {
+    boolean senderHasModel = heartbeat.state().phase().hasModel();
+    // A misfit that has started to train prevails over a member that is still joining.
+    boolean isSettled = warned.contains(sender.id()) && (hasModel() || !senderHasModel);
+    boolean isFirst = !isSettled && misfits.put(sender.address(), heartbeat) == null;
+    // The sender needs this member's heartbeat to learn of the difference. It precedes the
+    // question, whose answer may end this member.
+    if (isFirst || (!senderHasModel && (hasModel() || self.isSeniorTo(sender)))) {
+      out.accept(sender.address(), heartbeat(Secret.NONE));
+    }
+    if (isSettled) {
       roster.onLeft(sender.address());
     } else {
-      misfits.put(sender.address(), heartbeat);
       out.accept(sender.address(), new GetLayout(self.address()));
-    }
-    // A new member needs this member's heartbeat to learn that it does not fit.
-    if (!heartbeat.state().phase().hasModel() && (hasModel() || self.isSeniorTo(sender))) {
-      out.accept(sender.address(), heartbeat(Secret.NONE));
     }
   }
 
@@ -210,13 +218,28 @@ final class GroupProtocol implements HeartbeatPort {
             .orElse(differenceOf(sender));
     String problem =
         "the member of group %s at %s %s".formatted(self.group(), sender.address(), difference);
-    if (!hasModel() && (heartbeat.state().phase().hasModel() || sender.isSeniorTo(self))) {
-      throw new IllegalArgumentException(problem);
-    }
-    LOG.warn("Not mixing with a member: {}", problem);
+    undecided.put(problem, heartbeat);
     warned.add(sender.id());
     lastRefusal.set(problem);
     roster.onLeft(sender.address());
+  }
+
+  /** Must precede {@link #updateLane}, or a refused member could start a group of its own. */
+  private void decideOnMisfits() {
+    if (undecided.isEmpty()) {
+      return;
+    }
+    GroupView view = roster.view();
+    undecided.forEach(
+        (problem, misfit) -> {
+          if (!hasModel() && view.mustYield(self, misfit)) {
+            throw new IllegalArgumentException(problem);
+          }
+        });
+    if (hasModel() || view.isSearchOver()) {
+      undecided.keySet().forEach(problem -> LOG.warn("Not mixing with a member: {}", problem));
+      undecided.clear();
+    }
   }
 
   /**
