@@ -57,7 +57,8 @@ def read_summary(run: Path) -> Record:
             value = summary
             for part in key.split("."):
                 value = value[int(part) if part.isdigit() else part]
-            record[key] = value
+            if value is not None:
+                record[key] = value
     return record
 
 

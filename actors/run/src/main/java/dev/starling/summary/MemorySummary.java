@@ -1,5 +1,6 @@
 package dev.starling.summary;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.starling.measure.NodeMemory;
 
 /**
@@ -7,12 +8,13 @@ import dev.starling.measure.NodeMemory;
  * before creating learners.
  *
  * @param heapBytesPerLearner Java heap after a collection; null if the heap shrank by more than the
- *     run took, as with a few small learners
+ *     run took, as with a few small learners. The JSON keeps the key then, since equal runs differ
+ *     in this
  * @param offHeapBytesPerLearner parameters, gradients and batches
  * @param logBytesPerLearner Aeron's memory-mapped log buffers at the end
  */
 public record MemorySummary(
-    Double heapBytesPerLearner,
+    @JsonInclude(JsonInclude.Include.ALWAYS) Double heapBytesPerLearner,
     double offHeapBytesPerLearner,
     double logBytesPerLearner,
     long heapBytes,

@@ -32,9 +32,7 @@ final class SingleLearnerKeys {
     if (summary.at("/updates/slowest") instanceof ObjectNode slowest) {
       slowest.putIfAbsent("staleness", summary.nullNode());
     }
-    if (summary.get("memory") instanceof ObjectNode memory) {
-      memory.putIfAbsent("heapBytesPerLearner", summary.nullNode());
-    }
+
     for (RecordComponent section : RunSummary.class.getRecordComponents()) {
       if (summary.has(section.getName())) {
         summary.set(section.getName(), summary.remove(section.getName()));

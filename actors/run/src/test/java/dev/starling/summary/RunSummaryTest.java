@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.measure.NodeLink;
+import dev.starling.measure.NodeMemory;
 import dev.starling.measure.NodeOutages;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,16 @@ class RunSummaryTest {
       assertThat(SummaryJson.read(SummaryJson.write(summary))).isEqualTo(summary);
       assertThat(summary.toBuilder().build()).isEqualTo(summary);
     }
+  }
+
+  @Test
+  void shouldKeepTheKeyOfTheHeapPerLearnerIfTheHeapShrank() throws Exception {
+    RunSummary summary =
+        full().toBuilder().memory(MemorySummary.of(new NodeMemory(0, 400, 800), 4)).build();
+
+    JsonNode json = new JsonMapper().readTree(SummaryJson.write(summary));
+
+    assertThat(json.at("/memory/heapBytesPerLearner").isNull()).isTrue();
   }
 
   @Test
