@@ -77,7 +77,9 @@ final class DataPreview {
 
   /** Returns the size of the training set; empty if the data are unreadable. */
   Optional<Integer> trainingRows() {
-    return data().map(split -> trainingRows);
+    return readable(() -> DataSources.syntheticTrainingRows(source()))
+        .flatMap(rows -> rows)
+        .or(() -> data().map(split -> trainingRows));
   }
 
   /** Returns empty unless the data are a dense table. */

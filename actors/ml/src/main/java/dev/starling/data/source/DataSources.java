@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -115,6 +116,13 @@ public final class DataSources {
   public static DataSplit preview(String spec, long seed) {
     SourceSpec source = located(SourceSpec.parse(spec), null);
     return PREVIEWS.preview(source, seed, () -> open(source, seed));
+  }
+
+  /** Returns the size of a synthetic training set without drawing it; empty for other sources. */
+  public static Optional<Integer> syntheticTrainingRows(String spec) {
+    return Optional.of(SourceSpec.parse(spec))
+        .filter(source -> source.kind().equals(SYNTHETIC))
+        .map(SyntheticData::trainingRows);
   }
 
   /**

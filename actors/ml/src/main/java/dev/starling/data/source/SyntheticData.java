@@ -45,9 +45,13 @@ final class SyntheticData {
 
   private SyntheticData(SourceSpec spec, long seed) {
     this.spec = spec;
-    this.samples = spec.whole("samples", DEFAULT_SAMPLES, 1);
+    this.samples = trainingRows(spec);
     this.noise = spec.number("noise", spec.argument().equals("two-means") ? 0 : DEFAULT_NOISE, 0);
     this.random = RandomStream.named(seed, "synthetic", 0);
+  }
+
+  static int trainingRows(SourceSpec spec) {
+    return spec.whole("samples", DEFAULT_SAMPLES, 1);
   }
 
   static DataSplit open(SourceSpec spec, long seed) {

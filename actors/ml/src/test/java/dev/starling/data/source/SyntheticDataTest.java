@@ -7,10 +7,24 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SyntheticDataTest {
   private static final long SEED = 7;
+
+  @Test
+  void shouldKnowTheTrainingRowsWithoutDrawingThem() {
+    for (String name : SyntheticData.NAMES) {
+      for (String options : List.of("", "?samples=14")) {
+        String spec = "synthetic:" + name + options;
+        assertThat(DataSources.syntheticTrainingRows(spec))
+            .as(spec)
+            .contains(DataSources.open(spec, 1).train().size());
+      }
+    }
+    assertThat(DataSources.syntheticTrainingRows("digits")).isEmpty();
+  }
 
   @Test
   void shouldFollowAStraightLineWithoutNoise() {
