@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,6 +51,7 @@ class MessageFuzzTest {
   private static MemberRig member;
   private static StarlingKryoSerializer serializer;
   private static Collection<Class<?>> types;
+  private static List<byte[]> samples;
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private final RandomStream random = RandomStream.named(SEED, "messages", 0);
@@ -66,6 +68,8 @@ class MessageFuzzTest {
     Registry registry = new Registry(new FieldCodecs(new ActorRefs(null)));
     new ClusterRegistrations().register(registry);
     types = registry.typesById().values();
+    // Each rejected draw fills in two stack traces, which are short outside JUnit's thread.
+    samples = CompletableFuture.supplyAsync(MessageFuzzTest::drawSamples).join();
   }
 
   @AfterAll
@@ -75,7 +79,7 @@ class MessageFuzzTest {
 
   @Test
   void shouldBringBackEveryMessageThatItsRecordAccepts() {
-    for (byte[] written : samples()) {
+    for (byte[] written : samples) {
       assertThat(serializer.toBinary(serializer.fromBinary(written)))
           .as("seed %d", SEED)
           .isEqualTo(written);
@@ -94,10 +98,9 @@ class MessageFuzzTest {
   }
 
   private void assertReadOrRefused(int messages) {
-    List<byte[]> samples = samples();
     int refused = 0;
     for (int input = 0; input < messages; input++) {
-      byte[] bytes = mutated(samples);
+      byte[] bytes = mutated();
       try {
         refused += readWithinBounds(bytes) ? 0 : 1;
       } catch (Throwable fault) {
@@ -140,13 +143,13 @@ class MessageFuzzTest {
     }
   }
 
-  private byte[] mutated(List<byte[]> samples) {
-    byte[] valid = pick(samples);
+  private byte[] mutated() {
+    byte[] valid = pick();
     return switch (random.nextInt(WAYS)) {
       case 0 -> mutator.cut(valid);
       case 1 -> mutator.grown(valid);
-      case 2 -> joined(valid, valid.length, random.nextInt(2) == 0 ? valid : pick(samples));
-      case 3 -> joined(valid, random.nextInt(valid.length), pick(samples));
+      case 2 -> joined(valid, valid.length, random.nextInt(2) == 0 ? valid : pick());
+      case 3 -> joined(valid, random.nextInt(valid.length), pick());
       default -> mutator.changed(valid, valid.length);
     };
   }
@@ -158,20 +161,20 @@ class MessageFuzzTest {
     return both;
   }
 
-  private byte[] pick(List<byte[]> samples) {
+  private byte[] pick() {
     return samples.get(random.nextInt(samples.size()));
   }
 
-  private static List<byte[]> samples() {
+  private static List<byte[]> drawSamples() {
     MessageGenerator generator =
         new MessageGenerator(RandomStream.named(SEED, "samples", 0), types, actors());
-    List<byte[]> samples = new ArrayList<>();
+    List<byte[]> drawn = new ArrayList<>();
     for (Class<?> type : types) {
       for (int i = 0; i < SAMPLES; i++) {
-        samples.add(serializer.toBinary(generator.message(type)));
+        drawn.add(serializer.toBinary(generator.message(type)));
       }
     }
-    return samples;
+    return drawn;
   }
 
   /** One here and one elsewhere. */
