@@ -73,7 +73,7 @@ public final class ScalingBenchmark implements Benchmark {
             "two cores, IID",
             "speed-up",
             () -> contenders(pace),
-            "the CPU time of gossip and JIT compilation, and the diminishing return of averaging"));
+            "the CPU time of gossip and JIT compilation, the largest stable learning rate, and the diminishing return of averaging"));
   }
 
   private static List<Contender> contenders(Pace pace) {
