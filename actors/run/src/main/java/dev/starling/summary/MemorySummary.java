@@ -1,6 +1,5 @@
 package dev.starling.summary;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.starling.measure.NodeMemory;
 
 /**
@@ -8,13 +7,12 @@ import dev.starling.measure.NodeMemory;
  * before creating learners.
  *
  * @param heapBytesPerLearner Java heap after a collection; null if the heap shrank by more than the
- *     run took, as with a few small learners. The JSON keeps the key then, since equal runs differ
- *     in this
+ *     run took, as with a few small learners
  * @param offHeapBytesPerLearner parameters, gradients and batches
  * @param logBytesPerLearner Aeron's memory-mapped log buffers at the end
  */
 public record MemorySummary(
-    @JsonInclude(JsonInclude.Include.ALWAYS) Double heapBytesPerLearner,
+    Double heapBytesPerLearner,
     double offHeapBytesPerLearner,
     double logBytesPerLearner,
     long heapBytes,

@@ -11,7 +11,7 @@ import java.util.Objects;
  * The contents of {@code summary.json}. The components, and their nested components, are the
  * documented keys in this order. Immutable.
  *
- * <p>A null component is omitted from the JSON, except for {@link SingleLearnerKeys}. A section is
+ * <p>A null component is omitted from the JSON, except for {@link PlaceholderKeys}. A section is
  * null if it does not apply to the run, and a non-finite number, such as the loss of a diverged
  * learner, becomes null. 0 never means "unknown".
  *

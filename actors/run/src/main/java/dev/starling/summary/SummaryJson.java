@@ -41,7 +41,10 @@ public final class SummaryJson {
   public static JsonNode tree(RunSummary summary) {
     ObjectNode tree = MAPPER.valueToTree(summary);
     if (summary.run().learners() == 1) {
-      SingleLearnerKeys.addTo(tree);
+      PlaceholderKeys.addGossip(tree);
+    }
+    if ("cluster".equals(summary.run().host())) {
+      PlaceholderKeys.addUnmeasured(tree);
     }
     return tree;
   }
@@ -70,11 +73,14 @@ public final class SummaryJson {
    */
   public static RunSummary read(String json) {
     try {
-      RunSummary summary = MAPPER.readValue(json, RunSummary.class);
-      if (summary == null) {
+      // Only the text, and not its tree, gives an error a line.
+      if (MAPPER.readValue(json, RunSummary.class) == null) {
         throw new IllegalArgumentException("not a run summary: the JSON text is null");
       }
-      return summary.run().learners() == 1 ? SingleLearnerKeys.removeFrom(summary) : summary;
+      JsonNode tree = MAPPER.readTree(json);
+      PlaceholderKeys.removeUnmeasured(tree);
+      RunSummary summary = MAPPER.treeToValue(tree, RunSummary.class);
+      return summary.run().learners() == 1 ? PlaceholderKeys.removeGossip(summary) : summary;
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
           "not a run summary: " + e.getOriginalMessage() + where(e), e);

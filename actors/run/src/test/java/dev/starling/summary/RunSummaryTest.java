@@ -23,13 +23,37 @@ class RunSummaryTest {
   }
 
   @Test
-  void shouldKeepTheKeyOfTheHeapPerLearnerIfTheHeapShrank() throws Exception {
+  void shouldKeepTheKeysThatAShortRunInRealTimeCouldNotMeasure() {
     RunSummary summary =
-        full().toBuilder().memory(MemorySummary.of(new NodeMemory(0, 400, 800), 4)).build();
+        full().toBuilder()
+            .memory(MemorySummary.of(new NodeMemory(0, 400, 800), 4))
+            .updates(
+                new UpdateSummary(
+                    1,
+                    1.0,
+                    null,
+                    null,
+                    null,
+                    new LaggingLearner(2, null, 9, 9, "chance", null, null)))
+            .staleness(
+                new MeasuredStaleness(
+                    2.0, null, null, null, null, null, null, null, null, 1.0, 0.1, 2.0, true, 0L,
+                    null, null, null))
+            .build();
 
-    JsonNode json = new JsonMapper().readTree(SummaryJson.write(summary));
+    JsonNode json = SummaryJson.tree(summary);
 
-    assertThat(json.at("/memory/heapBytesPerLearner").isNull()).isTrue();
+    assertThat(
+            List.of(
+                "/memory/heapBytesPerLearner",
+                "/updates/slowest/staleness",
+                "/updates/slowest/symptom",
+                "/staleness/worstHolder",
+                "/staleness/stalest/share",
+                "/staleness/age/mean"))
+        .allMatch(key -> json.at(key).isNull());
+    assertThat(names(json.get("staleness"))).doesNotContain("law", "target");
+    assertThat(SummaryJson.read(SummaryJson.write(summary))).isEqualTo(summary);
   }
 
   @Test
@@ -177,7 +201,8 @@ class RunSummaryTest {
             "tooShort",
             "neverHeard",
             "age",
-            "stalest");
+            "stalest",
+            "steps");
     assertThat(names(json.get("staleness").get("age")))
         .containsExactly("mean", "atOrigin", "travelled", "law", "p50", "p99", "max", "resolution");
   }
@@ -283,7 +308,7 @@ class RunSummaryTest {
                 7L,
                 new InformationAge(9.0, 4.0, 5.0, 5.1, 8.0, 30.0, 44.0, 1),
                 last,
-                null))
+                1.0))
         .settling(new Settling(2, 0.1, List.of(new Settling.Change(10, "1 leave", 0.0, 0.2, 0))))
         .divergence(new DivergenceSummary(3, 17, List.of(new DivergenceSummary.Diverged(4, "a:1"))))
         .memory(new MemorySummary(1e6, 2e6, 3e6, 16_000_000, 32_000_000, 48_000_000))
