@@ -28,12 +28,14 @@ public record GroupView(List<Peer> peers, boolean isSearchOver, long finalMean) 
    * since a running group may still answer.
    */
   public boolean mustYield(MemberIdentity self, MemberReport misfit) {
+    if (!members().isEmpty()) {
+      return false;
+    }
     MemberIdentity other = misfit.identity();
     return misfit.state().phase().hasModel()
         || (isSearchOver
             && other.isSeniorTo(self)
-            && peers.stream()
-                .noneMatch(peer -> peer.hasModel() || peer.identity().isSeniorTo(other)));
+            && peers.stream().noneMatch(peer -> peer.identity().isSeniorTo(other)));
   }
 
   Optional<Peer> peer(long id) {

@@ -190,8 +190,8 @@ final class GroupProtocol implements HeartbeatPort {
   private void onMisfit(Heartbeat heartbeat) {
     Identity sender = heartbeat.identity();
     boolean senderHasModel = heartbeat.state().phase().hasModel();
-    // A misfit that has started to train prevails over a member that is still joining.
-    boolean isSettled = warned.contains(sender.id()) && (hasModel() || !senderHasModel);
+    // A known misfit may have started to train since.
+    boolean isSettled = warned.contains(sender.id()) && !mustYieldTo(heartbeat);
     boolean isFirst = !isSettled && misfits.put(sender.address(), heartbeat) == null;
     // The sender needs this member's heartbeat to learn of the difference. It precedes the
     // question, whose answer may end this member.
@@ -229,17 +229,20 @@ final class GroupProtocol implements HeartbeatPort {
     if (undecided.isEmpty()) {
       return;
     }
-    GroupView view = roster.view();
     undecided.forEach(
         (problem, misfit) -> {
-          if (!hasModel() && view.mustYield(self, misfit)) {
+          if (mustYieldTo(misfit)) {
             throw new IllegalArgumentException(problem);
           }
         });
-    if (hasModel() || view.isSearchOver()) {
+    if (hasModel() || roster.view().isSearchOver()) {
       undecided.keySet().forEach(problem -> LOG.warn("Not mixing with a member: {}", problem));
       undecided.clear();
     }
+  }
+
+  private boolean mustYieldTo(Heartbeat misfit) {
+    return !hasModel() && roster.view().mustYield(self, misfit);
   }
 
   /**

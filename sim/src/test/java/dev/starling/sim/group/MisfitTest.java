@@ -38,8 +38,11 @@ class MisfitTest {
   }
 
   @Test
-  void shouldNotYieldToANewcomerIfItFitsTheRunningGroup() {
-    assertThat(view(true, member(25, Phase.TRAINING)).mustYield(SELF, SENIOR_NEWCOMER)).isFalse();
+  void shouldNotYieldIfItFitsARunningGroup() {
+    GroupView running = view(true, member(25, Phase.TRAINING));
+
+    assertThat(running.mustYield(SELF, SENIOR_NEWCOMER)).isFalse();
+    assertThat(running.mustYield(SELF, member(20, Phase.TRAINING))).isFalse();
   }
 
   @Test
