@@ -315,7 +315,7 @@ class HostAgreementTest {
       for (int i = 0; i < node.size(); i++) {
         flatten(prefix + i, node.get(i), figures);
       }
-    } else {
+    } else if (!node.isNull()) {
       figures.put(key, node.isNumber() ? (Object) node.asDouble() : node.asText());
     }
   }
