@@ -59,6 +59,7 @@ final class VirtualNodes {
   private int generation;
   private int joined;
   private ActorRef<RunEvent> client;
+  private RunEvent end;
 
   /** Whether the client has exited, so that the test only overhears its events. */
   boolean isClientGone;
@@ -194,6 +195,7 @@ final class VirtualNodes {
   /** Returns once every node has heard of the run. */
   void submit(RunDescription run) {
     events.clear();
+    end = null;
     client = network.actor("client", this::onEvent);
     request(new CoordinatorMessage.Submit(run, true, client));
     await(() -> members.stream().allMatch(VirtualNode::knowsRun));
@@ -205,6 +207,9 @@ final class VirtualNodes {
       return;
     }
     events.add(event);
+    if (event.isLast()) {
+      end = event;
+    }
     if (event.isLast() && contact != null && !isClientGone) {
       contact.tell(new CoordinatorMessage.Receipt(client));
     }
@@ -246,13 +251,14 @@ final class VirtualNodes {
     assertThat(network.runUntil(condition, 1500)).as("the awaited state").isTrue();
   }
 
+  /** Whether the final event has arrived. Events that it has overtaken may follow. */
   boolean hasEnded() {
-    return !events.isEmpty() && events.get(events.size() - 1).isLast();
+    return end != null;
   }
 
   RunEvent awaitEnd() {
     await(this::hasEnded);
-    return events.get(events.size() - 1);
+    return end;
   }
 
   RunResult awaitResult() {
