@@ -78,11 +78,19 @@ def lan(results: Results, name: str, rivals: list[str]) -> list[str]:
             UNKNOWN if it.timed_out(OWN) or it.timed_out(fastest) else outcome(spread(fastest), spread(OWN))]
 
 
+def one_row_per_task(table: Table) -> Table:
+    """Joins the rows that differ only in the rival and the outcome, and lists both in the same order."""
+    comparisons: dict[tuple[str, ...], list[tuple[str, str]]] = {}
+    for *own, rival, verdict in table:
+        comparisons.setdefault(tuple(own), []).append((rival, verdict))
+    return [[*own, *("<br>".join(column) for column in zip(*pairs))] for own, pairs in comparisons.items()]
+
+
 def rows(results: Results) -> str:
     table = [*(adamw(results, case) for case in (0, 2)), *scaling(results),
              *(lan(results, name, rivals) for name, (_, rivals) in LAN_CASES.items()),
              *(lan(results, name, [ONE_LEARNER]) for name in ("lan-iid", "lan-skew"))]
-    return "".join(markdown_row(row) + "\n" for row in table)
+    return "".join(markdown_row(row) + "\n" for row in one_row_per_task(table))
 
 
 def with_rows(readme: str, results: Results) -> str:

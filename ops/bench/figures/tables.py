@@ -76,7 +76,7 @@ def time_to_accuracy(it: Measured, contender: str) -> str:
     return it.mean(f"{contender}.seconds").text(seconds) + (" (a run timed out)" if it.timed_out(contender) else "")
 
 
-def speed_up_with_range(it: Measured, contender: str) -> str:
+def median_with_range(it: Measured, contender: str) -> str:
     least, most = (it.mean(f"{contender}.{end}") for end in ("min", "max"))
     return it.mean(contender).text() + ("" if least.value is None else f" ({least.text()} to {most.text()})")
 
@@ -102,7 +102,7 @@ def scaling(results: Results) -> Table:
             "seconds", "baselineSeconds", "learningRate", "batchSize", "period"))
         tuned = ", ".join(f"{name} {each.value:g}" for name, each in zip(("rate", "batch", "period"), values)
                           if each.value is not None)
-        return [title, own.text(seconds), baseline.text(seconds), speed_up_with_range(it, contender), tuned or "–"]
+        return [title, own.text(seconds), baseline.text(seconds), median_with_range(it, contender), tuned or "–"]
 
     return [[f"Setup ({it.label})", "Time", "One learner's time for the same test loss", "Median speed-up (range)",
              "Tuned hyperparameters"], *(row(*setup) for setup in SCALING_LABELS.items())]
@@ -110,8 +110,9 @@ def scaling(results: Results) -> Table:
 
 def straggler(results: Results) -> Table:
     it = Measured.of(results, "lan-straggler")
-    return [["Method", "Time with the slow node / time without it"],
-            *([LAN_METHODS.get(each, "Starling"), it.mean(each).text() + it.timed_out(each) * " (a run timed out)"]
+    return [["Method", "Time with the slow node / time without it: median (range)"],
+            *([LAN_METHODS.get(each, "Starling"),
+               median_with_range(it, each) + it.timed_out(each) * " (a run timed out)"]
               for each in (OWN, *LAN_CASES[it.name][1]))]
 
 

@@ -110,8 +110,8 @@ def test_one_learner_has_a_row_but_is_no_pytorch_method(tmp_path):
     notes = {name: "seed 1: 9.00 s and 300.0 MB" for name in ["starling", *tables.LAN_METHODS]}
     results = {"lan-iid": lan_result(tmp_path, {**notes, "one learner": "seed 1: 1.00 s and 0.1 MB"})}
     assert "| one Starling learner on one core | 1.0 s |" in text("lan", results)
-    assert "| DDP: 9.0 s (300 MB) | no clear lead |" in headline.rows(results)
-    assert "| one machine: 1.0 s (100 kB) | **loses** |" in headline.rows(results)
+    cells = "| DDP: 9.0 s (300 MB)<br>one machine: 1.0 s (100 kB) | no clear lead<br>**loses** |"
+    assert cells in headline.rows(results)
 
 
 def test_a_speed_up_has_its_times_its_range_and_the_tuned_values(tmp_path):
@@ -119,7 +119,7 @@ def test_a_speed_up_has_its_times_its_range_and_the_tuned_values(tmp_path):
             "seed 2: loss 0.2000 in 12 s, for which one learner needs 30 s; "
             "learning rate 0.004, batch size 256, period 16")
     results = {"scaling": lan_result(tmp_path, {"post-local SGD": note})}
-    assert "| post-local SGD: 2.00 |" in headline.rows(results)
+    assert "<br>post-local SGD: 2.00 |" in headline.rows(results)
     table = text("scaling", results)
     assert "two processes | 12.0 s | 24.0 s | 2.00 (1.50 to 2.50) | rate 0.004, batch 256, period 16 |" in table
     assert "1 Gbit/s | not measured |" in table
@@ -138,7 +138,7 @@ def test_the_headline_shows_time_and_bytes_beside_a_faster_rival(tmp_path):
     notes["starling"] = "seed 1: 4.00 s and 20.0 MB; seed 2: 3.00 s and 30.0 MB; seed 3: 1.00 s and 70.0 MB"
     notes["DDP PowerSGD"] = "seed 1: 2.00 s and 5.0 MB"
     results = {"lan-iid": lan_result(tmp_path, notes)}
-    assert "| 3.0 s (30.0 MB) | DDP with the PowerSGD hook: 2.0 s (5.00 MB) |" in headline.rows(results)
+    assert "| 3.0 s (30.0 MB) | DDP with the PowerSGD hook: 2.0 s (5.00 MB)<br>" in headline.rows(results)
     assert "| Starling | 3.0 s | 1.0 s to 4.0 s | 30.0 MB |" in text("lan", results)
 
 
@@ -154,6 +154,16 @@ def test_the_run_with_the_straggler_counts_and_a_timeout_gives_no_winner(tmp_pat
              "post-local SGD": "seed 1: 0.50 s and 1.0 MB, then 6.00 s and 1.0 MB"}
     table = headline.rows({"lan-straggler": lan_result(tmp_path, notes)})
     assert "| 40.0 s (a run timed out) (8.00 MB) | DDP: 5.0 s (3.00 MB) | unknown |" in table
+
+
+def test_the_cost_of_a_straggler_has_its_range(tmp_path):
+    notes = {"starling": "seed 1: 1.00 s and 1.0 MB, then 2.00 s and 2.0 MB"}
+    assert "| Starling | 2.00 (1.50 to 2.50) |" in text("straggler", {"lan-straggler": lan_result(tmp_path, notes)})
+
+
+def test_each_task_has_one_row_in_the_readme():
+    tasks = [row.split("|")[1] for row in headline.rows({}).splitlines()]
+    assert len(tasks) == len(set(tasks))
 
 
 def test_each_link_gets_the_figures_from_its_own_notes(tmp_path):
