@@ -212,7 +212,7 @@ public final class ExperimentCommand implements Callable<Integer> {
     KernelRecord.recordForExperiment(rows);
     SweepProgress progress = new SweepProgress(console, SystemNanoClock.INSTANCE);
     List<String> table = ExperimentRun.run(experiment, directory, jobs, command(typed), progress);
-    console.result().println(experiment.claim());
+    console.result().println("Claim under test: " + experiment.claim());
     console.result().println();
     table.forEach(console.result()::println);
     console.result().println();
@@ -224,7 +224,7 @@ public final class ExperimentCommand implements Callable<Integer> {
       Experiment experiment =
           ExperimentCatalogue.open(each, List.of(), OptionalInt.empty(), new VirtualTrials());
       console.result().println(each + " (" + experiment.runs() + " runs)");
-      console.result().println("    " + experiment.claim());
+      console.result().println("    Claim under test: " + experiment.claim());
     }
     console.result().flush();
   }

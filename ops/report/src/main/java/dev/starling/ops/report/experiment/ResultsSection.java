@@ -34,7 +34,7 @@ final class ResultsSection {
       Experiment experiment, List<SweepResult> results, List<String> warnings, String command) {
     StringBuilder text = new StringBuilder("## ").append(experiment.name()).append("\n\n");
     text.append("```\n").append(command).append("\n```\n\n");
-    text.append(escaped(experiment.claim())).append("\n\n");
+    text.append("Claim under test: ").append(escaped(experiment.claim())).append("\n\n");
     if (!experiment.remark().isEmpty()) {
       text.append(escaped(experiment.remark())).append("\n\n");
     }

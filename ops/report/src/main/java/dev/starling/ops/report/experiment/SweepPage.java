@@ -27,7 +27,8 @@ final class SweepPage {
     Markup page = new Markup();
     PageHead.open(page, "Starling experiment " + experiment.name());
     page.open("header").element("p", "Starling experiment", "class", "kicker");
-    page.element("h1", experiment.name()).element("p", experiment.claim(), "class", "lead");
+    page.element("h1", experiment.name());
+    page.element("p", "Claim under test: " + experiment.claim(), "class", "lead");
     page.element("p", "The claim would be refuted by: " + experiment.refutedBy());
     if (table.hasPredictions()) {
       page.element("p", verdicts(table), "class", "facts");

@@ -85,7 +85,7 @@ class ExperimentRunTest {
             .toList();
     assertThat(seeds).containsExactly("5", "6", "7", "5", "6", "7");
     assertThat(Files.readString(directory.resolve("report.html")))
-        .contains("a &lt;claim&gt;", "<svg", "again")
+        .contains("Claim under test: a &lt;claim&gt;", "<svg", "again")
         .doesNotContain("http-equiv", "<script");
   }
 
@@ -102,7 +102,7 @@ class ExperimentRunTest {
     String page = Files.readString(ResultsPage.write(directory, List.of("tiny")));
     assertThat(page)
         .startsWith("# Measurements and analytical predictions\n")
-        .contains("\n## tiny\n\n```\nagain\n```\n\na &lt;claim>\n")
+        .contains("\n## tiny\n\n```\nagain\n```\n\nClaim under test: a &lt;claim>\n")
         .contains("| arm | learners | mean | runs |")
         .containsPattern("\\| λ = ln n \\| 10 \\| [0-9.]{5} / 1\\.229 \\(too coarse\\) \\| 3 \\|")
         .contains("| own | 1,000,000 | – / 72,382 | 0 |");
