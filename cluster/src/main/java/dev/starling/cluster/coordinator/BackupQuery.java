@@ -1,12 +1,15 @@
 package dev.starling.cluster.coordinator;
 
 import akka.actor.typed.ActorRef;
+import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunOutcome;
 import dev.starling.cluster.messages.RunPart;
 import dev.starling.run.RunDescription;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +23,9 @@ import java.util.Set;
  * coordinators, as in the first phase of Paxos. Used by one thread.
  */
 final class BackupQuery {
+  /** Bounds the wait for a node that was removed before this node could observe its departure. */
+  private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(5);
+
   private final CoordinatorContext coordinator;
   private final Map<ActorRef<ReporterMessage>, CoordinatorMessage.Recalled> answers =
       new LinkedHashMap<>();
@@ -51,6 +57,26 @@ final class BackupQuery {
 
   boolean isAnsweredBy(Set<ActorRef<ReporterMessage>> nodes) {
     return !nodes.isEmpty() && answers.keySet().containsAll(nodes);
+  }
+
+  /**
+   * Returns whether to wait for a node of the backup that is neither listed nor known to have gone.
+   * The receptionist's listing spreads by gossip, so it can lack a node that has just joined the
+   * run. The timeout counts from the latest answer.
+   */
+  boolean awaitsUnlistedNode(Set<ActorRef<ReporterMessage>> listed) {
+    long nowNs = coordinator.clock().nanoTime();
+    if (answeredNs.values().stream().allMatch(ns -> nowNs - ns >= LISTING_TIMEOUT.toNanos())) {
+      return false;
+    }
+    List<String> addresses =
+        listed.stream().map(coordinator.addresses()::of).map(NodeAddress::text).toList();
+    return newest().stream()
+        .flatMap(sync -> sync.backup().stream())
+        .flatMap(backup -> backup.nodes().stream())
+        .filter(address -> !addresses.contains(address))
+        .map(coordinator.membership()::absenceOf)
+        .anyMatch(Membership.Absence.UNSEEN::equals);
   }
 
   long term() {

@@ -138,7 +138,7 @@ final class CoordinatorProtocol {
 
   /** Takes the steps that the last event has made possible. */
   private void advance() {
-    if (query != null && query.isAnsweredBy(all)) {
+    if (query != null && query.isAnsweredBy(all) && !query.awaitsUnlistedNode(all)) {
       syncs = new SyncSender(coordinator, query.term(), waiting);
       query.newest().ifPresent(this::continueFrom);
       query = null;

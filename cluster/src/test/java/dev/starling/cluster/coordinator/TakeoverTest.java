@@ -63,6 +63,18 @@ class TakeoverTest {
     assertThat(cluster.notices()).singleElement().asString().contains("n2", "was lost");
   }
 
+  @Test
+  void shouldKeepTheLearnersOfALiveNodeThatIsListedLate() {
+    VirtualNodes cluster = new VirtualNodes(64, 2);
+    cluster.submit(VirtualNodes.describe(4, 0, 120, List.of()));
+    cluster.network.run(40);
+    cluster.restartCoordinatorWithout(cluster.members.get(1), 4);
+    MembershipEvents events = cluster.awaitResult().membershipEvents();
+
+    assertThat(events.departures()).isEmpty();
+    assertThat(events.returns()).isEmpty();
+  }
+
   /** Returns the events that the next backup passes on. */
   private MembershipEvents takeOver(Membership.Absence absence) {
     RunState before = emptyRun();

@@ -54,6 +54,7 @@ final class VirtualNodes {
   /** The coordinator that the client has last heard of. */
   ActorRef<CoordinatorMessage> contact;
 
+  private final Set<VirtualNode> unlisted = new HashSet<>();
   private CoordinatorProtocol coordinator;
   private VirtualNode coordinatorNode;
   private int generation;
@@ -135,6 +136,18 @@ final class VirtualNodes {
     publish();
   }
 
+  /** Starts a new coordinator whose listing lacks a live node at first. */
+  void restartCoordinatorWithout(VirtualNode node, double seconds) {
+    unlisted.add(node);
+    restartCoordinator();
+    network.after(
+        seconds,
+        () -> {
+          unlisted.remove(node);
+          publish();
+        });
+  }
+
   private void publish() {
     if (!members.get(0).equals(coordinatorNode)) {
       coordinatorNode = members.get(0);
@@ -169,6 +182,7 @@ final class VirtualNodes {
   private Set<ActorRef<ReporterMessage>> reporters(Predicate<VirtualNode> which) {
     return members.stream()
         .filter(which)
+        .filter(node -> !unlisted.contains(node))
         .map(node -> node.reporter)
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
