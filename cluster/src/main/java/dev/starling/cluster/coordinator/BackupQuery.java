@@ -23,17 +23,22 @@ import java.util.Set;
  * coordinators, as in the first phase of Paxos. Used by one thread.
  */
 final class BackupQuery {
-  /** Bounds the wait for a node that was removed before this node could observe its departure. */
-  private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(5);
+  /**
+   * Bounds the wait for a node that was removed before this node joined. The receptionist gossips
+   * every 2 s, so a live node has 15 rounds to appear in the listing.
+   */
+  private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(30);
 
   private final CoordinatorContext coordinator;
   private final Map<ActorRef<ReporterMessage>, CoordinatorMessage.Recalled> answers =
       new LinkedHashMap<>();
   private final Map<ActorRef<ReporterMessage>, Long> answeredNs = new HashMap<>();
+  private final long startedNs;
   private long term = 1;
 
   BackupQuery(CoordinatorContext coordinator) {
     this.coordinator = coordinator;
+    startedNs = coordinator.clock().nanoTime();
   }
 
   /** Asks the nodes that have not answered. */
@@ -62,11 +67,10 @@ final class BackupQuery {
   /**
    * Returns whether to wait for a node of the backup that is neither listed nor known to have gone.
    * The receptionist's listing spreads by gossip, so it can lack a node that has just joined the
-   * run. The timeout counts from the latest answer.
+   * run. Like a listed node, an unlisted one is also awaited while it is unreachable.
    */
   boolean awaitsUnlistedNode(Set<ActorRef<ReporterMessage>> listed) {
-    long nowNs = coordinator.clock().nanoTime();
-    if (answeredNs.values().stream().allMatch(ns -> nowNs - ns >= LISTING_TIMEOUT.toNanos())) {
+    if (coordinator.clock().nanoTime() - startedNs >= LISTING_TIMEOUT.toNanos()) {
       return false;
     }
     List<String> addresses =
@@ -76,7 +80,7 @@ final class BackupQuery {
         .flatMap(backup -> backup.nodes().stream())
         .filter(address -> !addresses.contains(address))
         .map(coordinator.membership()::absenceOf)
-        .anyMatch(Membership.Absence.UNSEEN::equals);
+        .anyMatch(absence -> absence.removedNs() == Membership.NEVER && !absence.isGraceful());
   }
 
   long term() {

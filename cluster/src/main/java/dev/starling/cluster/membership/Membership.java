@@ -273,16 +273,20 @@ public final class Membership {
   private void onRemoved(ClusterEvent.MemberRemoved event, Logger log) {
     Address node = event.member().address();
     boolean inOrder = event.previousStatus().equals(MemberStatus.exiting());
-    String cause = inOrder ? "left" : "lost";
     if (inOrder) {
       log.info("node {} has left the cluster", whois(node));
     } else {
       log.warn("node {} has been removed from the cluster", whois(node));
     }
-    String name = NodeAddress.text(node);
+    recordRemoval(NodeAddress.text(node), inOrder);
+  }
+
+  /** Records that the cluster has just removed the node at an address. Only for the one writer. */
+  public void recordRemoval(String node, boolean isGraceful) {
+    String cause = isGraceful ? "left" : "lost";
     put(
-        name,
-        new Absence(lastHeardNs(name), absenceOf(name).unreachableNs(), clock.nanoTime(), cause));
+        node,
+        new Absence(lastHeardNs(node), absenceOf(node).unreachableNs(), clock.nanoTime(), cause));
   }
 
   private long lastHeardNs(String node) {

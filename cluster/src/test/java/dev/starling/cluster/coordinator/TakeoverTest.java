@@ -11,6 +11,7 @@ import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.node.TestRun;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.summary.NodeDeparture;
@@ -68,11 +69,36 @@ class TakeoverTest {
     VirtualNodes cluster = new VirtualNodes(64, 2);
     cluster.submit(VirtualNodes.describe(4, 0, 120, List.of()));
     cluster.network.run(40);
-    cluster.restartCoordinatorWithout(cluster.members.get(1), 4);
+    cluster.restartCoordinatorWithout(cluster.members.get(1), 20);
     MembershipEvents events = cluster.awaitResult().membershipEvents();
 
     assertThat(events.departures()).isEmpty();
     assertThat(events.returns()).isEmpty();
+  }
+
+  @Test
+  void shouldTakeOverAtOnceAfterAnObservedRemoval() {
+    VirtualNodes cluster = new VirtualNodes(64, 2);
+    cluster.submit(VirtualNodes.describe(4, 0, 120, List.of()));
+    cluster.network.run(40);
+    VirtualNode first = cluster.members.get(0);
+    cluster.kill(first);
+    cluster.await(() -> !cluster.members.contains(first));
+    cluster.network.run(1);
+
+    assertThat(cluster.notices()).contains("node n1 was lost; 2 learners affected");
+  }
+
+  @Test
+  void shouldGiveUpOnAnUnlistedNodeWhoseRemovalWasNotObserved() {
+    VirtualNodes cluster = new VirtualNodes(64, 2);
+    cluster.submit(VirtualNodes.describe(4, 0, 120, List.of()));
+    cluster.network.run(40);
+    cluster.restartCoordinatorAfterUnobservedRemoval(cluster.members.get(1));
+    RunResult result = cluster.awaitResult();
+
+    assertThat(result.membershipEvents().departures()).hasSize(1);
+    assertThat(result.test()).hasSize(4);
   }
 
   /** Returns the events that the next backup passes on. */

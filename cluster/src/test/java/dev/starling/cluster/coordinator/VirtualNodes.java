@@ -54,6 +54,9 @@ final class VirtualNodes {
   /** The coordinator that the client has last heard of. */
   ActorRef<CoordinatorMessage> contact;
 
+  /** Each node observes only the removals since it joined. */
+  private final Map<VirtualNode, Membership> memberships = new HashMap<>();
+
   private final Set<VirtualNode> unlisted = new HashSet<>();
   private CoordinatorProtocol coordinator;
   private VirtualNode coordinatorNode;
@@ -74,6 +77,7 @@ final class VirtualNodes {
   VirtualNode join() {
     VirtualNode node = new VirtualNode("n" + ++joined, this);
     members.add(node);
+    memberships.put(node, new Membership(network::nowNs));
     publish();
     return node;
   }
@@ -91,7 +95,7 @@ final class VirtualNodes {
           node.isReachable = false;
           publish();
         });
-    removeAfter(1 + network.random.nextDouble(8), node);
+    removeAfter(1 + network.random.nextDouble(8), node, false);
   }
 
   /** Cuts a node off for less than the time after which it would be removed. */
@@ -113,7 +117,7 @@ final class VirtualNodes {
       loseModelsOf(node);
     }
     node.isAlive = false;
-    removeAfter(2, node);
+    removeAfter(2, node, true);
   }
 
   private void loseModelsOf(VirtualNode node) {
@@ -121,11 +125,13 @@ final class VirtualNodes {
     lostWithNode.addAll(node.everSaved);
   }
 
-  private void removeAfter(double seconds, VirtualNode node) {
+  private void removeAfter(double seconds, VirtualNode node, boolean isGraceful) {
     network.after(
         seconds,
         () -> {
           members.remove(node);
+          String address = NodeAddress.text(VirtualNetwork.addressOf(node.name));
+          members.forEach(other -> memberships.get(other).recordRemoval(address, isGraceful));
           publish();
         });
   }
@@ -134,6 +140,14 @@ final class VirtualNodes {
   void restartCoordinator() {
     coordinatorNode = null;
     publish();
+  }
+
+  /** Starts a new coordinator that has not observed the removal of a node. */
+  void restartCoordinatorAfterUnobservedRemoval(VirtualNode node) {
+    node.isAlive = false;
+    loseModelsOf(node);
+    members.remove(node);
+    restartCoordinator();
   }
 
   /** Starts a new coordinator whose listing lacks a live node at first. */
@@ -168,7 +182,7 @@ final class VirtualNodes {
                       network.after(delay.toNanos() / 1e9, () -> whileCurrent.accept(task)),
                   MessageParts.NONE,
                   new NodeAddress(VirtualNetwork.addressOf(coordinatorNode.name)),
-                  new Membership(network::nowNs),
+                  memberships.get(coordinatorNode),
                   network::nowNs,
                   NOPLogger.NOP_LOGGER));
     }
