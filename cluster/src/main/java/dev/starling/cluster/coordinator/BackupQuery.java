@@ -24,7 +24,7 @@ import java.util.Set;
  */
 final class BackupQuery {
   /**
-   * Bounds the wait for a node that was removed before this node joined. The receptionist gossips
+   * Bounds the wait for a node whose removal this node did not observe. The receptionist gossips
    * every 2 s, so a live node has 15 rounds to appear in the listing.
    */
   private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(30);

@@ -261,8 +261,12 @@ public final class Membership {
       return;
     }
     log.warn("node {} is unreachable", whois(node));
-    String name = NodeAddress.text(node);
-    put(name, new Absence(lastHeardNs(name), clock.nanoTime(), NEVER, "lost"));
+    recordUnreachable(NodeAddress.text(node));
+  }
+
+  /** Records that the node at an address has just become unreachable. Only for the one writer. */
+  public void recordUnreachable(String node) {
+    put(node, new Absence(lastHeardNs(node), clock.nanoTime(), NEVER, "lost"));
   }
 
   private void onReachable(ClusterEvent.ReachableMember event, Logger log) {

@@ -17,6 +17,8 @@ import dev.starling.cluster.seal.RunSecret;
 import dev.starling.summary.NodeDeparture;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new coordinator takes over three learners, which were all on its predecessor's node. */
 class TakeoverTest {
@@ -64,11 +66,15 @@ class TakeoverTest {
     assertThat(cluster.notices()).singleElement().asString().contains("n2", "was lost");
   }
 
-  @Test
-  void shouldKeepTheLearnersOfALiveNodeThatIsListedLate() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKeepTheLearnersOfALiveNodeThatIsListedLate(boolean hasPaused) {
     VirtualNodes cluster = new VirtualNodes(64, 2);
     cluster.submit(VirtualNodes.describe(4, 0, 120, List.of()));
     cluster.network.run(40);
+    if (hasPaused) {
+      cluster.reportUnreachable(cluster.members.get(1));
+    }
     cluster.restartCoordinatorWithout(cluster.members.get(1), 20);
     MembershipEvents events = cluster.awaitResult().membershipEvents();
 

@@ -142,6 +142,13 @@ final class VirtualNodes {
     publish();
   }
 
+  /** Lets the coordinator's node observe that a node does not respond. */
+  void reportUnreachable(VirtualNode node) {
+    memberships
+        .get(coordinatorNode)
+        .recordUnreachable(NodeAddress.text(VirtualNetwork.addressOf(node.name)));
+  }
+
   /** Starts a new coordinator that has not observed the removal of a node. */
   void restartCoordinatorAfterUnobservedRemoval(VirtualNode node) {
     node.isAlive = false;
