@@ -120,14 +120,15 @@ def throughput(results: Results) -> Table:
     def row(title: str, name: str, form: Callable[[float], str], unit: str, others: dict[str, str],
             case: int | None = None) -> Table:
         it = Measured.of(results, name, case)
-        return [["", "", other, it.ratio_with_range(contender)] if index else
-                [f"{title} ({it.label})", it.mean(OWN).text(form, unit), other, it.ratio_with_range(contender)]
+        own = [f"{title} ({it.label})", it.mean(OWN).text(form, unit)]
+        return [[*(["", ""] if index else own), other, it.mean(contender).text(form, unit),
+                 it.ratio_with_range(contender)]
                 for index, (contender, other) in enumerate(others.items())]
 
     products = {"GEMM alone": "the matrix products alone"}
     sgd = {TORCH: TORCH, "DL4J": "DL4J", **products}
     return [
-        ["Workload", "Starling", "Compared with", "Starling / the other (range)"],
+        ["Workload", "Starling", "Compared with", "Its throughput", "Starling / the other (range)"],
         *row("SGD, MLP 784-100-10, batch size 32", "mlp-32", count, "samples/s", sgd),
         *row("the same, batch size 128", "mlp-128", count, "samples/s", sgd),
         *(line for case, title in enumerate(ADAMW_CASES)

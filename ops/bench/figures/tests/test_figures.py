@@ -79,7 +79,7 @@ def test_each_case_of_adamw_has_its_own_figures():
     results = {"adamw": result(*({"starling": 1000 * each, "PyTorch": 1000, **ratio("PyTorch", each)}
                                  for each in (0.5, 2, 3)))}
     table = text("throughput", results)
-    assert "128-5, batch size 256 (`adamw`) | 2,000 samples/s | PyTorch | 2.00 (1.90 to 2.20) |" in table
+    assert "128-5, batch size 256 (`adamw`) | 2,000 samples/s | PyTorch | 1,000 samples/s | 2.00 (1.90 to 2.20) |" in table
     wide, tabular = headline.rows(results).splitlines()[:2]
     assert "512" in wide and wide.endswith("| 500 | PyTorch: 1,000 | **loses** |")
     assert "tabular" in tabular and tabular.endswith("| 3,000 | PyTorch: 1,000 | wins |")
@@ -87,7 +87,7 @@ def test_each_case_of_adamw_has_its_own_figures():
 
 def test_a_ratio_has_its_range_or_is_not_measured():
     table = text("throughput", {"mlp-32": result(ratio("PyTorch", 2.8))})
-    assert "| PyTorch | 2.80 (2.70 to 3.00) |" in table
+    assert "| PyTorch | not measured | 2.80 (2.70 to 3.00) |" in table
     assert "| DL4J | not measured |" in table
 
 
