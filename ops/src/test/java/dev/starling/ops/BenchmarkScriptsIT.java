@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the pytest suite of ops/bench/beside_lightgbm.py, which needs the launcher. */
+/** Runs the pytest suite of the scripts in ops/bench, which needs the launcher. */
 @Tag("system")
 @Tag("concurrent")
-class BesideLightGbmIT {
+class BenchmarkScriptsIT {
   @Test
-  void shouldPassItsPytestSuite(@TempDir Path folder) throws IOException, InterruptedException {
+  void shouldPassTheirPytestSuite(@TempDir Path folder) throws IOException, InterruptedException {
     assumeFalse(Pytest.CURRENT.isEmpty(), "STARLING_TEST_PYTHON is not set");
 
     Installation.Answer answer =
