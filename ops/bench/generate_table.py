@@ -44,11 +44,16 @@ def main(words: Sequence[str]) -> int:
     arguments = parser.parse_args(words)
     if arguments.rows < 1 or arguments.seed < 0:
         parser.error("--rows must be at least 1, and --seed at least 0")
+    if arguments.file.exists():
+        print(f"{arguments.file}: File exists; remove it or choose another name", file=sys.stderr)
+        return 1
+    table = generate(arguments.rows, arguments.seed)
+    draft = arguments.file.with_name(arguments.file.name + ".new")
     try:
-        with arguments.file.open("xb") as file:
-            pq.write_table(generate(arguments.rows, arguments.seed), file, row_group_size=ROWS_PER_GROUP)
+        pq.write_table(table, draft, row_group_size=ROWS_PER_GROUP)
+        draft.replace(arguments.file)
     except OSError as error:
-        print(f"{arguments.file}: {error.strerror or error}", file=sys.stderr)
+        print(f"{arguments.file}: {error}", file=sys.stderr)
         return 1
     return 0
 

@@ -79,7 +79,8 @@ def test_each_case_of_adamw_has_its_own_figures():
     results = {"adamw": result(*({"starling": 1000 * each, "PyTorch": 1000, **ratio("PyTorch", each)}
                                  for each in (0.5, 2, 3)))}
     table = text("throughput", results)
-    assert "128-5, batch size 256 (`adamw`) | 2,000 samples/s | PyTorch | 1,000 samples/s | 2.00 (1.90 to 2.20) |" in table
+    assert ("128-5, batch size 256 (`adamw`) | 2,000 samples/s | PyTorch | 1,000 samples/s"
+            " | 2.00 (1.90 to 2.20) |") in table
     wide, tabular = headline.rows(results).splitlines()[:2]
     assert "512" in wide and wide.endswith("| 500 | PyTorch: 1,000 | **loses** |")
     assert "tabular" in tabular and tabular.endswith("| 3,000 | PyTorch: 1,000 | wins |")
