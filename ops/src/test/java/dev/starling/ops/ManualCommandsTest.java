@@ -113,6 +113,8 @@ class ManualCommandsTest {
         String file = words.get(data).replaceFirst("^csv:", "").replaceFirst("\\?.*", "");
         Path table = Files.writeString(folder.resolve(file), TABLE);
         words.set(data, words.get(data).replace(file, table.toString()));
+      } else if (data > 0 && words.get(data).endsWith(".parquet")) {
+        words.set(data, Files.writeString(folder.resolve("table.csv"), TABLE).toString());
       } else if (data > 0 && words.get(data).equals("fashion-mnist")) {
         // Of the same kind, and on every machine.
         words.set(data, "fashion-mini");
