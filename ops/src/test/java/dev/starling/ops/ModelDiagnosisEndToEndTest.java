@@ -94,6 +94,22 @@ class ModelDiagnosisEndToEndTest {
   }
 
   @Test
+  void shouldNotNoteSgdUnderDpSgdWhoseDefaultItIs() throws IOException {
+    Path data = table("x,y", 1000, x -> x + "," + (x > 0));
+    Path schema =
+        Files.writeString(
+            folder.resolve("schema.json"), Capture.of("schema", data.toString()).out());
+
+    assertThat(
+            train(
+                    "a",
+                    data,
+                    "--updates 50 --lr 0.1 --model logistic --dp-epsilon 4 --schema " + schema)
+                .notes())
+        .isNull();
+  }
+
+  @Test
   void shouldNoteUnitsThatAHighLearningRateHasKilled() throws IOException {
     Path data = table("x,y", 500, x -> x + "," + (x + random.nextGaussian() > 0));
     train(

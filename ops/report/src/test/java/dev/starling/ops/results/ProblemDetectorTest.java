@@ -100,7 +100,33 @@ class ProblemDetectorTest {
     Problem problem = onlyOf(judge(run, PETS));
     assertThat(problem.what())
         .isEqualTo("learners with diverged models: 3 of 16 (4, 7 on node a:1; 9 on node" + " b:1)");
-    assertThat(problem.remedy()).startsWith("lower --step-size");
+    assertThat(problem.remedy()).startsWith("lower --lr");
+  }
+
+  @Test
+  void shouldAdviseARateTogetherWithTheOptionsThatKeepTheOptimizerAndTheBatchSize() {
+    assertThat(remedyForDivergence("steps.optimizer=adam", "steps.batch=128"))
+        .startsWith("lower --lr (with --optimizer adam --batch-size 128), and");
+    assertThat(remedyForDivergence("steps.optimizer=momentum"))
+        .startsWith("lower --lr (with --optimizer momentum --batch-size 32), and");
+    assertThat(remedyForDivergence("steps.optimizer=sgd")).startsWith("lower --lr, and");
+  }
+
+  @Test
+  void shouldAdviseARateThatKeepsTheSamplingAndTheRateLimitOfDpSgd() {
+    assertThat(remedyForDivergence("privacy.epsilon=1"))
+        .startsWith("lower --lr (change privacy.parameter-noise, now 0.2, by the same factor)");
+    assertThat(remedyForDivergence("privacy.epsilon=1", "steps.optimizer=adam"))
+        .startsWith("lower --lr, and");
+  }
+
+  private static String remedyForDivergence(String... settings) {
+    RunSummary diverged =
+        SampleSummary.whole().toBuilder()
+            .divergence(DivergenceSummary.of(List.of(new Diverged(4, "a:1")), 5))
+            .build();
+    RunDescription run = RunConfig.load(Optional.empty(), List.of(settings)).describe();
+    return onlyOf(ProblemDetector.detect(diverged, List.of(), run, PETS, List.of())).remedy();
   }
 
   @Test
@@ -162,7 +188,7 @@ class ProblemDetectorTest {
 
     assertThat(problem.cause())
         .endsWith("collapse: the validation loss was down to 0.300, and ended at 0.690");
-    assertThat(problem.remedy()).startsWith("lower --step-size");
+    assertThat(problem.remedy()).startsWith("lower --lr");
   }
 
   @Test
@@ -184,7 +210,7 @@ class ProblemDetectorTest {
 
     assertThat(problem.cause())
         .endsWith("collapse: the validation loss rose to 1.50, and the prediction is now constant");
-    assertThat(problem.remedy()).startsWith("lower --step-size");
+    assertThat(problem.remedy()).startsWith("lower --lr");
     assertThat(diagnose(predictingOnlyDogs(0.5), steady, PETS).cause()).endsWith("too few");
     assertThat(diagnose(predictingOnlyDogs(0.6), spike, PETS).cause()).endsWith("too few");
   }
@@ -231,8 +257,8 @@ class ProblemDetectorTest {
     List<MetricsRow> unchanged = List.of(row(100, null, 1.0001), row(2000, null, 1));
     List<MetricsRow> rising = List.of(row(100, null, 0.6), row(2000, null, 1));
 
-    assertThat(diagnose(bad, unchanged, numbers(-1, 1)).remedy()).isEqualTo("a higher --step-size");
-    assertThat(diagnose(bad, rising, numbers(-1, 1)).remedy()).startsWith("lower --step-size");
+    assertThat(diagnose(bad, unchanged, numbers(-1, 1)).remedy()).isEqualTo("a higher --lr");
+    assertThat(diagnose(bad, rising, numbers(-1, 1)).remedy()).startsWith("lower --lr");
   }
 
   @Test
@@ -240,7 +266,7 @@ class ProblemDetectorTest {
     Problem problem = onlyOf(judge(stale("latency"), PETS));
 
     assertThat(problem.cause()).startsWith("the link").endsWith("the staleness was 80 SGD steps");
-    assertThat(problem.remedy()).contains("--max-staleness").doesNotContain("--step-size");
+    assertThat(problem.remedy()).contains("--max-staleness").doesNotContain("--lr");
     assertThat(onlyOf(judge(stale("cores"), PETS)).cause())
         .startsWith("busy cores")
         .doesNotContain("link");

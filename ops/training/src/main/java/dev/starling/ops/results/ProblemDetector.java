@@ -1,7 +1,10 @@
 package dev.starling.ops.results;
 
 import dev.starling.data.text.TextCell;
+import dev.starling.keys.Keys;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.model.ModelTraits;
 import dev.starling.ops.text.SummaryText;
 import dev.starling.run.BestModel;
 import dev.starling.run.RunDescription;
@@ -19,6 +22,7 @@ import dev.starling.summary.ValidationSummary;
 import dev.starling.summary.WeightedScore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -57,9 +61,6 @@ public final class ProblemDetector {
 
   /** The mean staleness, in SGD steps, from which non-IID learners count as poorly mixed. */
   private static final double STALE_STEPS = 10;
-
-  private static final String SMALLER_STEPS =
-      "lower --step-size, and scale the features to about [-1, 1]";
 
   private static final int FEW_SAMPLES = 30;
   private static final int NAME_COLUMNS_MAX = 40;
@@ -228,7 +229,7 @@ public final class ProblemDetector {
     return new Problem(
         "learners with diverged models: " + DivergedText.of(summary.divergence(), run.learners()),
         "the learning rate %s is too high for this data".formatted(stepSize()),
-        SMALLER_STEPS);
+        smallerSteps());
   }
 
   private Problem constantTarget() {
@@ -323,7 +324,7 @@ public final class ProblemDetector {
           what,
           "the learning rate %s is too low: the validation loss has not changed"
               .formatted(stepSize()),
-          "a higher --step-size");
+          "a higher " + rateOption());
     }
     if (hasBegun && !isStillLearning() && isGuessedByAll()) {
       return new Problem(
@@ -331,8 +332,8 @@ public final class ProblemDetector {
           ("%s cannot predict the target from these features, since the centralised and"
                   + " local-only baselines fail too; or the learning rate %s is far too high")
               .formatted(run.model(), stepSize()),
-          "check the target column and the features, try another --model, or lower"
-              + " --step-size");
+          "check the target column and the features, try another --model, or lower "
+              + rateOption());
     }
     // Models that drift apart show the same symptoms as a learning rate that is too high.
     if (hasBegun && hasMixedLittle() && (isPooledBetter() || !hasPooledBaseline())) {
@@ -343,14 +344,14 @@ public final class ProblemDetector {
           what,
           "training never beat the initial model: the learning rate %s is too high, or %s cannot predict the target from these features"
               .formatted(stepSize(), run.model()),
-          "lower --step-size, and check the target column");
+          "lower " + rateOption() + ", and check the target column");
     }
     if (hasBegun && hasLossRisen()) {
       return new Problem(
           what,
           "the learning rate %s made the loss worse than that of an untrained model"
               .formatted(stepSize()),
-          SMALLER_STEPS);
+          smallerSteps());
     }
     // The loss of a collapsed model still falls as the learning rate decays, so this comes first.
     Optional<String> collapse = hasBegun && !isOnlyWorst ? collapse() : Optional.empty();
@@ -358,7 +359,7 @@ public final class ProblemDetector {
       return new Problem(
           what,
           "the learning rate %s made the model collapse: %s".formatted(stepSize(), collapse.get()),
-          SMALLER_STEPS);
+          smallerSteps());
     }
     if (!hasBegun || isStillLearning()) {
       return new Problem(
@@ -376,7 +377,7 @@ public final class ProblemDetector {
         ("%s cannot predict the target from these features, or the learning rate %s is"
                 + " unsuitable")
             .formatted(run.model(), stepSize()),
-        "another --step-size or --model, and check the target column");
+        "another " + rateOption() + " or --model, and check the target column");
   }
 
   /** Returns a learner that restarted from a fresh model in the second half of its updates. */
@@ -550,6 +551,35 @@ public final class ProblemDetector {
   /** Returns the updates of the saved model if it is the best validated one, and not the last. */
   private Optional<Long> bestUpdates() {
     return Optional.ofNullable(summary.validation()).map(ValidationSummary::bestUpdates);
+  }
+
+  private String smallerSteps() {
+    return "lower "
+        + rateOption()
+        + (isTabular() ? "" : ", and scale the features to about [-1, 1]");
+  }
+
+  /**
+   * Names the options that change only the learning rate. {@code --lr} alone can also select SGD
+   * and batches of 32, and removes DP-SGD's limit on the rate.
+   */
+  private String rateOption() {
+    if (run.privacy().isEnabled()) {
+      // A stated batch size would replace the sampling rate.
+      return run.privacy().parameterNoise() == 0
+          ? "--lr"
+          : "--lr (change %s, now %s, by the same factor)"
+              .formatted(Keys.DP_PARAMETER_NOISE.name(), run.privacy().parameterNoise());
+    }
+    OptimizerSettings.Rule optimizer = run.steps().optimizer().rule();
+    return optimizer == OptimizerSettings.Rule.SGD || isTabular()
+        ? "--lr"
+        : "--lr (with --optimizer %s --batch-size %s)"
+            .formatted(optimizer.name().toLowerCase(Locale.ROOT), run.steps().batch());
+  }
+
+  private boolean isTabular() {
+    return ModelTraits.of(run.model()).embedsColumns();
   }
 
   private String stepSize() {
