@@ -121,7 +121,7 @@ class StarlingTest {
     assertThat(answer.exit()).isEqualTo(ExitCode.ENVIRONMENT);
     assertThat(answer.err().lines())
         .containsExactly(
-            "starling: no node is listening at 127.0.0.1:1: start it, or check its" + " port");
+            "starling: no node is listening at 127.0.0.1:1: start it, wait if it is still starting, or check its port");
     assertThat(answer.out()).isEmpty();
     assertThat(out).doesNotExist();
   }

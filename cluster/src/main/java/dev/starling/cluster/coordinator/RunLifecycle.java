@@ -557,6 +557,12 @@ final class RunLifecycle {
 
   private void onVoted(AnnealVote vote) {
     if (run.isRunning() && run.statistics().countVote(vote, run.churn().live())) {
+      coordinator
+          .log()
+          .info(
+              "run {}: the validation loss has levelled off; the learning rate falls to 0 at a mean of {} updates per learner",
+              run.id(),
+              vote.anneal().untilUpdates());
       // The backup carries the decision to every node.
       publish();
     }

@@ -97,7 +97,10 @@ public final class JoinProbe {
     }
     if (first instanceof ConnectException) {
       throw new NodeException(
-          "no node is listening at " + node + ": start it, or check its port", first);
+          "no node is listening at "
+              + node
+              + ": start it, wait if it is still starting, or check its port",
+          first);
     }
     if (first instanceof SocketTimeoutException) {
       throw new NodeException(

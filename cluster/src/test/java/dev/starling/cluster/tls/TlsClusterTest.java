@@ -99,7 +99,10 @@ class TlsClusterTest {
     assertThatExceptionOfType(NodeException.class)
         .isThrownBy(
             () -> JoinProbe.require(new HostPort("127.0.0.1", port), Optional.empty(), TIMEOUT_MS))
-        .withMessage("no node is listening at 127.0.0.1:" + port + ": start it, or check its port");
+        .withMessage(
+            "no node is listening at 127.0.0.1:"
+                + port
+                + ": start it, wait if it is still starting, or check its port");
     assertThatExceptionOfType(NodeException.class)
         .isThrownBy(
             () ->
