@@ -92,10 +92,13 @@ final class StepRules {
     if ((momentum.isEmpty() && in.stated(STEP_SIZE).isEmpty()) || selected.equals(byData.value())) {
       return byData;
     }
-    String reason = "selected by %s in place of %s; set steps.optimizer to choose";
-    return Choice.of(
-            selected, reason.formatted(momentum.isPresent() ? MOMENTUM : STEP_SIZE, byData.value()))
-        .announced();
+    String replaced = in.get(DP_EPSILON) > 0 ? "sgd" : byData.value();
+    String reason =
+        selected.equals(replaced)
+            ? "the default of DP-SGD"
+            : "selected by %s in place of %s; set steps.optimizer to choose"
+                .formatted(momentum.isPresent() ? MOMENTUM : STEP_SIZE, replaced);
+    return Choice.of(selected, reason).announced();
   }
 
   private static Choice<String> optimizerByData(Inputs in) {

@@ -288,6 +288,8 @@ class ResolverTest {
     "data.source=@/classes.csv steps.size=0.01 steps.optimizer=adam, ''",
     "data.source=@/classes.csv steps.size=0.01, steps.optimizer = sgd: selected by steps.size",
     "steps.momentum=0.9, steps.optimizer = momentum: selected by steps.momentum",
+    "data.source=@/classes.csv data.schema=@/schema.json privacy.epsilon=1 steps.size=0.01, steps.optimizer = sgd: the default of DP-SGD",
+    "data.source=@/classes.csv data.schema=@/schema.json privacy.epsilon=1 steps.momentum=0.9, steps.optimizer = momentum: selected by steps.momentum in place of sgd",
     "steps.tau=1, gossip.between-machines = push: selected by steps.tau",
     "steps.atomic=true, gossip.between-machines = push: selected by steps.atomic",
     "clock.lead=2, gossip.between-machines = push: selected by clock.lead",

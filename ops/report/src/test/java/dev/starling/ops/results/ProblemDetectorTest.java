@@ -22,6 +22,7 @@ import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.FitSummary;
 import dev.starling.summary.GossipSummary;
 import dev.starling.summary.MeasuredStaleness;
+import dev.starling.summary.PrivacySummary;
 import dev.starling.summary.Problem;
 import dev.starling.summary.ReturnedLearner;
 import dev.starling.summary.ReturnsSummary;
@@ -118,6 +119,21 @@ class ProblemDetectorTest {
         .startsWith("lower --lr (change privacy.parameter-noise, now 0.2, by the same factor)");
     assertThat(remedyForDivergence("privacy.epsilon=1", "steps.optimizer=adam"))
         .startsWith("lower --lr, and");
+  }
+
+  @Test
+  void shouldQuoteTheLearningRateAfterTheLimitOfDpSgd() {
+    Spread one = Spread.of(new double[] {1});
+    RunSummary limited =
+        SampleSummary.whole().toBuilder()
+            .divergence(DivergenceSummary.of(List.of(new Diverged(4, "a:1")), 5))
+            .privacy(new PrivacySummary(1, 1e-5, "secure", 100, 1, 0.125, one, one, one))
+            .build();
+    RunDescription run = RunConfig.load(Optional.empty(), List.of("privacy.epsilon=1")).describe();
+
+    assertThat(run.steps().stepSize()).isGreaterThan(0.125);
+    assertThat(onlyOf(ProblemDetector.detect(limited, List.of(), run, PETS, List.of())).cause())
+        .startsWith("the learning rate 0.125 is too high");
   }
 
   private static String remedyForDivergence(String... settings) {

@@ -582,7 +582,9 @@ public final class ProblemDetector {
     return ModelTraits.of(run.model()).embedsColumns();
   }
 
+  /** Returns the initial learning rate that the run used, which DP-SGD may have limited. */
   private String stepSize() {
-    return NumberFormats.precise(run.steps().stepSize());
+    return NumberFormats.precise(
+        summary.privacy() == null ? run.steps().stepSize() : summary.privacy().stepSize());
   }
 }
