@@ -42,9 +42,7 @@ import org.slf4j.LoggerFactory;
  * them with a healthy member's. The optimizer's state is then still that of the diverged model.
  *
  * <p>A member holds one copy of the parameters and two queues, off the heap, and a buffer for each
- * request that it is answering. With one request, that is about 1.8 times the parameters' memory
- * from 34 million parameters on, and up to about 100 MB beside the copy for a smaller model. {@link
- * GroupOptions#equalWeight} adds one more copy.
+ * request that it is answering. {@link GroupOptions#equalWeight} adds one more copy.
  *
  * <p>The JVM must be started with {@code --add-opens java.base/jdk.internal.misc=ALL-UNNAMED}, and
  * with a plain class path, as for {@link NodeOptions#among}.
