@@ -46,8 +46,19 @@ public final class StarlingJvm {
     List<String> words = new ArrayList<>();
     command(jvmFlags).forEach(word -> words.add("'" + word + "'"));
     words.add(1, "$STARLING_JAVA_OPTS");
+    // After the inherited flags, because the last value of a flag wins.
+    words.add(words.size() - 1, "$compiler");
+    String script =
+        """
+        #!/bin/sh
+        # Generating an RSA key takes several times as long without the C2 compiler's intrinsics.
+        compiler=
+        [ "$1" != certificate ] || compiler=-XX:TieredStopAtLevel=4
+        exec %s "$@"
+        """
+            .formatted(String.join(" ", words));
     Path launcher = Files.createDirectories(home.resolve("bin")).resolve("starling");
-    Files.writeString(launcher, "#!/bin/sh\nexec " + String.join(" ", words) + " \"$@\"\n");
+    Files.writeString(launcher, script);
     Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
     return launcher;
   }
