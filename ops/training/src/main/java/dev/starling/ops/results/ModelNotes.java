@@ -84,7 +84,10 @@ final class ModelNotes {
   List<String> all(List<Notice> notices, ValidationSummary validation) {
     List<String> notes = new ArrayList<>();
     ofUnits.ifPresent(notes::add);
-    if (notices != null && notices.stream().anyMatch(ModelNotes::isSgdByLearningRate)) {
+    // SGD is the default of DP-SGD anyway, although a stored run's notice may name Adam.
+    if (!run.privacy().isEnabled()
+        && notices != null
+        && notices.stream().anyMatch(ModelNotes::isSgdByLearningRate)) {
       notes.add(
           "--lr selected plain SGD in place of the default optimizer; add --optimizer %s to keep that optimizer. Adam's larger batches on a large table also need --batch-size"
               .formatted(
