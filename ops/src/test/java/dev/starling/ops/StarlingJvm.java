@@ -51,7 +51,7 @@ public final class StarlingJvm {
     String script =
         """
         #!/bin/sh
-        # Generating an RSA key takes several times as long without the C2 compiler's intrinsics.
+        # Generating an RSA key is slow without the C2 compiler's intrinsics.
         compiler=
         [ "$1" != certificate ] || compiler=-XX:TieredStopAtLevel=4
         exec %s "$@"
