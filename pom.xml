@@ -34,8 +34,8 @@
     <!-- Half of the CPU time where nodes start often and compute little; processes that such tests start take them
          over. Long computations need the slower compiler. -->
     <short.lived.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</short.lived.jvm.flags>
-    <!-- 40 times Java's thresholds for the C2 compiler, which would otherwise take as much CPU time as the tests,
-         mostly for code that only one test class runs. -->
+    <!-- 40 times Java's thresholds for the C2 compiler, which would otherwise take almost as much CPU time as the
+         tests themselves. -->
     <late.c2.jvm.flags>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=1600000</late.c2.jvm.flags>
     <!-- Two JVMs share the cores, which leaves none for a concurrent collector. -->
     <test.jvm.flags>-XX:+UseSerialGC -Xms512m ${late.c2.jvm.flags}</test.jvm.flags>
