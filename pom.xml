@@ -10,8 +10,11 @@
 
   <modules>
     <module>actors/core</module>
+    <module>actors/algorithms</module>
+    <module>actors/data</module>
     <module>actors/ml</module>
     <module>actors/run</module>
+    <module>actors/sites</module>
     <module>serialization</module>
     <module>cluster</module>
     <module>sim</module>
@@ -109,12 +112,27 @@
       </dependency>
       <dependency>
         <groupId>dev.starling</groupId>
+        <artifactId>starling-algorithms</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
+        <artifactId>starling-data</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
         <artifactId>starling-ml</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.starling</groupId>
         <artifactId>starling-run</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
+        <artifactId>starling-sites</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,6 +18,16 @@
     </dependency>
     <dependency>
       <groupId>dev.starling</groupId>
+      <artifactId>starling-data</artifactId>
+    </dependency>
+    <dependency>
+      <!-- AlgorithmRegistry finds them as a service. -->
+      <groupId>dev.starling</groupId>
+      <artifactId>starling-algorithms</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.starling</groupId>
       <artifactId>starling-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

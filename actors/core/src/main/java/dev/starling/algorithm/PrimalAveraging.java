@@ -32,7 +32,7 @@ import dev.starling.params.StateWriter;
  * away from its limit of stability. With the momentum β, an optimizer already lags, and would
  * oscillate at a low ν.
  *
- * <p>This is primal averaging, a form of momentum. It replaces the outer momentum of {@link
+ * <p>This is primal averaging, a form of momentum. It replaces the outer momentum of {@code
  * DiLoCo}, and needs no common model to start a round from.
  *
  * <p>A block ends after {@value #BLOCK_STEPS} steps, and whenever a model has been mixed into y.

@@ -7,12 +7,12 @@
  *
  * <h2>Adding a synchronous algorithm</h2>
  *
- * <p>Extend {@code RoundAlgorithm}, as the short {@link dev.starling.algorithm.GossipPga} does, and
- * add an entry to {@code registry.BuiltInAlgorithms}. The entry declares the name, the source, the
- * models sent per update, whether mixing preserves the average, the requirement on the graph, and
- * the settings. A new setting is a {@code Setting} constant of the algorithm's class. {@code
- * with(COMPRESSION, ROBUST_MIXING)} declares capabilities, and {@code checkedBy} rejects
- * combinations of settings. Vector arithmetic is in {@code params.Kernels}.
+ * <p>Extend {@code RoundAlgorithm}, as the short {@code GossipPga} does, and add an entry to {@code
+ * registry.ResearchAlgorithms}, both in the module {@code actors/algorithms}. The entry declares
+ * the name, the source, the models sent per update, whether mixing preserves the average, the
+ * requirement on the graph, and the settings. A new setting is a {@code Setting} constant of the
+ * algorithm's class. {@code with(COMPRESSION, ROBUST_MIXING)} declares capabilities, and {@code
+ * checkedBy} rejects combinations of settings. Vector arithmetic is in {@code params.Kernels}.
  *
  * <ul>
  *   <li>{@code mixings(round)} returns the mixing steps after an update; by default, models are

@@ -3,8 +3,19 @@ package dev.starling.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.Scale;
+import dev.starling.data.Target;
+import dev.starling.data.source.DataSources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class BatchTest {
   private static final DataSet DATA =
@@ -33,6 +44,30 @@ final class BatchTest {
       batch.addRange(DATA, 3, 1);
       assertThat(batch.features().get(0)).isEqualTo(30);
       assertThat(batch.label(0)).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void shouldExpandCategoriesOverTheRowsOfAnEarlierBatch(@TempDir Path folder) throws IOException {
+    List<Scale> three = Collections.nCopies(3, Scale.NONE);
+    DataSchema schema =
+        new DataSchema(
+            List.of(
+                new FeatureColumn("shop", List.of("a", "b", "c"), 0, three),
+                FeatureColumn.ofNumbers("x", 7, new Scale(1, 2)),
+                new FeatureColumn("town", List.of("p", "q"), 0, three, true, null)),
+            Target.ofClasses("y", List.of("no", "yes")));
+    Path file =
+        Files.writeString(
+            folder.resolve("t.csv"), "shop,x,town,y\nc,5,p,no\nunknown,,other,yes\na,-1,q,no\n");
+    DataSet data = DataSources.like(file.toString(), schema);
+
+    try (Batch batch = Batch.allocate(3, 7)) {
+      batch.addRange(data.subset(new int[] {2, 0, 1}), 0, 3);
+      batch.clear();
+      batch.addRange(data, 0, 3);
+      assertThat(batch.features().toArray())
+          .containsExactly(0, 0, 1, 2, 1, 0, 0, 0, 0, 0, 3, 0, 0, 1, 1, 0, 0, -1, 0, 1, 0);
     }
   }
 

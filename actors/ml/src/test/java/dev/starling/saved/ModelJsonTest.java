@@ -3,9 +3,18 @@ package dev.starling.saved;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSplit;
 import dev.starling.data.Target;
+import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.source.DataSources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ModelJsonTest {
   private static final ModelDescription MODEL =
@@ -47,6 +56,45 @@ class ModelJsonTest {
               }
             }
             """);
+  }
+
+  @Test
+  void shouldDescribeAModelAsWideAsNews20InAFewLines(@TempDir Path folder) throws IOException {
+    List<String> rows =
+        IntStream.range(0, 60)
+            .mapToObj(row -> row % 2 + " " + (1 + row % 9) + ":" + (1 + row % 5) + " 1355191:4")
+            .toList();
+    DataSplit data = DataSources.open(Files.write(folder.resolve("t.libsvm"), rows).toString(), 5);
+
+    String json = ModelJson.write(ModelDescription.of("test", "logistic", data.schema()));
+
+    assertThat(data.train().sparseRows().entries()).isEqualTo(2 * data.train().size());
+    assertThat(json).hasSizeLessThan(2_000).contains("\"format\" : 2");
+    assertThat(ModelJson.read(json).data().equals(data.schema())).isTrue();
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> ModelJson.read(json.replace("\"1355191\"", "\"1355192\"")))
+        .withMessageContaining("'divisors' has 4.0 for feature 1355192");
+  }
+
+  @Test
+  void shouldServeAsTheSchemaOfSites(@TempDir Path folder) throws IOException {
+    List<String> pains = List.of("none", "dull", "sharp");
+    List<String> rows =
+        IntStream.rangeClosed(0, 200)
+            .mapToObj(
+                row ->
+                    row == 0
+                        ? "age,pain,disease"
+                        : (30 + row % 41)
+                            + ","
+                            + pains.get(row % 3)
+                            + (row % 2 == 0 ? ",no" : ",yes"))
+            .toList();
+    DataSchema fitted =
+        DataSources.open(Files.write(folder.resolve("t.csv"), rows).toString(), 38).schema();
+
+    assertThat(SchemaJson.read(ModelJson.write(ModelDescription.of("1", "softmax", fitted))).data())
+        .isEqualTo(fitted);
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.starling.policy.RunKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +28,6 @@ class DataSeedTest {
   @Test
   void shouldNotTravelToSites() {
     assertThat(new SiteConfig(Optional.empty(), List.of("data.seed=auto")).forSites()).isEmpty();
-    assertThat(RunKeys.allowed()).doesNotContain("data.seed");
     assertThatThrownBy(() -> new SiteConfig(Optional.empty(), List.of("data.seed=1")))
         .hasMessageContaining("data.seed = 1: does not apply among sites");
   }

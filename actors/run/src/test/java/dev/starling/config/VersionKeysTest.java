@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.starling.change.Behaviour;
 import dev.starling.change.Change;
 import dev.starling.data.ReadingVersion;
-import dev.starling.policy.RunKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,13 +63,11 @@ class VersionKeysTest {
   }
 
   @Test
-  void shouldSendNoVersionToSitesAndIgnoreThoseOfOlderSubmitters() {
+  void shouldSendNoVersionToSites() {
     List<String> latest =
         List.of("run.behaviour=" + Behaviour.LATEST, "data.reading=" + ReadingVersion.LATEST);
 
     assertThat(new SiteConfig(Optional.empty(), latest).forSites()).isEmpty();
-    assertThat(RunKeys.admit(Map.of("run.behaviour", "6", "data.reading", "5"))).isEmpty();
-    assertThat(RunKeys.admit(Map.of("run.behaviour", "5", "data.reading", "4"))).isEmpty();
     assertThat(SiteConfig.load(Map.of(), 3, 3000).describe().behaviour()).hasToString("6");
   }
 }

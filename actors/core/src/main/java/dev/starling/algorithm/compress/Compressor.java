@@ -17,8 +17,8 @@ public interface Compressor {
 
   /**
    * Returns the consensus step size, in (0, 1], with which models can move towards copies
-   * maintained by this compressor without overshooting, as in {@link
-   * dev.starling.algorithm.ChocoSgd}. The values are empirical.
+   * maintained by this compressor without overshooting, as in {@code ChocoSgd}. The values are
+   * empirical.
    */
   default double boldness() {
     return 1;

@@ -7,16 +7,18 @@ import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.AsyncSetup;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /** Looks up algorithms by name, built-in ones and users' classes alike. Thread-safe. */
 public final class AlgorithmRegistry {
   private static final List<AlgorithmSpec> BUILT_IN =
-      Stream.of(
-              BuiltInAlgorithms.gossipBased(),
-              BuiltInAlgorithms.asynchronousOnes(),
-              BuiltInAlgorithms.synchronousOnes())
-          .flatMap(List::stream)
+      Stream.concat(
+              Stream.of(new GossipAlgorithms()),
+              ServiceLoader.load(AlgorithmFamily.class, AlgorithmFamily.class.getClassLoader())
+                  .stream()
+                  .map(ServiceLoader.Provider::get))
+          .flatMap(family -> family.algorithms().stream())
           .toList();
 
   private AlgorithmRegistry() {}

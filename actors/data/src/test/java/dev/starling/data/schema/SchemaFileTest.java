@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.DataException;
-import dev.starling.data.DataSchema;
-import dev.starling.data.source.DataSources;
-import dev.starling.saved.ModelDescription;
-import dev.starling.saved.ModelJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,15 +57,6 @@ class SchemaFileTest {
     AgreedSchema schema = Clinics.draft(Clinics.site(folder, table(0, 200)), target).schema();
 
     assertThat(SchemaJson.read(SchemaJson.write(schema))).isEqualTo(schema);
-  }
-
-  @Test
-  void shouldReadAModelDescription() throws IOException {
-    DataSchema fitted =
-        DataSources.open(Clinics.site(folder, table(0, 200)).trainFile().toString(), SEED).schema();
-
-    assertThat(SchemaJson.read(ModelJson.write(ModelDescription.of("1", "softmax", fitted))).data())
-        .isEqualTo(fitted);
   }
 
   @ParameterizedTest

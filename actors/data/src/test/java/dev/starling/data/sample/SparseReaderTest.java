@@ -15,8 +15,6 @@ import dev.starling.data.libsvm.LibsvmRows;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.ReadSamples;
 import dev.starling.data.text.TextFile;
-import dev.starling.saved.ModelDescription;
-import dev.starling.saved.ModelJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,19 +122,6 @@ class SparseReaderTest {
     assertThat(halved.isSparse()).isTrue();
     assertThat(row(halved, 0)).startsWith(0, 0.5f, 0);
     assertThat(row(centred, 0)).startsWith(-0.5f, 0, -0.5f);
-  }
-
-  @Test
-  void shouldDescribeAModelAsWideAsNews20InAFewLines() throws IOException {
-    DataSplit data = DataSources.open(counts(1_355_191), SEED);
-
-    String json = ModelJson.write(ModelDescription.of("test", "logistic", data.schema()));
-
-    assertThat(data.train().sparseRows().entries()).isEqualTo(2 * data.train().size());
-    assertThat(json).hasSizeLessThan(2_000).contains("\"format\" : 2");
-    assertThat(ModelJson.read(json).data().equals(data.schema())).isTrue();
-    assertThatThrownBy(() -> ModelJson.read(json.replace("\"1355191\"", "\"1355192\"")))
-        .hasMessageContaining("'divisors' has 4.0 for feature 1355192");
   }
 
   @Test

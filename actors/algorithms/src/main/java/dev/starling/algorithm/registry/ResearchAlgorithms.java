@@ -2,23 +2,18 @@ package dev.starling.algorithm.registry;
 
 import static dev.starling.algorithm.registry.AlgorithmSpec.Capability.COMPRESSION;
 import static dev.starling.algorithm.registry.AlgorithmSpec.Capability.MOMENTUM_BY_DEFAULT;
-import static dev.starling.algorithm.registry.AlgorithmSpec.Capability.PAIRWISE_EXCHANGE;
 import static dev.starling.algorithm.registry.AlgorithmSpec.Capability.ROBUST_MIXING;
 import static dev.starling.algorithm.registry.AlgorithmSpec.MeanPreservation.NO;
 import static dev.starling.algorithm.registry.AlgorithmSpec.MeanPreservation.ON_AVERAGE;
 import static dev.starling.algorithm.registry.AlgorithmSpec.MeanPreservation.YES;
 import static dev.starling.algorithm.registry.AlgorithmSpec.asynchronous;
-import static dev.starling.algorithm.registry.AlgorithmSpec.gossip;
 import static dev.starling.algorithm.registry.AlgorithmSpec.synchronous;
 
 import dev.starling.algorithm.AdaGossip;
 import dev.starling.algorithm.AdaptivePga;
-import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.ChocoSgd;
 import dev.starling.algorithm.CombineThenAdapt;
 import dev.starling.algorithm.DiLoCo;
-import dev.starling.algorithm.DriftLimit;
 import dev.starling.algorithm.Dsgd;
 import dev.starling.algorithm.EpidemicLearning;
 import dev.starling.algorithm.ExactDiffusion;
@@ -27,7 +22,6 @@ import dev.starling.algorithm.GradientTracking;
 import dev.starling.algorithm.GraphRequirement;
 import dev.starling.algorithm.ImplicitGossip;
 import dev.starling.algorithm.LocalSgd;
-import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.algorithm.QuasiGlobalMomentum;
 import dev.starling.algorithm.ScaledLocalSgd;
 import dev.starling.algorithm.SparseAveraging;
@@ -48,47 +42,20 @@ import dev.starling.algorithm.async.Stardust;
 import dev.starling.algorithm.async.Swift;
 import dev.starling.algorithm.async.WaitFreeEpidemic;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Declares the algorithms that come with Starling. A new one needs its class and one entry here. In
- * the traffic formulas n is the number of learners, H is {@code sync-period}, and fanout is the
- * number of peers that {@code fanout-fraction} selects.
+ * Declares the research algorithms. A new one needs its class and one entry here. In the traffic
+ * formulas n is the number of learners, H is {@code sync-period}, and fanout is the number of peers
+ * that {@code fanout-fraction} selects.
  */
-final class BuiltInAlgorithms {
-  private BuiltInAlgorithms() {}
-
-  static List<AlgorithmSpec> gossipBased() {
-    return List.of(
-        gossip("gossip", "pushes the model to a random peer, which mixes it in")
-            .from("Mitra and Ulukus, arXiv 2404.19749")
-            .sends("log n", ON_AVERAGE)
-            .with(COMPRESSION),
-        gossip(
-                AlgorithmSettings.ANCHORED_GOSSIP,
-                "gossip that takes its gradients near a moving average of the received models")
-            .ownRule("gossip, with an anchor and pending steps")
-            .sends("log n", ON_AVERAGE)
-            .with(COMPRESSION)
-            .withSettings(
-                Anchor.ANCHOR_RATE,
-                Anchor.MAX_LAG,
-                Anchor.LOCAL_WEIGHT,
-                Anchor.WARMUP,
-                DriftLimit.MAX_DRIFT),
-        gossip(
-                AlgorithmSettings.PRIMAL_GOSSIP,
-                "gossip for IID data, in which the steps of all learners add up")
-            .ownRule("gossip, with primal averaging")
-            .sends("log n", ON_AVERAGE)
-            .with(COMPRESSION)
-            .withSettings(PrimalAveraging.HORIZON),
-        gossip("exchange", "two random learners average their models")
-            .from("randomized pairwise gossip, Boyd et al. 2006")
-            .sends("3 log n", YES)
-            .with(PAIRWISE_EXCHANGE));
+public final class ResearchAlgorithms implements AlgorithmFamily {
+  @Override
+  public List<AlgorithmSpec> algorithms() {
+    return Stream.concat(asynchronousOnes().stream(), synchronousOnes().stream()).toList();
   }
 
-  static List<AlgorithmSpec> asynchronousOnes() {
+  private static List<AlgorithmSpec> asynchronousOnes() {
     return List.of(
         asynchronous(
                 "ad-psgd",
@@ -195,7 +162,7 @@ final class BuiltInAlgorithms {
             .withSettings(Draco.BROADCAST_PERIOD, AsyncAlgorithm.FANOUT_FRACTION.withDefault(0.5)));
   }
 
-  static List<AlgorithmSpec> synchronousOnes() {
+  private static List<AlgorithmSpec> synchronousOnes() {
     return List.of(
         synchronous("psgd", "averages all models after each update", LocalSgd::parallel)
             .alsoKnownAs("all-reduce")

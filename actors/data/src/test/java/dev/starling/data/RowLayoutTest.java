@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.PredictionInputs;
-import dev.starling.model.Batch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RowLayoutTest {
   @Test
-  void shouldStoreOneValuePerCategoricalColumnAndExpandItInBatches(@TempDir Path folder)
+  void shouldStoreOneValuePerCategoricalColumnAndExpandItOnRequest(@TempDir Path folder)
       throws IOException {
     List<Scale> three = Collections.nCopies(3, Scale.NONE);
     DataSchema schema =
@@ -45,12 +44,6 @@ class RowLayoutTest {
     assertThat(data.featureArray()).containsExactly(oneHot);
     for (int i = 0; i < oneHot.length; i++) {
       assertThat(data.feature(i / 7, i % 7)).isEqualTo(oneHot[i]);
-    }
-    try (Batch batch = Batch.allocate(3, 7)) {
-      batch.addRange(data.subset(new int[] {2, 0, 1}), 0, 3);
-      batch.clear();
-      batch.addRange(data, 0, 3);
-      assertThat(batch.features().toArray()).containsExactly(oneHot);
     }
     DataSet plain = new DataSet("plain", 7, 2, oneHot, new float[] {0, 1, 0});
     assertThat(DataFingerprint.of(new DataSplit(data, data, data), true))
