@@ -54,7 +54,7 @@ public record BaselineKey(String hex) {
     StringJoiner parts = new StringJoiner("\n");
     parts.add("method " + METHOD).add("cpu " + System.getProperty("os.arch"));
     parts.add("data " + ofData(assembly)).add("split " + assembly.partitions().fingerprint());
-    if (!assembly.partitions().siteNames().isEmpty()) {
+    if (!assembly.partitions().clientNames().isEmpty()) {
       parts.add("sites " + assembly.data().sites().fingerprint());
     }
     parts.add("seed " + run.seed()).add("learners " + run.learners());

@@ -38,9 +38,10 @@ public final class CentralisedSgd {
           workspace.evaluate(learner.parameters(), assembly.data().test()),
           workspace.evaluate(learner.parameters(), assembly.data().validation()),
           Fingerprint.of(learner.parameters()),
-          IntStream.range(0, assembly.partitions().siteNames().size())
+          IntStream.range(0, assembly.partitions().clientNames().size())
               .mapToObj(
-                  site -> SiteScore.of(workspace, learner.parameters(), assembly.data(), site))
+                  client ->
+                      ClientScore.of(workspace, learner.parameters(), assembly.data(), client))
               .toList());
     }
   }

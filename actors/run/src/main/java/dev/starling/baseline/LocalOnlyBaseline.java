@@ -37,9 +37,9 @@ public final class LocalOnlyBaseline {
           workspace.evaluate(learner.parameters(), assembly.data().test()),
           workspace.evaluate(learner.parameters(), assembly.data().validation()),
           Fingerprint.of(learner.parameters()),
-          assembly.partitions().siteNames().isEmpty()
+          assembly.partitions().clientNames().isEmpty()
               ? List.of()
-              : List.of(SiteScore.of(workspace, learner.parameters(), assembly.data(), id)));
+              : List.of(ClientScore.of(workspace, learner.parameters(), assembly.data(), id)));
     }
   }
 

@@ -70,9 +70,9 @@ final class DataPreview {
     return readable(() -> DataSources.hasFilesPerSite(TableKeys.source(settings))).orElse(false);
   }
 
-  /** Returns the number of sites with training samples; empty if there are none. */
-  Optional<Integer> sites() {
-    return data().map(split -> split.sites().names().size()).filter(sites -> sites > 0);
+  /** Returns the number of clients with training samples; empty if there are none. */
+  Optional<Integer> clients() {
+    return data().map(split -> split.sites().names().size()).filter(count -> count > 0);
   }
 
   /** Returns the size of the training set; empty if the data are unreadable. */

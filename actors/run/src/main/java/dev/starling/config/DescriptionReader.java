@@ -136,7 +136,7 @@ final class DescriptionReader {
 
   private RunDescription.Data data() {
     boolean isLocal = settings.get(Keys.PLACEMENT).equals("local");
-    if (isLocal && Partitioners.isBySite(settings.get(Keys.SPLIT))) {
+    if (isLocal && Partitioners.isByClient(settings.get(Keys.SPLIT))) {
       throw settings.refused(
           Keys.SPLIT.name(),
           "needs data that every node reads; with data.placement = local, each node already has its own partition");

@@ -46,13 +46,13 @@ final class LearnerRules {
   private static Choice<Integer> learners(Inputs in) {
     // Each node with local data needs a learner, and the number of nodes is not yet known.
     boolean isShared = in.is(PLACEMENT, "shared");
-    Optional<Integer> sites =
-        isShared && Partitioners.isBySite(in.get(SPLIT))
-            ? in.data().sites()
+    Optional<Integer> owners =
+        isShared && Partitioners.isByClient(in.get(SPLIT))
+            ? in.data().clients()
             : in.sites().map(SiteConfig.Survey::sites);
-    if (sites.isPresent()) {
+    if (owners.isPresent()) {
       return Choice.of(
-          sites.get(), in.sites().isPresent() ? "one learner per site" : "one learner per client");
+          owners.get(), in.sites().isPresent() ? "one learner per site" : "one learner per client");
     }
     if (in.get(STAGES) > 1) {
       return Choice.of(2 * in.get(STAGES), "two replicas of the pipeline stages");

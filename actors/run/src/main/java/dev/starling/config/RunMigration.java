@@ -190,7 +190,7 @@ public final class RunMigration {
     if (DataSources.isTable(source)) {
       return !statesRate
           && !statesOptimizer
-          && (Partitioners.isBySite(run.data().split())
+          && (Partitioners.isByClient(run.data().split())
               || DataSources.isSmallTable(source, SMALL_TABLE_BYTES));
     }
     if (!run.gossip().algorithm().isAnchored()) {

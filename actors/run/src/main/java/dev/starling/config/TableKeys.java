@@ -57,7 +57,7 @@ final class TableKeys {
         && DataSources.isTable(source)) {
       options.put("embed", "yes");
     }
-    options.put("by", Partitioners.siteColumn(settings.text(Keys.SPLIT.name())));
+    options.put("by", Partitioners.clientColumn(settings.text(Keys.SPLIT.name())));
     if (settings.text(Keys.SPLIT.name()).equals("sites")
         && settings.has(Change.PART_FILES)
         && settings.checked(SOURCE, () -> DataSources.hasParts(source))) {

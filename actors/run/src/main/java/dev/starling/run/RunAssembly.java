@@ -565,7 +565,7 @@ public final class RunAssembly {
       return part;
     }
     int[] rows = new int[most];
-    // Evenly spaced, because a table may be sorted by class or by site.
+    // Evenly spaced, because a table may be sorted by class or by client.
     Arrays.setAll(rows, row -> (int) ((long) row * part.size() / most));
     return part.subset(rows);
   }

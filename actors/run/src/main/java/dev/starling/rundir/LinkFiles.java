@@ -13,20 +13,20 @@ final class LinkFiles {
   private LinkFiles() {}
 
   /**
-   * @param sites each learner's site, for two more columns; empty if the data have no sites
+   * @param clients each learner's client, for two more columns; empty if the data have no clients
    */
-  static String links(LinkTable table, List<String> sites) {
+  static String links(LinkTable table, List<String> clients) {
     StringBuilder csv =
         new StringBuilder("source,target,sent,mixed,stalenessMean,lastHeardSeconds");
-    csv.append(sites.isEmpty() ? "\n" : ",sourceSite,targetSite\n");
+    csv.append(clients.isEmpty() ? "\n" : ",sourceSite,targetSite\n");
     for (LinkTable.Link link : table.rows()) {
       csv.append(link.source()).append(',').append(link.target()).append(',');
       csv.append(link.sent()).append(',').append(link.mixed()).append(',');
       csv.append(cell(link.staleness())).append(',');
       csv.append(cell(link.lastHeardSeconds()));
-      if (!sites.isEmpty()) {
-        csv.append(',').append(CsvText.of(sites.get(link.source()), ','));
-        csv.append(',').append(CsvText.of(sites.get(link.target()), ','));
+      if (!clients.isEmpty()) {
+        csv.append(',').append(CsvText.of(clients.get(link.source()), ','));
+        csv.append(',').append(CsvText.of(clients.get(link.target()), ','));
       }
       csv.append('\n');
     }
@@ -34,7 +34,7 @@ final class LinkFiles {
   }
 
   /** Returns the data dictionary of {@link #links}: name, unit and meaning of each column. */
-  static String linksDictionary(LinkTable table, List<String> sites) {
+  static String linksDictionary(LinkTable table, List<String> clients) {
     String rows = table.rows().size() == table.links() ? "all" : "the " + table.rows().size();
     String share = rows.equals("all") ? " " : " stalest of ";
     String origins = table.isOfAllOrigins() ? " links of the run" : " links of tracked origins";
@@ -49,7 +49,7 @@ final class LinkFiles {
     lastHeardSeconds,s,"run time of the last push mixed; empty: never"
     """
             .formatted(which)
-        + (sites.isEmpty()
+        + (clients.isEmpty()
             ? ""
             : "sourceSite,,\"the sender's client\"\ntargetSite,,\"the receiver's client\"\n");
   }

@@ -213,11 +213,11 @@ public final class RunDirectory {
     return Files.isRegularFile(metrics()) ? MetricsCsv.resume(metrics(), seconds) : openMetrics();
   }
 
-  /** Writes {@code sites.csv}, which gives the learner and the model file of each site. */
-  public void writeSites(List<String> sites) {
+  /** Writes {@code sites.csv}, which gives the learner and the model file of each client. */
+  public void writeClients(List<String> clients) {
     StringBuilder csv = new StringBuilder("site,learner,model\n");
-    for (int learner = 0; learner < sites.size(); learner++) {
-      csv.append(CsvText.of(sites.get(learner), ',')).append(',').append(learner);
+    for (int learner = 0; learner < clients.size(); learner++) {
+      csv.append(CsvText.of(clients.get(learner), ',')).append(',').append(learner);
       csv.append(",models/").append(model(learner).getFileName()).append('\n');
     }
     write(root.resolve("sites.csv"), csv.toString());
@@ -226,11 +226,11 @@ public final class RunDirectory {
   /**
    * Writes {@link #links}, {@link #linksColumns} and {@link #shares}.
    *
-   * @param sites each learner's site; empty if the data have no sites
+   * @param clients each learner's client; empty if the data have no clients
    */
-  public void writeStaleness(StalenessDetail detail, List<String> sites) {
-    write(links(), LinkFiles.links(detail.links(), sites));
-    write(linksColumns(), LinkFiles.linksDictionary(detail.links(), sites));
+  public void writeStaleness(StalenessDetail detail, List<String> clients) {
+    write(links(), LinkFiles.links(detail.links(), clients));
+    write(linksColumns(), LinkFiles.linksDictionary(detail.links(), clients));
     write(shares(), LinkFiles.shares(detail));
   }
 

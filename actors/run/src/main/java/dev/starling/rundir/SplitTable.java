@@ -12,7 +12,7 @@ public final class SplitTable {
   private final String spec;
   private final List<String> classes;
   private final int[][] samples;
-  private final List<String> sites;
+  private final List<String> clients;
 
   /**
    * @param spec the partitioner's specification, as shown in captions
@@ -23,8 +23,8 @@ public final class SplitTable {
     this(spec, classes, samples, List.of());
   }
 
-  private SplitTable(String spec, List<String> classes, int[][] samples, List<String> sites) {
-    this.sites = List.copyOf(sites);
+  private SplitTable(String spec, List<String> classes, int[][] samples, List<String> clients) {
+    this.clients = List.copyOf(clients);
     this.spec = Objects.requireNonNull(spec, "spec");
     this.classes = List.copyOf(classes);
     this.samples = Arrays.stream(samples).map(int[]::clone).toArray(int[][]::new);
@@ -42,14 +42,14 @@ public final class SplitTable {
     return spec;
   }
 
-  /** Returns a copy that names each learner's site. */
-  public SplitTable withSites(List<String> names) {
+  /** Returns a copy that names each learner's client. */
+  public SplitTable withClients(List<String> names) {
     return new SplitTable(spec, classes, samples, names);
   }
 
-  /** Returns the name of each learner's site; empty unless the partitions are sites. */
-  public List<String> sites() {
-    return sites;
+  /** Returns the name of each learner's client; empty unless the partitions are clients. */
+  public List<String> clients() {
+    return clients;
   }
 
   /** Returns the column names. */

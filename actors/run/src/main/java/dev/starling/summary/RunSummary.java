@@ -29,7 +29,7 @@ import java.util.Objects;
  * @param weighted the weighted loss of the saved model; null without class or sample weights
  * @param fit training against test score of the saved model
  * @param validation the best model and the end of the run, where the validation loss chose them
- * @param sites the scores of each site, in learner order; null unless the partitions are sites
+ * @param sites the scores of each client, in learner order; null unless the partitions are clients
  * @param privacy the guarantee and the parameters of DP-SGD
  * @param consensus distance between the final models
  * @param bounds the centralised and local-only baselines, if they were computed
@@ -68,7 +68,7 @@ public record RunSummary(
     WeightedScore weighted,
     FitSummary fit,
     ValidationSummary validation,
-    List<SiteSummary> sites,
+    List<ClientSummary> sites,
     PrivacySummary privacy,
     ConsensusSummary consensus,
     BaselineSummary bounds,
@@ -111,9 +111,9 @@ public record RunSummary(
     return RunSummaryBuilder.builder(this);
   }
 
-  /** Returns the name of each learner's site; empty unless the partitions are sites. */
-  public List<String> siteNames() {
-    return sites == null ? List.of() : sites.stream().map(SiteSummary::name).toList();
+  /** Returns the name of each learner's client; empty unless the partitions are clients. */
+  public List<String> clientNames() {
+    return sites == null ? List.of() : sites.stream().map(ClientSummary::name).toList();
   }
 
   /**

@@ -196,8 +196,9 @@ final class RunLifecycle {
     } else if (message instanceof CoordinatorMessage.NodeLoading loading
         && id.equals(loading.runId())) {
       onLoading(loading);
-    } else if (message instanceof CoordinatorMessage.SitesNamed named && id.equals(named.runId())) {
-      run.nameSites(named.sites());
+    } else if (message instanceof CoordinatorMessage.ClientsNamed named
+        && id.equals(named.runId())) {
+      run.nameClients(named.clients());
     } else if (message instanceof CoordinatorMessage.Scoring scoring
         && id.equals(scoring.runId())) {
       onScoring(scoring);

@@ -53,7 +53,7 @@ final class RunState {
   private final ReportAggregator statistics;
   private final SteadyWindow window = new SteadyWindow();
 
-  private List<String> sites = List.of();
+  private List<String> clients = List.of();
   private RunPhase phase = RunPhase.PREPARING;
   private RunEnd reason;
 
@@ -457,12 +457,12 @@ final class RunState {
     listener.tell(event);
   }
 
-  void nameSites(List<String> byLearner) {
-    sites = byLearner;
+  void nameClients(List<String> byLearner) {
+    clients = byLearner;
   }
 
-  /** Returns each learner's site; empty if the data have none. */
-  List<String> sites() {
-    return sites;
+  /** Returns each learner's client; empty if the data have none. */
+  List<String> clients() {
+    return clients;
   }
 }

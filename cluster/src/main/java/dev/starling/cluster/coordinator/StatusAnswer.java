@@ -136,7 +136,7 @@ public final class StatusAnswer {
         departures,
         outages,
         "",
-        run.sites(),
+        run.clients(),
         false,
         waiting);
   }

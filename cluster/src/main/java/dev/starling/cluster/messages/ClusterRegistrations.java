@@ -218,7 +218,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registry
         .record(140, CoordinatorMessage.Submit.class)
         .record(141, CoordinatorMessage.EndRun.class)
-        .record(396, CoordinatorMessage.SitesNamed.class)
+        .record(396, CoordinatorMessage.ClientsNamed.class)
         .record(146, CoordinatorMessage.Reported.class)
         .record(620, LearnerUpdates.class)
         .record(147, CoordinatorMessage.Scored.class)

@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param outages media driver outages during the run
  * @param seenBy empty if the coordinator answered; otherwise the name of the node that answered
  *     with its own view of the membership, and without a run
- * @param sites each learner's site; empty if the run's data have none, or thousands
+ * @param clients each learner's client; empty if the run's data have none, or thousands
  * @param isGroup whether the nodes are the members of a group, whose name is {@code runId}
  * @param waiting the finished runs whose results nobody has fetched, oldest first
  */
@@ -38,7 +38,7 @@ public record ClusterStatus(
     List<NodeDeparture> departures,
     List<NodeOutages> outages,
     String seenBy,
-    List<String> sites,
+    List<String> clients,
     boolean isGroup,
     List<WaitingRun> waiting)
     implements ControlMessage {
@@ -48,7 +48,7 @@ public record ClusterStatus(
     progress = List.copyOf(progress);
     departures = List.copyOf(departures);
     outages = List.copyOf(outages);
-    sites = List.copyOf(sites);
+    clients = List.copyOf(clients);
     waiting = List.copyOf(waiting);
   }
 
@@ -59,9 +59,9 @@ public record ClusterStatus(
    */
   public record WaitingRun(String runId, double seconds, RunEnd end) {}
 
-  /** Returns the site of a learner, if it has one. */
-  public Optional<String> siteOf(int learner) {
-    return learner < sites.size() ? Optional.of(sites.get(learner)) : Optional.empty();
+  /** Returns the client of a learner, if it has one. */
+  public Optional<String> clientOf(int learner) {
+    return learner < clients.size() ? Optional.of(clients.get(learner)) : Optional.empty();
   }
 
   /**

@@ -143,19 +143,19 @@ public interface CoordinatorMessage extends ControlMessage {
     }
   }
 
-  /** Each learner's site, for the status; only the nodes read the data that name the sites. */
-  record SitesNamed(String runId, List<String> sites) implements CoordinatorMessage {
+  /** Each learner's client, for the status; only the nodes read the data that name the clients. */
+  record ClientsNamed(String runId, List<String> clients) implements CoordinatorMessage {
     /** Longer lists are not sent, so that the message stays far below Akka's frame size. */
     private static final int MAX_CHARS = 10_000;
 
-    public SitesNamed {
-      sites = List.copyOf(sites);
+    public ClientsNamed {
+      clients = List.copyOf(clients);
     }
 
-    /** Returns whether there are sites, and their names fit in a message. */
+    /** Returns whether there are clients, and their names fit in a message. */
     public boolean isWorthSending() {
-      return !sites.isEmpty()
-          && sites.stream().mapToLong(site -> site.length() + 1).sum() <= MAX_CHARS;
+      return !clients.isEmpty()
+          && clients.stream().mapToLong(client -> client.length() + 1).sum() <= MAX_CHARS;
     }
   }
 }

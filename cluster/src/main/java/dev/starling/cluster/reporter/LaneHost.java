@@ -176,7 +176,7 @@ final class LaneHost implements RunHost {
 
     listener.onPrepared(
         new NodeState.Prepared(route, measured.strength(), measured.loads()),
-        run.assembly().partitions().siteNames());
+        run.assembly().partitions().clientNames());
   }
 
   @Override

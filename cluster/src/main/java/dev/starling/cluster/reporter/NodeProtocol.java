@@ -154,7 +154,7 @@ public final class NodeProtocol {
       follow(kept.run().get(0), sync.plan().get(0), sync.backup().get(0));
     }
     if (isNewCoordinator && run != null) {
-      run.tellSites();
+      run.tellClients();
     }
     tell(state());
   }

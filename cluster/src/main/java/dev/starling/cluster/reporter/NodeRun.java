@@ -30,7 +30,7 @@ final class NodeRun implements RunHost.Listener {
   private int localSamples = -1;
   private List<NodeState.Prepared> prepared = List.of();
   private List<NodeState.Failure> failure = List.of();
-  private List<String> sites = List.of();
+  private List<String> clients = List.of();
 
   /**
    * The latest plan, and the ones whose placement and live learners the host has; null before the
@@ -162,9 +162,9 @@ final class NodeRun implements RunHost.Listener {
         learners.list());
   }
 
-  void tellSites() {
-    CoordinatorMessage.SitesNamed named =
-        new CoordinatorMessage.SitesNamed(description.id(), sites);
+  void tellClients() {
+    CoordinatorMessage.ClientsNamed named =
+        new CoordinatorMessage.ClientsNamed(description.id(), clients);
     if (named.isWorthSending()) {
       report(named);
     }
@@ -177,10 +177,10 @@ final class NodeRun implements RunHost.Listener {
   }
 
   @Override
-  public void onPrepared(NodeState.Prepared measured, List<String> siteByLearner) {
+  public void onPrepared(NodeState.Prepared measured, List<String> clientByLearner) {
     prepared = List.of(measured);
-    sites = siteByLearner;
-    tellSites();
+    clients = clientByLearner;
+    tellClients();
     protocol.onChanged();
   }
 

@@ -88,9 +88,9 @@ public interface RunHost {
     void onCounted(int localSamples);
 
     /**
-     * @param sites each learner's site; empty if the data name none
+     * @param clients each learner's client; empty if the data name none
      */
-    void onPrepared(NodeState.Prepared prepared, List<String> sites);
+    void onPrepared(NodeState.Prepared prepared, List<String> clients);
 
     void onFailed(NodeState.Failure failure);
 

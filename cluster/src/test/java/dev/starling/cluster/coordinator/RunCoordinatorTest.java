@@ -158,8 +158,8 @@ class RunCoordinatorTest {
   }
 
   @Test
-  void shouldPassOnTheSitesThatANodeNamesAlsoToASuccessor() {
-    second.sites = List.of("a", "b", "c");
+  void shouldPassOnTheClientsThatANodeNamesAlsoToASuccessor() {
+    second.clients = List.of("a", "b", "c");
     train(3);
     cluster.restartCoordinator();
     network.run(1);
@@ -167,7 +167,7 @@ class RunCoordinatorTest {
     cluster.request(new CoordinatorMessage.GetStatus(network.actor("client", answers::add)));
     network.run(1);
 
-    assertThat(answers.get(0).siteOf(1)).contains("b");
+    assertThat(answers.get(0).clientOf(1)).contains("b");
   }
 
   @ParameterizedTest

@@ -72,7 +72,7 @@ final class VirtualNode implements RunHost {
   Route route;
   double loadSeconds = 0.1;
   double rowSeconds;
-  List<String> sites = List.of();
+  List<String> clients = List.of();
   boolean isAlive = true;
   boolean isReachable = true;
   double leavingSeconds = Double.NaN;
@@ -175,7 +175,7 @@ final class VirtualNode implements RunHost {
             return;
           }
           isLoaded = true;
-          listener.onPrepared(new NodeState.Prepared(route, strength, List.of()), sites);
+          listener.onPrepared(new NodeState.Prepared(route, strength, List.of()), clients);
         });
     later(1, this::tick);
   }

@@ -19,7 +19,7 @@ final class PartitionTable {
   private static final int CLASSES_MAX = 12;
   private static final int NAME_COLUMNS_MAX = 24;
   private static final int COUNT_COLUMNS = 5;
-  private static final String SITE = "site";
+  private static final String NAME_HEADING = "site";
   private static final String HEADER = "learner samples";
 
   private final DataSet train;
@@ -27,8 +27,8 @@ final class PartitionTable {
   private final Target target;
   private final int[] widths;
 
-  /** Width of the column of site names; 0 without sites. */
-  private final int siteColumns;
+  /** Width of the column of client names; 0 without clients. */
+  private final int clientColumns;
 
   private final StringBuilder text = new StringBuilder();
 
@@ -36,21 +36,24 @@ final class PartitionTable {
     this.train = train;
     this.partitions = partitions;
     this.target = target;
-    siteColumns =
-        partitions.siteNames().stream()
+    clientColumns =
+        partitions.clientNames().stream()
             .limit(LEARNERS_MAX)
             .mapToInt(
                 name ->
-                    Math.max(SITE.length(), TextCell.width(TextCell.cut(name, NAME_COLUMNS_MAX))))
+                    Math.max(
+                        NAME_HEADING.length(),
+                        TextCell.width(TextCell.cut(name, NAME_COLUMNS_MAX))))
             .max()
             .orElse(0);
-    widths = widths(siteColumns == 0 ? columns : columns - siteColumns - 1);
+    widths = widths(clientColumns == 0 ? columns : columns - clientColumns - 1);
     addHeader();
     int shown = Math.min(LEARNERS_MAX, partitions.learners());
     for (int learner = 0; learner < shown; learner++) {
       text.append('\n');
-      if (siteColumns > 0) {
-        text.append(TextCell.left(partitions.siteNames().get(learner), siteColumns)).append(' ');
+      if (clientColumns > 0) {
+        text.append(TextCell.left(partitions.clientNames().get(learner), clientColumns))
+            .append(' ');
       }
       add("%7d %7d", learner, partitions.size(learner));
       addContent(learner);
@@ -82,8 +85,8 @@ final class PartitionTable {
   }
 
   private void addHeader() {
-    if (siteColumns > 0) {
-      text.append(TextCell.left(SITE, siteColumns)).append(' ');
+    if (clientColumns > 0) {
+      text.append(TextCell.left(NAME_HEADING, clientColumns)).append(' ');
     }
     add(HEADER);
     if (train.classes() == 0) {

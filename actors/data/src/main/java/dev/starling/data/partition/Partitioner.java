@@ -23,8 +23,8 @@ public record Partitioner(String spec, Strategy strategy, int copies) {
     this(spec, strategy, 1);
   }
 
-  /** Returns the partitioner that gives each site's samples to one learner. */
-  static Partitioner bySite(String spec) {
+  /** Returns the partitioner that gives each client's samples to one learner. */
+  static Partitioner byClient(String spec) {
     return new Partitioner(
         spec,
         (train, learners, random) -> {
@@ -35,22 +35,22 @@ public record Partitioner(String spec, Strategy strategy, int copies) {
   }
 
   /**
-   * Partitions the training set of {@code data}, by its sites if the split asks for that.
+   * Partitions the training set of {@code data}, by its clients if the split asks for that.
    *
-   * @throws DataException if there are more learners than samples, or not one learner per site
+   * @throws DataException if there are more learners than samples, or not one learner per client
    */
   public Partitions partition(DataSplit data, int learners, long seed) {
-    Sites sites = data.sites();
-    if (!Partitioners.isBySite(spec) || sites.names().isEmpty()) {
+    Sites clients = data.sites();
+    if (!Partitioners.isByClient(spec) || clients.names().isEmpty()) {
       return partition(data.train(), learners, seed);
     }
-    if (learners != sites.names().size()) {
+    if (learners != clients.names().size()) {
       throw new DataException(
           "split '%s' makes one learner for each of %d clients, but run.learners is %d; remove --learners, or choose another --split"
-              .formatted(spec, sites.names().size(), learners));
+              .formatted(spec, clients.names().size(), learners));
     }
-    int[][] rows = IntStream.range(0, learners).mapToObj(sites::trainRows).toArray(int[][]::new);
-    return new Partitions(data.train(), 0, rows, sites.names());
+    int[][] rows = IntStream.range(0, learners).mapToObj(clients::trainRows).toArray(int[][]::new);
+    return new Partitions(data.train(), 0, rows, clients.names());
   }
 
   /**

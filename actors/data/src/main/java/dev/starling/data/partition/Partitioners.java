@@ -61,13 +61,13 @@ public final class Partitioners {
       case "quantity" -> new Partitioner(spec, quantitySkew(alpha(spec, argument)));
       case "shards" -> new Partitioner(spec, new ShardPartitioner(shards(spec, argument), true));
       case "copies" -> copies(spec, argument);
-      case "sites" -> Partitioner.bySite(bare(spec, argument));
+      case "sites" -> Partitioner.byClient(bare(spec, argument));
       case "by" -> {
         if (argument.isBlank()) {
           throw new IllegalArgumentException(
               "split '" + spec + "' needs a column after the colon, such as by:hospital");
         }
-        yield Partitioner.bySite(spec);
+        yield Partitioner.byClient(spec);
       }
       default ->
           throw new IllegalArgumentException(
@@ -76,13 +76,13 @@ public final class Partitioners {
     };
   }
 
-  /** Returns whether {@code spec} makes one learner per site. */
-  public static boolean isBySite(String spec) {
-    return spec.equals("sites") || !siteColumn(spec).isEmpty();
+  /** Returns whether {@code spec} makes one learner per client. */
+  public static boolean isByClient(String spec) {
+    return spec.equals("sites") || !clientColumn(spec).isEmpty();
   }
 
   /** Returns the column of {@code by:COLUMN}; "" for any other split. */
-  public static String siteColumn(String spec) {
+  public static String clientColumn(String spec) {
     return spec.startsWith("by:") ? spec.substring("by:".length()).strip() : "";
   }
 
@@ -102,7 +102,7 @@ public final class Partitioners {
   private static Partitioner copies(String spec, String argument) {
     String[] countAndSplit = argument.split(":", 2);
     String needed = "a number of copies and another split, such as copies:2:dirichlet:0.1";
-    boolean hasSplit = countAndSplit.length == 2 && !isBySite(countAndSplit[1]);
+    boolean hasSplit = countAndSplit.length == 2 && !isByClient(countAndSplit[1]);
     int copies = (int) positive(spec, hasSplit ? countAndSplit[0] : "", Integer::parseInt, needed);
     return parse(countAndSplit[1]).copied(spec, copies);
   }

@@ -16,7 +16,7 @@ public final class Partitions {
   private final DataSet train;
   private final int first;
   private final int[][] rows;
-  private final List<String> siteNames;
+  private final List<String> clientNames;
 
   /**
    * Takes ownership of {@code rows}: row indices into {@code train} per learner, at least one each.
@@ -27,8 +27,8 @@ public final class Partitions {
     this(train, first, rows, List.of());
   }
 
-  Partitions(DataSet train, int first, int[][] rows, List<String> siteNames) {
-    this.siteNames = siteNames;
+  Partitions(DataSet train, int first, int[][] rows, List<String> clientNames) {
+    this.clientNames = clientNames;
     this.train = train;
     this.first = first;
     this.rows = rows;
@@ -48,9 +48,9 @@ public final class Partitions {
     return new Partitions(train, 0, rows);
   }
 
-  /** Returns the name of each learner's site; empty unless the partitions are sites. */
-  public List<String> siteNames() {
-    return siteNames;
+  /** Returns the name of each learner's client; empty unless the partitions are clients. */
+  public List<String> clientNames() {
+    return clientNames;
   }
 
   /** Returns the number of learners with a partition here. */

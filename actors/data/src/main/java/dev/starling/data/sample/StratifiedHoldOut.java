@@ -7,7 +7,7 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * Hold-out sets that respect the structure of the data: stratified by site and class, grouped, or
+ * Hold-out sets that respect the structure of the data: stratified by client and class, grouped, or
  * ordered by time. They correspond to scikit-learn's {@code train_test_split(stratify=…)}, {@code
  * GroupShuffleSplit} and {@code TimeSeriesSplit}, with the shares of {@link HoldOut}. Each method
  * returns the set of each sample: {@link #TRAIN}, {@link #VALIDATION} or {@link #TEST}.
@@ -28,21 +28,21 @@ public record StratifiedHoldOut(String name, long seed, boolean validates, boole
   }
 
   /**
-   * Holds out the same share of each site, and of each class within a site, by systematic sampling.
-   * Every site and every class keeps a training sample. Data too small for that are split at
-   * random.
+   * Holds out the same share of each client, and of each class within a client, by systematic
+   * sampling. Every client and every class keeps a training sample. Data too small for that are
+   * split at random.
    *
-   * @param sites an id of each sample's site; all equal without sites
+   * @param clients an id of each sample's client; all equal without clients
    * @param classes each sample's class; all equal for regression
    */
-  public byte[] stratified(int[] sites, int[] classes) {
-    int size = sites.length;
+  public byte[] stratified(int[] clients, int[] classes) {
+    int size = clients.length;
     RandomStream random = RandomStream.named(seed, "split", 0);
     int[] shuffled = IntStream.range(0, size).toArray();
     random.shuffle(shuffled);
-    int[] order = sortedBy(sites, sortedBy(classes, shuffled));
+    int[] order = sortedBy(clients, sortedBy(classes, shuffled));
     BitSet kept = new BitSet();
-    keepOneOfEach(sites, shuffled, kept);
+    keepOneOfEach(clients, shuffled, kept);
     keepOneOfEach(classes, shuffled, kept);
     byte[] parts = new byte[size];
     boolean isComplete =
@@ -106,24 +106,24 @@ public record StratifiedHoldOut(String name, long seed, boolean validates, boole
   }
 
   /**
-   * Holds out whole groups. The shares count groups, and a group is stratified by the site and the
-   * class of its first sample.
+   * Holds out whole groups. The shares count groups, and a group is stratified by the client and
+   * the class of its first sample.
    *
    * @param groups each sample's group, numbered from 0 without gaps
    * @param column names the groups in errors
    */
-  public byte[] grouped(int[] groups, int[] sites, int[] classes, String column) {
+  public byte[] grouped(int[] groups, int[] clients, int[] classes, String column) {
     int count = Arrays.stream(groups).max().orElse(-1) + 1;
     requireValues(count, column);
-    int[] siteOfGroup = new int[count];
+    int[] clientOfGroup = new int[count];
     int[] classOfGroup = new int[count];
     for (int row = groups.length - 1; row >= 0; row--) {
-      siteOfGroup[groups[row]] = sites[row];
+      clientOfGroup[groups[row]] = clients[row];
       classOfGroup[groups[row]] = classes[row];
     }
-    // If the groups are the sites, whole sites are held out, and cannot also be strata.
-    boolean areSites = Arrays.stream(siteOfGroup).distinct().count() == count;
-    byte[] ofGroup = stratified(areSites ? new int[count] : siteOfGroup, classOfGroup);
+    // If the groups are the clients, whole clients are held out, and cannot also be strata.
+    boolean areClients = Arrays.stream(clientOfGroup).distinct().count() == count;
+    byte[] ofGroup = stratified(areClients ? new int[count] : clientOfGroup, classOfGroup);
     byte[] parts = new byte[groups.length];
     for (int row = 0; row < parts.length; row++) {
       parts[row] = ofGroup[groups[row]];

@@ -4,8 +4,8 @@ import dev.starling.data.text.TextCell;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.results.ReportInput;
+import dev.starling.ops.text.ClientTable;
 import dev.starling.ops.text.ScoreText;
-import dev.starling.ops.text.SiteTable;
 import dev.starling.ops.text.SummaryLines.Line;
 import dev.starling.ops.text.SummaryText;
 import dev.starling.rundir.SplitTable;
@@ -72,7 +72,7 @@ public final class HtmlReport {
     RunSummary summary = input.summary();
     PageHead.open(page, title(summary));
     header(summary);
-    sites(summary);
+    clients(summary);
     classes(summary.classes(), summary.metrics());
     learning();
     comparison();
@@ -207,13 +207,13 @@ public final class HtmlReport {
         .collect(Collectors.joining(" · "));
   }
 
-  private void sites(RunSummary summary) {
+  private void clients(RunSummary summary) {
     if (summary.sites() != null) {
-      SiteTable table = new SiteTable(summary.sites(), summary.bounds());
+      ClientTable table = new ClientTable(summary.sites(), summary.bounds());
       section("Clients");
       paragraph(
           sentence(table.caption()) + ". With few test samples, a small gain or loss is noise.");
-      LearnerTables.sites(page, table);
+      LearnerTables.clients(page, table);
       page.close("section").line();
     }
   }
@@ -322,7 +322,7 @@ public final class HtmlReport {
     if (detail != null && !detail.links().rows().isEmpty()) {
       section("Links");
       figure("links", Size.WIDE);
-      LearnerTables.links(page, detail.links(), input.summary().siteNames());
+      LearnerTables.links(page, detail.links(), input.summary().clientNames());
       page.close("section").line();
     }
   }
@@ -347,7 +347,7 @@ public final class HtmlReport {
     if (split.learners() > SPLIT_ROWS_MAX || split.classes().size() > SPLIT_CLASSES_MAX) {
       figure("split", Size.WIDE);
     } else {
-      LearnerTables.split(page, split, input.summary().siteNames());
+      LearnerTables.split(page, split, input.summary().clientNames());
     }
     page.close("section").line();
   }
@@ -355,7 +355,7 @@ public final class HtmlReport {
   private void learners() {
     if (!input.learners().isEmpty()) {
       section("Learners");
-      LearnerTables.learners(page, input.learners(), input.summary().siteNames());
+      LearnerTables.learners(page, input.learners(), input.summary().clientNames());
       page.close("section").line();
     }
   }
@@ -366,7 +366,7 @@ public final class HtmlReport {
       section("Membership changes");
       table(lines);
       if (summary.returns() != null && !summary.returns().learners().isEmpty()) {
-        LearnerTables.returns(page, summary.returns().learners(), summary.siteNames());
+        LearnerTables.returns(page, summary.returns().learners(), summary.clientNames());
       }
       page.close("section").line();
     }

@@ -2,7 +2,7 @@ package dev.starling.ops.report;
 
 import dev.starling.data.text.TextCell;
 import dev.starling.measure.LinkTable;
-import dev.starling.ops.text.SiteTable;
+import dev.starling.ops.text.ClientTable;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.SplitTable;
 import dev.starling.summary.ClassScore;
@@ -22,12 +22,12 @@ final class LearnerTables {
   private LearnerTables() {}
 
   /** Adds the sample counts by learner and class, shaded by count. */
-  static void split(Markup page, SplitTable split, List<String> sites) {
+  static void split(Markup page, SplitTable split, List<String> clients) {
     page.open("table", "class", "split").open("thead").open("tr").element("th", "learner");
     split.classes().forEach(name -> name(page, name, "label"));
     page.element("th", "all", "class", "all").close("tr").close("thead").open("tbody").line();
     for (int learner = 0; learner < split.learners(); learner++) {
-      page.open("tr").element("th", LearnerNames.of(learner, sites));
+      page.open("tr").element("th", LearnerNames.of(learner, clients));
       for (int label = 0; label < split.classes().size(); label++) {
         splitCell(page, split.samples(learner, label), split.largest());
       }
@@ -63,7 +63,7 @@ final class LearnerTables {
   }
 
   /** Adds the scores by learner, highlighting the worst. */
-  static void learners(Markup page, List<LearnerRow> rows, List<String> sites) {
+  static void learners(Markup page, List<LearnerRow> rows, List<String> clients) {
     if (rows.size() > ROWS_MAX) {
       page.element(
           "p",
@@ -80,13 +80,15 @@ final class LearnerTables {
         "test loss",
         "staleness as holder",
         "state");
-    rows.stream().limit(ROWS_MAX).forEach(row -> learner(page, row, sites, row.learner() == worst));
+    rows.stream()
+        .limit(ROWS_MAX)
+        .forEach(row -> learner(page, row, clients, row.learner() == worst));
     page.closeTable();
   }
 
-  private static void learner(Markup page, LearnerRow row, List<String> sites, boolean isWorst) {
+  private static void learner(Markup page, LearnerRow row, List<String> clients, boolean isWorst) {
     page.open("tr", "class", isWorst ? "worst" : "plain");
-    page.element("th", LearnerNames.of(row.learner(), sites) + (isWorst ? " (worst)" : ""));
+    page.element("th", LearnerNames.of(row.learner(), clients) + (isWorst ? " (worst)" : ""));
     Stream.of(
             row.samples() == null ? NumberFormats.ABSENT : NumberFormats.count(row.samples()),
             NumberFormats.count(row.updates()),
@@ -99,8 +101,8 @@ final class LearnerTables {
     page.close("tr").line();
   }
 
-  /** Adds the scores by site. */
-  static void sites(Markup page, SiteTable table) {
+  /** Adds the scores by client. */
+  static void clients(Markup page, ClientTable table) {
     List<List<String>> rows = table.rows();
     if (rows.size() > ROWS_MAX) {
       page.element(
@@ -119,7 +121,7 @@ final class LearnerTables {
   }
 
   /** Adds the links with the highest staleness. */
-  static void links(Markup page, LinkTable links, List<String> sites) {
+  static void links(Markup page, LinkTable links, List<String> clients) {
     List<LinkTable.Link> stalest = links.stalest(LINK_ROWS_MAX);
     page.element(
         "p",
@@ -140,7 +142,7 @@ final class LearnerTables {
         "last heard (s of run time)");
     for (LinkTable.Link link : stalest) {
       page.row(
-          LearnerNames.of(link.source(), sites) + " → " + LearnerNames.of(link.target(), sites),
+          LearnerNames.of(link.source(), clients) + " → " + LearnerNames.of(link.target(), clients),
           NumberFormats.fixed(link.staleness(), 2),
           NumberFormats.count(link.sent()),
           NumberFormats.count(link.mixed()),
@@ -178,7 +180,7 @@ final class LearnerTables {
   }
 
   /** Adds the recoveries of learners that were lost or migrated. */
-  static void returns(Markup page, List<ReturnedLearner> all, List<String> sites) {
+  static void returns(Markup page, List<ReturnedLearner> all, List<String> clients) {
     page.element(
             "p",
             "A version is written incarnation.updates. 'Accuracy before' is the last evaluation before the event, with its age in the next column. 'Accuracy after' is that of the restored model, before its first step or mixing."
@@ -199,7 +201,7 @@ final class LearnerTables {
         "recovery time (s)");
     for (ReturnedLearner each : all.subList(0, Math.min(ROWS_MAX, all.size()))) {
       page.row(
-          LearnerNames.of(each.learner(), sites),
+          LearnerNames.of(each.learner(), clients),
           each.cause(),
           each.from(),
           each.to(),

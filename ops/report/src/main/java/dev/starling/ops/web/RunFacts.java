@@ -140,8 +140,8 @@ public record RunFacts(
     ArrayNode samples = json.putArray("samples");
     if (table != null) {
       table.classes().forEach(classes::add);
-      if (!table.sites().isEmpty()) {
-        table.sites().forEach(json.putArray("sites")::add);
+      if (!table.clients().isEmpty()) {
+        table.clients().forEach(json.putArray("sites")::add);
       }
       for (int i = 0; i < Math.min(table.learners(), MAX_LEARNERS_SPLIT); i++) {
         ArrayNode row = samples.addArray();

@@ -104,7 +104,7 @@ public final class StatusJson {
           json.putObject(key)
               .put("learner", found.learner())
               .put("why", Symptoms.why(LaggingLearner.of(found)));
-      status.siteOf(found.learner()).ifPresent(site -> learner.put("site", site));
+      status.clientOf(found.learner()).ifPresent(client -> learner.put("site", client));
     }
   }
 

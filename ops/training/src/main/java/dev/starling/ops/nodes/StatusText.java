@@ -186,9 +186,9 @@ public final class StatusText {
   }
 
   private static String last(LearnerDiagnosis of, ClusterStatus status) {
-    String site =
-        status.siteOf(of.learner()).map(name -> " (" + TextCell.plain(name) + ")").orElse("");
-    return "learner %d%s: %s".formatted(of.learner(), site, Symptoms.why(LaggingLearner.of(of)));
+    String client =
+        status.clientOf(of.learner()).map(name -> " (" + TextCell.plain(name) + ")").orElse("");
+    return "learner %d%s: %s".formatted(of.learner(), client, Symptoms.why(LaggingLearner.of(of)));
   }
 
   private static String line(NodeDeparture gone) {

@@ -62,14 +62,14 @@ public final class ResultFiles {
     directory.write(directory.split(), split.text() + "\n");
     directory.write(directory.versions(), versions());
     model.writeJson();
-    List<String> sites = split.table() == null ? List.of() : split.table().sites();
-    if (!sites.isEmpty()) {
-      directory.writeSites(sites);
+    List<String> clients = split.table() == null ? List.of() : split.table().clients();
+    if (!clients.isEmpty()) {
+      directory.writeClients(clients);
     }
     if (detail != null) {
-      directory.writeStaleness(detail, sites);
+      directory.writeStaleness(detail, clients);
     } else if (request.run().learners() == 1) {
-      directory.writeStaleness(StalenessDetail.EMPTY, sites);
+      directory.writeStaleness(StalenessDetail.EMPTY, clients);
     }
     writeSummary(null);
   }

@@ -50,7 +50,7 @@ public final class RunEvaluator {
   private final String data;
   private Optional<Path> model = Optional.empty();
   private final Optional<DataSet> train;
-  private final SiteEvaluator sites;
+  private final ClientEvaluator clients;
   private ClassesSummary classes;
   private ClassifierMetrics metrics;
   private FitSummary fit;
@@ -66,7 +66,7 @@ public final class RunEvaluator {
     kind = assembly.model();
     this.data = DataFingerprint.of(data, !run.data().placement().isLocal());
     evaluationSet = new EvaluationSet(data.test(), data.schema().target());
-    sites = new SiteEvaluator(assembly, evaluationSet);
+    clients = new ClientEvaluator(assembly, evaluationSet);
     train = Optional.of(data.train()).filter(part -> !run.data().placement().isLocal());
     notes = new ModelNotes(assembly);
   }
@@ -94,7 +94,7 @@ public final class RunEvaluator {
               .orElseGet(() -> evaluationSet.evaluate(kind, theta));
       classes = test.classes();
       metrics = test.metrics();
-      sites.evaluate(directory, outcome);
+      clients.evaluate(directory, outcome);
       Optional<DataSet> seen = train.map(RunEvaluator::sampleOf);
       fit =
           seen.map(part -> new EvaluationSet(part, evaluationSet.target()))
@@ -170,7 +170,7 @@ public final class RunEvaluator {
             .notes(notes.all(measured.notices(), measured.validation()))
             .updates(measured.updates().withEpochs(assembly.epochsPerUpdate()))
             .privacy(PrivacySummary.of(assembly, outcome.measured().host().isRealTime()))
-            .sites(sites.summaries(baselines))
+            .sites(clients.summaries(baselines))
             .target(target.isEmpty() ? null : target);
     if (measured.accuracy() != null) {
       builder.classes(classes == null ? evaluationSet.classes() : classes);

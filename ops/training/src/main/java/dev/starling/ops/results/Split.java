@@ -38,7 +38,7 @@ public record Split(String text, String shown, SplitTable table, List<String> no
         partitions.toTable(target, Integer.MAX_VALUE),
         partitions.toTable(target, columns),
         table(assembly.description().data().split(), partitions, target)
-            .withSites(partitions.siteNames()),
+            .withClients(partitions.clientNames()),
         assembly.data().notes());
   }
 

@@ -63,7 +63,7 @@ final class StalenessText {
       lines.last(
           "stalest",
           staleness.stalest(),
-          summary.siteNames(),
+          summary.clientNames(),
           NumberFormats.fixed(staleness.stalest().staleness(), 2) + " updates");
     }
   }

@@ -34,11 +34,11 @@ public final class SummaryLines {
   }
 
   /** Adds a detail line that names a straggler and the cause. */
-  void last(String name, LaggingLearner last, List<String> sites, String how) {
+  void last(String name, LaggingLearner last, List<String> clients, String how) {
     detail(
         name,
         "learner %s: %s, %s",
-        LearnerNames.of(last.learner(), sites),
+        LearnerNames.of(last.learner(), clients),
         how,
         Symptoms.why(last));
   }

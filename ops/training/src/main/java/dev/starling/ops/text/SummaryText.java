@@ -50,7 +50,7 @@ public final class SummaryText {
     }
     ScoreText.addMetrics(summary.metrics(), lines);
     if (summary.sites() != null) {
-      new SiteTable(summary.sites(), summary.bounds()).addTo(lines);
+      new ClientTable(summary.sites(), summary.bounds()).addTo(lines);
     }
     if (summary.privacy() != null) {
       PrivacyText.add(summary.privacy(), lines);
@@ -223,7 +223,7 @@ public final class SummaryText {
       lines.last(
           "slowest",
           updates.slowest(),
-          summary.siteNames(),
+          summary.clientNames(),
           "%s updates while the median learner made %s"
               .formatted(
                   NumberFormats.count(updates.slowest().updates()),

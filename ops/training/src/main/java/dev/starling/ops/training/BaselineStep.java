@@ -87,7 +87,7 @@ final class BaselineStep {
                 MIN_LIMIT_PER_LEARNER, LIMIT_IN_ALL * BATCH_OF_LIMIT / batch / updates.length);
     // A client's gain compares its model with a baseline of the same length, which a run
     // of open length cannot afford.
-    if ((!endsOnPlateau && !assembly.partitions().siteNames().isEmpty())
+    if ((!endsOnPlateau && !assembly.partitions().clientNames().isEmpty())
         || request.config().statesUpdates()
         || Arrays.stream(updates).sum() <= limit * updates.length) {
       return findOrCompute(endsOnPlateau ? assembly.limitedTo(mean) : assembly, outcome, updates);

@@ -83,9 +83,9 @@ class StatusTextTest {
   }
 
   @Test
-  void shouldNameWaitingResultsAndTheSitesOfTheSlowestAndStalestLearner() {
+  void shouldNameWaitingResultsAndTheClientsOfTheSlowestAndStalestLearner() {
     ClusterStatus plain = status(node("n1", true, 0));
-    List<String> sites = IntStream.range(0, 16).mapToObj(learner -> "clinic " + learner).toList();
+    List<String> clients = IntStream.range(0, 16).mapToObj(learner -> "clinic " + learner).toList();
     ClusterStatus named =
         new ClusterStatus(
             plain.nodes(),
@@ -98,7 +98,7 @@ class StatusTextTest {
             List.of(),
             List.of(),
             "",
-            sites,
+            clients,
             false,
             List.of(new ClusterStatus.WaitingRun("earlier", 75, RunEnd.UPDATES)));
 

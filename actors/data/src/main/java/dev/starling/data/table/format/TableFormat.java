@@ -103,7 +103,7 @@ public record TableFormat(
   }
 
   /**
-   * Returns the format of several sites' joined tables, which may have totals as a CSV file may.
+   * Returns the format of several clients' joined tables, which may have totals as a CSV file may.
    */
   public TableFormat joined(
       Set<Integer> rowIndices, boolean mayHaveTotals, Map<String, String> common) {

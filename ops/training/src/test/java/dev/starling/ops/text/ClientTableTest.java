@@ -3,28 +3,29 @@ package dev.starling.ops.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.summary.BaselineSummary;
-import dev.starling.summary.SiteSummary;
+import dev.starling.summary.ClientSummary;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class SiteTableTest {
+class ClientTableTest {
 
-  private static SiteSummary site(String name, double rmse, double localRmse) {
-    return new SiteSummary(
+  private static ClientSummary client(String name, double rmse, double localRmse) {
+    return new ClientSummary(
         name,
         0,
         70,
         20,
-        new SiteSummary.Scores(1.0, null, null, rmse),
-        new SiteSummary.Scores(1.0, null, null, localRmse),
+        new ClientSummary.Scores(1.0, null, null, rmse),
+        new ClientSummary.Scores(1.0, null, null, localRmse),
         null);
   }
 
   @Test
   void shouldClaimNoGainOverShortenedBaselines() {
-    SiteTable table =
-        new SiteTable(List.of(site("a", 2, 3)), new BaselineSummary(1.0, null, "loss", null, 50L));
+    ClientTable table =
+        new ClientTable(
+            List.of(client("a", 2, 3)), new BaselineSummary(1.0, null, "loss", null, 50L));
 
     assertThat(table.caption()).contains("--updates").doesNotContain("helps");
     assertThat(table.header()).containsExactly("client", "train", "test", "collaborative");
@@ -33,12 +34,12 @@ class SiteTableTest {
 
   @Test
   void shouldCountALowerErrorAsAGainAndListTheHarmedFirst() {
-    SiteTable table =
-        new SiteTable(
+    ClientTable table =
+        new ClientTable(
             List.of(
-                site("helped", 2, 3),
-                new SiteSummary("untested", 1, 5, 0, null, null, null),
-                site("harmed", 3, 2)),
+                client("helped", 2, 3),
+                new ClientSummary("untested", 1, 5, 0, null, null, null),
+                client("harmed", 3, 2)),
             null);
 
     assertThat(table.caption()).startsWith("rmse").endsWith("helps 1 and harms 1 of 3");
@@ -48,10 +49,11 @@ class SiteTableTest {
   }
 
   @Test
-  void shouldShowTheExtremesOfManySites() {
+  void shouldShowTheExtremesOfManyClients() {
     SummaryLines lines = new SummaryLines();
 
-    new SiteTable(IntStream.range(0, 50).mapToObj(i -> site("<" + i + ">", 25, i)).toList(), null)
+    new ClientTable(
+            IntStream.range(0, 50).mapToObj(i -> client("<" + i + ">", 25, i)).toList(), null)
         .addTo(lines);
 
     assertThat(lines.text(false))

@@ -1,18 +1,18 @@
 package dev.starling.summary;
 
-import dev.starling.baseline.SiteScore;
+import dev.starling.baseline.ClientScore;
 import dev.starling.model.Evaluation;
 
 /**
- * The scores of one site on its own test samples, with and without collaboration. A group of scores
- * is null if the site has no test samples, or the model does not exist.
+ * The scores of one client on its own test samples, with and without collaboration. A group of
+ * scores is null if the client has no test samples, or the model does not exist.
  *
- * @param learner the id of the site's learner
- * @param collaborative the final model of the site's learner
+ * @param learner the id of the client's learner
+ * @param collaborative the final model of the client's learner
  * @param localOnly the local-only baseline: the same learner without communication
  * @param centralised the centralised baseline
  */
-public record SiteSummary(
+public record ClientSummary(
     String name,
     int learner,
     int trainSamples,
@@ -37,7 +37,7 @@ public record SiteSummary(
     }
 
     /** Converts {@code score}; returns null if no sample was evaluated. */
-    public static Scores of(SiteScore score, EvaluationSet all) {
+    public static Scores of(ClientScore score, EvaluationSet all) {
       Evaluation test = score.test();
       return test.samples() == 0
           ? null

@@ -2,8 +2,8 @@ package dev.starling.ops.text;
 
 import dev.starling.data.text.TextCell;
 import dev.starling.summary.BaselineSummary;
+import dev.starling.summary.ClientSummary;
 import dev.starling.summary.NumberFormats;
-import dev.starling.summary.SiteSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,12 +11,12 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * The table that shows whom collaboration helps and whom it harms: each site's score on its own
- * test samples beside its baselines. Sites are compared by ROC AUC for two classes, because
+ * The table that shows whom collaboration helps and whom it harms: each client's score on its own
+ * test samples beside its baselines. Clients are compared by ROC AUC for two classes, because
  * accuracy says little about a rare class; otherwise by accuracy, or by RMSE for regression.
  * Immutable.
  */
-public final class SiteTable {
+public final class ClientTable {
 
   private static final int TERMINAL_ROWS_MAX = 20;
   private static final int NAME_COLUMNS_MAX = 24;
@@ -33,7 +33,7 @@ public final class SiteTable {
       this.label = label;
     }
 
-    Double of(SiteSummary.Scores scores) {
+    Double of(ClientSummary.Scores scores) {
       if (scores == null) {
         return null;
       }
@@ -44,14 +44,14 @@ public final class SiteTable {
       };
     }
 
-    String text(SiteSummary.Scores scores) {
+    String text(ClientSummary.Scores scores) {
       return this == RMSE
           ? NumberFormats.compact(of(scores))
           : NumberFormats.fixed(of(scores), DECIMALS);
     }
   }
 
-  private final List<SiteSummary> sites;
+  private final List<ClientSummary> clients;
   private final Measure measure;
   private final boolean hasBaselines;
   private final boolean areBaselinesCut;
@@ -61,9 +61,9 @@ public final class SiteTable {
    *
    * @param baselines null if the run has none
    */
-  public SiteTable(List<SiteSummary> sites, BaselineSummary baselines) {
-    this.sites = List.copyOf(sites);
-    // With very small sites, most lack one of the two classes, and so have no ROC AUC.
+  public ClientTable(List<ClientSummary> clients, BaselineSummary baselines) {
+    this.clients = List.copyOf(clients);
+    // With very small clients, most lack one of the two classes, and so have no ROC AUC.
     long withAuc = count(Measure.ROC_AUC);
     long withAccuracy = count(Measure.ACCURACY);
     measure =
@@ -71,30 +71,31 @@ public final class SiteTable {
             ? Measure.ROC_AUC
             : count(Measure.RMSE) > 0 ? Measure.RMSE : Measure.ACCURACY;
     areBaselinesCut = baselines != null && baselines.shortenedTo() != null;
-    hasBaselines = !areBaselinesCut && sites.stream().anyMatch(site -> site.localOnly() != null);
+    hasBaselines =
+        !areBaselinesCut && clients.stream().anyMatch(client -> client.localOnly() != null);
   }
 
   private long count(Measure wanted) {
-    return sites.stream().filter(site -> wanted.of(site.collaborative()) != null).count();
+    return clients.stream().filter(client -> wanted.of(client.collaborative()) != null).count();
   }
 
   /** Returns the improvement over the local-only baseline; null if the two cannot be compared. */
-  private Double gain(SiteSummary site) {
-    Double joined = measure.of(site.collaborative());
-    Double local = measure.of(site.localOnly());
+  private Double gain(ClientSummary client) {
+    Double joined = measure.of(client.collaborative());
+    Double local = measure.of(client.localOnly());
     if (areBaselinesCut || joined == null || local == null) {
       return null;
     }
     return measure == Measure.RMSE ? local - joined : joined - local;
   }
 
-  /** Returns a sentence that names the measure and counts the sites that gain and lose. */
+  /** Returns a sentence that names the measure and counts the clients that gain and lose. */
   public String caption() {
     String what = measure.label + " of each client's model on its own test samples";
     if (areBaselinesCut) {
       return what + "; gains need baselines as long as the run, which --updates gives";
     }
-    List<Double> gains = sites.stream().map(this::gain).filter(Objects::nonNull).toList();
+    List<Double> gains = clients.stream().map(this::gain).filter(Objects::nonNull).toList();
     return gains.isEmpty()
         ? what
         : "%s; collaboration helps %d and harms %d of %d"
@@ -102,7 +103,7 @@ public final class SiteTable {
                 what,
                 gains.stream().filter(gain -> gain > 0).count(),
                 gains.stream().filter(gain -> gain < 0).count(),
-                sites.size());
+                clients.size());
   }
 
   public List<String> header() {
@@ -111,44 +112,44 @@ public final class SiteTable {
     return header;
   }
 
-  /** Returns the cells of each site, from the most harmed to the most helped. */
+  /** Returns the cells of each client, from the most harmed to the most helped. */
   public List<List<String>> rows() {
-    return sites.stream()
+    return clients.stream()
         .sorted(Comparator.comparing(this::gain, Comparator.nullsLast(Comparator.naturalOrder())))
         .map(this::row)
         .toList();
   }
 
-  private List<String> row(SiteSummary site) {
+  private List<String> row(ClientSummary client) {
     List<String> cells =
         new ArrayList<>(
             List.of(
-                site.name(),
-                NumberFormats.count(site.trainSamples()),
-                NumberFormats.count(site.testSamples()),
-                measure.text(site.collaborative())));
+                client.name(),
+                NumberFormats.count(client.trainSamples()),
+                NumberFormats.count(client.testSamples()),
+                measure.text(client.collaborative())));
     if (hasBaselines) {
-      Double gain = gain(site);
-      cells.add(measure.text(site.localOnly()));
+      Double gain = gain(client);
+      cells.add(measure.text(client.localOnly()));
       cells.add(
           (gain != null && gain > 0 ? "+" : "")
               + (measure == Measure.RMSE
                   ? NumberFormats.compact(gain)
                   : NumberFormats.fixed(gain, DECIMALS)));
-      cells.add(measure.text(site.centralised()));
+      cells.add(measure.text(client.centralised()));
     }
     return cells;
   }
 
-  /** Appends the table; of many sites only the most harmed and the most helped. */
+  /** Appends the table; of many clients only the most harmed and the most helped. */
   void addTo(SummaryLines lines) {
-    if (sites.stream().allMatch(site -> site.collaborative() == null)) {
+    if (clients.stream().allMatch(client -> client.collaborative() == null)) {
       return;
     }
     List<List<String>> all = rows();
     List<List<String>> shown = new ArrayList<>(List.of(header()));
     int half = TERMINAL_ROWS_MAX / 2;
-    int compared = (int) sites.stream().map(this::gain).filter(Objects::nonNull).count();
+    int compared = (int) clients.stream().map(this::gain).filter(Objects::nonNull).count();
     int end = Math.max(compared, Math.min(all.size(), TERMINAL_ROWS_MAX));
     shown.addAll(all.subList(0, Math.min(half, end)));
     shown.addAll(all.subList(Math.max(Math.min(half, end), end - half), end));

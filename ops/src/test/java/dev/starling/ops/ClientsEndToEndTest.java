@@ -9,9 +9,9 @@ import dev.starling.ops.process.ExitCode;
 import dev.starling.random.RandomStream;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.ClassifierMetrics;
+import dev.starling.summary.ClientSummary;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunSummary;
-import dev.starling.summary.SiteSummary;
 import dev.starling.summary.Spread;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Natural partitions, early stopping and the defaults for small tables, through the command line.
  */
-class SitesEndToEndTest {
+class ClientsEndToEndTest {
 
   private static final long SEED = 3;
 
@@ -67,7 +67,7 @@ class SitesEndToEndTest {
   }
 
   @Test
-  void shouldShowThatCollaborationHarmsASiteWithTheOppositeRule() throws IOException {
+  void shouldShowThatCollaborationHarmsAClientWithTheOppositeRule() throws IOException {
     RandomStream random = RandomStream.named(SEED, "table", 0);
     StringBuilder text = new StringBuilder("clinic,level,ill\n");
     for (int row = 0; row < 300; row++) {
@@ -81,8 +81,8 @@ class SitesEndToEndTest {
         run("simulate", data, "--split", "by:clinic", "--model", "logistic", "--updates", "200");
 
     RunSummary summary = directory.readSummary();
-    assertThat(summary.siteNames()).containsExactly("<odd>", "east", "north");
-    SiteSummary odd = summary.sites().get(0);
+    assertThat(summary.clientNames()).containsExactly("<odd>", "east", "north");
+    ClientSummary odd = summary.sites().get(0);
     assertThat(List.of(odd.trainSamples(), odd.testSamples())).containsExactly(42, 12);
     assertThat(odd.collaborative().rocAuc()).isZero();
     assertThat(odd.localOnly().rocAuc()).isOne();
