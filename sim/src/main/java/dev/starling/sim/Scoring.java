@@ -6,34 +6,29 @@ import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ModelDistance;
 import dev.starling.measure.ScoredModels;
-import dev.starling.measure.ValidationPoint;
 import dev.starling.model.Evaluation;
 import dev.starling.random.RandomStream;
 import dev.starling.run.AnnealQuorum;
 import dev.starling.run.BestModel;
-import dev.starling.run.LearnerValidation;
+import dev.starling.run.LearnerHost;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Evaluates learners on the validation set, in zero virtual time. With many learners it evaluates a
  * seeded sample, the same for every row, unless early stopping needs the best model of each. Used
  * by one thread.
  */
-final class Scoring implements AutoCloseable {
+final class Scoring {
   private final RunAssembly assembly;
   private final Workspace workspace;
   private final VirtualCluster cluster;
   private final EvaluatedModels models;
   private final int[] scored;
-
-  /** By learner, across its incarnations. */
-  private final List<LearnerValidation> validations;
 
   Scoring(
       RunAssembly assembly,
@@ -47,29 +42,25 @@ final class Scoring implements AutoCloseable {
     this.models = models;
     RunDescription run = assembly.description();
     boolean selectsByRows = BestModel.isKeptIn(run) && run.limits().patience() > 0;
-    validations =
-        Stream.generate(() -> new LearnerValidation(assembly, workspace))
-            .limit(cluster.size())
-            .toList();
+    for (int id = 0; id < cluster.size(); id++) {
+      cluster.host(id).validateOn(assembly, workspace);
+    }
     scored = draw(cluster.size(), selectsByRows ? cluster.size() : most, run.seed());
   }
 
   /** Validates the initial models, and from then on each learner as it steps. */
   void begin(AnnealQuorum quorum) {
     if (assembly.description().validatesBySteps()) {
-      cluster.live().stream().forEach(id -> validations.get(id).begin(cluster.learner(id)));
-      cluster.afterEachStep(slot -> afterStep(slot, quorum));
+      cluster.live().stream().forEach(id -> cluster.host(id).validateInitialModel());
+      cluster.afterEachStep(slot -> afterStep(slot.host(), quorum));
     }
   }
 
-  private void afterStep(VirtualSlot slot, AnnealQuorum quorum) {
-    LearnerValidation validation = validations.get(slot.id());
-    if (validation.isDue(slot.learner())) {
-      validation
-          .advance(slot.learner())
-          .ifPresent(vote -> quorum.count(vote, cluster.live(), this::isDiverged));
+  private void afterStep(LearnerHost host, AnnealQuorum quorum) {
+    if (host.isValidationDue()) {
+      host.validate().ifPresent(vote -> quorum.count(vote, cluster.live(), this::isDiverged));
     }
-    slot.onAnneal(quorum.decided(), cluster.nowNs());
+    host.onAnneal(quorum.decided(), cluster.nowNs());
   }
 
   private boolean isDiverged(int id) {
@@ -90,7 +81,7 @@ final class Scoring implements AutoCloseable {
       if (!isDiverged && learner.state() != LearnerState.AWAITING_MODEL) {
         evaluation = workspace.evaluate(models.of(learner), assembly.data().validation());
         disagreement.add(models.of(learner));
-        validations.get(id).onEvaluated(learner, evaluation.loss());
+        cluster.host(id).onEvaluated(evaluation.loss());
       }
       scores.add(
           new LearnerScore(
@@ -101,16 +92,7 @@ final class Scoring implements AutoCloseable {
 
   /** Gives each stopped learner its best model back, if the run keeps them. */
   void restoreBestModels() {
-    cluster.live().stream().forEach(id -> validations.get(id).end(cluster.learner(id)));
-  }
-
-  ValidationPoint bestOf(int learner) {
-    return validations.get(learner).best();
-  }
-
-  @Override
-  public void close() {
-    validations.forEach(LearnerValidation::close);
+    cluster.live().stream().forEach(id -> cluster.host(id).restoreBestModel());
   }
 
   private static int[] draw(int learners, int most, long seed) {

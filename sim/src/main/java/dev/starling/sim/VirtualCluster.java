@@ -16,6 +16,7 @@ import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LinkLog;
 import dev.starling.random.RandomStream;
 import dev.starling.run.InputLog;
+import dev.starling.run.LearnerHost;
 import dev.starling.run.LearnerSource;
 import dev.starling.summary.ChurnSummary;
 import java.util.ArrayDeque;
@@ -235,6 +236,11 @@ public final class VirtualCluster implements AutoCloseable {
   /** Returns a learner; null while it is absent. */
   public Learner learner(int id) {
     return slots[id].learner();
+  }
+
+  /** Returns the host of a learner, which outlasts the learner's incarnations. */
+  LearnerHost host(int id) {
+    return slots[id].host();
   }
 
   /** Returns when a learner last mixed a whole push; 0 if it never has. */

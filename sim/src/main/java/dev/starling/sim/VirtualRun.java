@@ -99,13 +99,7 @@ public final class VirtualRun {
                 options);
         EvaluatedModels models =
             new EvaluatedModels(cluster, workspace.parameters(), run.isStaged())) {
-      VirtualRun simulation =
-          new VirtualRun(assembly, options, listener, workspace, cluster, models);
-      try {
-        return simulation.toEnd();
-      } finally {
-        simulation.scoring.close();
-      }
+      return new VirtualRun(assembly, options, listener, workspace, cluster, models).toEnd();
     }
   }
 
@@ -241,10 +235,12 @@ public final class VirtualRun {
             meter.window().measured(),
             meter::links,
             results.stream()
-                .map(result -> result.score(result.validation(), scoring.bestOf(result.learner())))
+                .map(
+                    result ->
+                        result.score(result.validation(), cluster.host(result.learner()).best()))
                 .toList(),
             results.stream()
-                .map(result -> result.score(result.test(), scoring.bestOf(result.learner())))
+                .map(result -> result.score(result.test(), cluster.host(result.learner()).best()))
                 .toList(),
             results.stream()
                 .filter(result -> result.state() == LearnerState.FINISHED)

@@ -4,23 +4,22 @@ import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.FrameView;
-import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
-import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.params.StateReader;
 import dev.starling.random.RandomStream;
 import dev.starling.run.InputLog;
+import dev.starling.run.LearnerHost;
 import dev.starling.run.LearnerPace;
 import java.util.BitSet;
 
 /**
- * The simulator's slot for one learner id, across incarnations. It forwards inputs to the learner
- * and collects its effects. Used by one thread.
+ * The simulator's slot for one learner id, across incarnations. It gives a {@link LearnerHost} the
+ * virtual clock and network. Used by one thread.
  *
  * <p>A natural clock wakes the learner when its mini-batch would be finished: step time divided by
  * speed after it began. A paced clock has its own schedule, which {@link LearnerPace} stretches.
@@ -35,11 +34,14 @@ final class VirtualSlot implements LearnerEffects {
   private final double stepNs;
   private final double stepJitter;
   private final RandomStream stepTimes;
-  private final LearnerPace pace = new LearnerPace();
+  private final LearnerHost host = new LearnerHost(this);
+  private final LearnerPace pace = host.pace();
 
   private Learner learner;
-  private LearnerEffects effects = this;
+
+  /** Records all incarnations; null for most learners. */
   private InputLog log;
+
   private LearnerState state;
   private LearnerState stateBeforeStop;
   private int incarnation;
@@ -52,9 +54,6 @@ final class VirtualSlot implements LearnerEffects {
   private long newestVersion;
   private int pushTarget = NOBODY;
   private long placedNs;
-
-  /** The counts restored from a checkpoint; null if the learner started without one. */
-  private LearnerCounters countedBefore;
 
   private long lastMixedNs;
   private long updatesMadeBefore;
@@ -115,12 +114,12 @@ final class VirtualSlot implements LearnerEffects {
   /** Records the learner's inputs and effects from now on. */
   void record(InputLog to) {
     log = to;
-    effects = to.recording(this);
+    host.record(to);
   }
 
   /** Touches this slot's fields for {@link dev.starling.learning.LearnerPrefetcher}. */
   long prefetch() {
-    return id + lastMixedNs + asked + pace.passesNs();
+    return id + lastMixedNs + asked + pace.passesNs() + (host.isRecorded() ? 1 : 0);
   }
 
   boolean isRecorded() {
@@ -130,7 +129,8 @@ final class VirtualSlot implements LearnerEffects {
   void occupy(Learner fresh) {
     learner = fresh;
     placedNs = cluster.nowNs();
-    countedBefore = null;
+    host.take(fresh);
+    host.record(log);
     incarnation++;
     state = fresh.state();
   }
@@ -139,7 +139,7 @@ final class VirtualSlot implements LearnerEffects {
   LearnerActivity activity(double updateRate) {
     return LearnerActivity.of(
         id,
-        countedBefore == null ? learner.counters() : learner.counters().minus(countedBefore),
+        host.countedHere(),
         (cluster.nowNs() - placedNs) / NS_PER_SECOND,
         paced ? updateRate : Double.NaN,
         Double.NaN,
@@ -147,30 +147,21 @@ final class VirtualSlot implements LearnerEffects {
   }
 
   void start(long nowNs) {
-    if (log != null) {
-      log.onStart(nowNs);
-    }
-    learner.start(nowNs, effects);
+    host.start(nowNs);
     noteState();
   }
 
   /** Restarts the learner without a model; it waits for a push. */
   void awaitModel(long nowNs) {
-    if (log != null) {
-      log.onAwaitModel(0, nowNs, nowNs);
-    }
-    learner.awaitModel(0, nowNs, nowNs, effects);
+    host.awaitModel(0, nowNs, nowNs);
     noteState();
   }
 
   /** Restarts the learner from a checkpoint. */
   void restore(StateReader saved, long nowNs) {
-    if (log != null) {
-      log.onRestored(nowNs);
-    }
-    learner.onRestored(saved, nowNs, effects);
+    host.restore(saved, nowNs);
     learner.catchUpWithRun(nowNs, nowNs);
-    countedBefore = learner.counters().snapshot();
+
     noteState();
   }
 
@@ -181,11 +172,9 @@ final class VirtualSlot implements LearnerEffects {
     updatesMadeBefore = learner.updatesMade();
     LearnerCounters counters = learner.counters().snapshot();
     try {
-      if (log != null) {
-        log.onEnd(learner);
-      }
+      host.endLog();
     } finally {
-      learner.close();
+      host.close();
     }
     learner = null;
     asked = NOBODY;
@@ -195,11 +184,8 @@ final class VirtualSlot implements LearnerEffects {
 
   /** Stops the learner's clocks but keeps it. */
   void stop(long nowNs) {
-    if (log != null) {
-      log.onStop(nowNs);
-    }
     stateBeforeStop = state;
-    learner.stop(nowNs);
+    host.stop(nowNs);
     noteState();
   }
 
@@ -214,55 +200,30 @@ final class VirtualSlot implements LearnerEffects {
       cluster.wakeAt(id, Wake.STEP, pace.passesNs());
       return;
     }
-    if (log != null) {
-      log.onStep(nowNs);
-    }
-    long updates = learner.counters().get(LearnerCounter.UPDATES);
-    pace.beginStep(updates);
-    learner.onStep(nowNs, effects);
-    pace.endStep();
+    long updates = host.step(nowNs);
     noteState();
     cluster.onStepped(this);
     if (cluster.machines() != null) {
-      cluster
-          .machines()
-          .onUpdates(id, learner.counters().get(LearnerCounter.UPDATES) - updates, nowNs);
+      cluster.machines().onUpdates(id, updates, nowNs);
     }
   }
 
-  /** Passes on an anneal that the learner does not follow yet. */
-  void onAnneal(Anneal anneal, long nowNs) {
-    if (anneal.isPresent() && !anneal.equals(learner.anneal())) {
-      if (log != null) {
-        log.onAnneal(anneal, nowNs);
-      }
-      learner.onAnneal(anneal);
-    }
+  LearnerHost host() {
+    return host;
   }
 
   void onPlan(GossipPlan plan, long nowNs) {
-    if (log != null) {
-      log.onPlan(plan, nowNs);
-    }
-    learner.onPlan(plan, nowNs, effects);
+    host.onPlan(plan, nowNs);
   }
 
   void onGossipTick(long nowNs) {
-    if (log != null) {
-      log.onGossipTick(nowNs);
-    }
-    learner.onGossipTick(nowNs, effects);
+    host.onGossipTick(nowNs);
     noteState();
   }
 
   /** Returns whether the frame completed the mixing of a push. */
   boolean onFrame(FrameView frame, long nowNs) {
-    if (log != null) {
-      log.onFrame(frame, nowNs);
-    }
-    long mixed = learner.counters().get(LearnerCounter.PUSHES_MIXED);
-    learner.onFrame(frame, nowNs, effects);
-    boolean isMixed = learner.counters().get(LearnerCounter.PUSHES_MIXED) > mixed;
+    boolean isMixed = host.onFrame(frame, nowNs);
     if (isMixed) {
       lastMixedNs = nowNs;
       cluster.links().onMixed(frame.source(), id, nowNs);
@@ -272,22 +233,16 @@ final class VirtualSlot implements LearnerEffects {
   }
 
   void onSent(Offer outcome, long nowNs) {
-    if (log != null) {
-      log.onPushSent(outcome, nowNs);
-    }
     if (outcome == Offer.SENT && pushTarget != NOBODY) {
       cluster.links().onSent(id, pushTarget);
     }
     pushTarget = NOBODY;
-    learner.onPushSent(outcome, nowNs, effects);
+    host.onPushSent(outcome, nowNs);
     noteState();
   }
 
   void onPeersChanged(BitSet live, long nowNs) {
-    if (log != null) {
-      log.onPeersChanged(live, nowNs);
-    }
-    learner.onPeersChanged(live, nowNs, effects);
+    host.onPeersChanged(live, nowNs);
     noteState();
   }
 
@@ -330,8 +285,8 @@ final class VirtualSlot implements LearnerEffects {
     if (kind == Wake.GOSSIP) {
       cluster.wakeAt(id, kind, deadlineNs);
     } else if (paced) {
-      long updates = learner.counters().get(LearnerCounter.UPDATES);
-      cluster.wakeAt(id, kind, pace.passesAt(deadlineNs, updates, cluster.nowNs()));
+
+      cluster.wakeAt(id, kind, pace.passesAt(deadlineNs, host.updates(), cluster.nowNs()));
     } else {
       needsThread = cluster.machines() != null;
       pace.passAt(Math.max(deadlineNs, cluster.nowNs()) + (needsThread ? 0 : stepTimeNs()));

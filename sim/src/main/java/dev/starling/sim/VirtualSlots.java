@@ -66,7 +66,7 @@ final class VirtualSlots {
   void closeLearners() {
     for (VirtualSlot slot : slots) {
       if (!slot.isAbsent()) {
-        slot.learner().close();
+        slot.host().close();
       }
     }
   }

@@ -2,10 +2,9 @@ package dev.starling.baseline;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
-import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Wake;
-import dev.starling.run.LearnerValidation;
+import dev.starling.run.LearnerHost;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
 
@@ -31,52 +30,36 @@ final class StandaloneHost implements LearnerEffects {
   }
 
   /**
-   * Starts a learner and runs it for that many updates, or until it stops by itself.
+   * Starts a learner and runs it for that many updates, or until it stops by itself. The learner
+   * ends with its best validated model if the run does.
    *
    * @param afterUpdate called after each update
    */
-  void train(Learner learner, long updates, Runnable afterUpdate) {
-    learner.start(0, this);
-    long made = learner.counters().get(LearnerCounter.UPDATES);
-    while (made < updates && learner.state() == LearnerState.RUNNING) {
-      step(learner, updates);
-      if (learner.counters().get(LearnerCounter.UPDATES) > made) {
-        made = learner.counters().get(LearnerCounter.UPDATES);
-        afterUpdate.run();
-      }
-    }
-  }
-
-  /** Trains like the method above, and ends with the best validated model if the run does. */
   void train(
       Learner learner,
       long updates,
       RunAssembly assembly,
       Workspace workspace,
       Runnable afterUpdate) {
-    try (LearnerValidation validation = new LearnerValidation(assembly, workspace)) {
-      validation.begin(learner);
-      train(
-          learner,
-          updates,
-          () -> {
-            if (validation.isDue(learner)) {
-              validation.advance(learner);
-            }
-            afterUpdate.run();
-          });
-      validation.end(learner);
+    LearnerHost host = new LearnerHost(this);
+    host.take(learner);
+    host.validateOn(assembly, workspace);
+    try {
+      host.validateInitialModel();
+      host.start(0);
+      while (host.updates() < updates && learner.state() == LearnerState.RUNNING) {
+        if (host.step(paced ? stepDueNs : evenNs(host.updates(), updates)) > 0) {
+          if (host.isValidationDue()) {
+            host.validate();
+          }
+          afterUpdate.run();
+        }
+      }
+      host.restoreBestModel();
+    } catch (RuntimeException fault) {
+      host.close();
+      throw fault;
     }
-  }
-
-  /**
-   * Runs the next mini-batch of a started learner.
-   *
-   * @param updates total number of updates that the learner will make
-   */
-  void step(Learner learner, long updates) {
-    long made = learner.counters().get(LearnerCounter.UPDATES);
-    learner.onStep(paced ? stepDueNs : evenNs(made, updates), this);
   }
 
   private long evenNs(long made, long updates) {

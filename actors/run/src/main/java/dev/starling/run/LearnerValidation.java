@@ -12,12 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Validates one learner's model during training, keeps the best model, and votes on the anneal.
- * Both hosts and the baselines use this class. Its state follows the learner's in a checkpoint, and
- * so survives a move and a resume. Does nothing in a run that needs neither the model nor the vote.
- * Used by the learner's thread.
+ * Validates one learner's model during training, keeps the best model, and votes on the anneal. Its
+ * state follows the learner's in a checkpoint, and so survives a move and a resume. Does nothing in
+ * a run that needs neither the model nor the vote. Used by the learner's thread.
  */
-public final class LearnerValidation implements AutoCloseable {
+final class LearnerValidation implements AutoCloseable {
 
   private final RunDescription run;
   private final DataSet rows;
@@ -33,7 +32,7 @@ public final class LearnerValidation implements AutoCloseable {
   /** Null between two validations. */
   private ValidationPass pass;
 
-  public LearnerValidation(RunAssembly assembly, Workspace workspace) {
+  LearnerValidation(RunAssembly assembly, Workspace workspace) {
     run = assembly.description();
     rows = assembly.selectionPart();
     this.workspace = workspace;
@@ -44,12 +43,12 @@ public final class LearnerValidation implements AutoCloseable {
   }
 
   /** Makes the initial model a candidate; call before the learner starts. */
-  public void begin(Learner learner) {
+  void begin(Learner learner) {
     validateWhole(learner, 0);
   }
 
   /** Returns whether the host should call {@link #advance}; ask after each step. */
-  public boolean isDue(Learner learner) {
+  boolean isDue(Learner learner) {
     // A simulated learner that restarts without state counts from 0 again.
     return run.validatesBySteps()
         && learner.state() == LearnerState.RUNNING
@@ -60,7 +59,7 @@ public final class LearnerValidation implements AutoCloseable {
   /**
    * Validates on the next slice of rows. Under a plateau schedule, the last slice yields a vote.
    */
-  public Optional<AnnealVote> advance(Learner learner) {
+  Optional<AnnealVote> advance(Learner learner) {
     if (pass == null) {
       validatedSteps = stepsOf(learner);
       pass = new ValidationPass(workspace, rows, learner.model(), updatesOf(learner));
@@ -79,14 +78,14 @@ public final class LearnerValidation implements AutoCloseable {
   }
 
   /** Takes the loss of a periodic evaluation, by which early stopping alone selects the model. */
-  public void onEvaluated(Learner learner, double loss) {
+  void onEvaluated(Learner learner, double loss) {
     if (BestModel.isKeptIn(run) && !run.limits().keepsBest()) {
       best.offer(new ValidationPoint(updatesOf(learner), loss), learner.model());
     }
   }
 
   /** Lets the last model of a stopped learner compete, and then replaces it with the best one. */
-  public void end(Learner learner) {
+  void end(Learner learner) {
     if (pass != null) {
       completePass();
     }
@@ -95,12 +94,12 @@ public final class LearnerValidation implements AutoCloseable {
   }
 
   /** Returns the validation of the best model; absent without {@code run.keep-best}. */
-  public ValidationPoint best() {
+  ValidationPoint best() {
     return run.limits().keepsBest() ? best.point() : ValidationPoint.NONE;
   }
 
   /** Appends the state to that of the learner. A validation in progress is left out. */
-  public void save(StateWriter out) {
+  void save(StateWriter out) {
     if (run.validatesBySteps() || BestModel.isKeptIn(run)) {
       out.putLong(validatedSteps);
       out.putInt(curve.size());
@@ -113,7 +112,7 @@ public final class LearnerValidation implements AutoCloseable {
   }
 
   /** Reads what follows the learner's state, which is nothing in a checkpoint of 0.5 or before. */
-  public void restore(StateReader in) {
+  void restore(StateReader in) {
     if (in.hasRemaining()) {
       validatedSteps = in.getLong();
       for (int left = in.getInt(); left > 0; left--) {

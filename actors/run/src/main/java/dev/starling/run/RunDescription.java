@@ -192,7 +192,7 @@ public record RunDescription(
     return steps.hasPlateauSchedule();
   }
 
-  /** Returns whether each learner has an active {@link LearnerValidation}. */
+  /** Returns whether each learner validates its model as it steps. */
   public boolean validatesBySteps() {
     return limits.keepsBest() || endsOnPlateau();
   }

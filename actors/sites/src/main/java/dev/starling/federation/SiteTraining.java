@@ -40,6 +40,7 @@ public final class SiteTraining {
   /**
    * @param run as the site's policy admitted it
    * @param validationRows rows to hold out of the training set; 0 for none
+   * @param splitSeed draws those rows; secret, and the same after a restart
    * @param seeds the site's own source of seeds, which nobody else can predict
    * @param privacyPlans from {@link SitePrivacy#plan}
    */
@@ -48,6 +49,7 @@ public final class SiteTraining {
       ModelDescription model,
       SiteData data,
       int validationRows,
+      long splitSeed,
       LongSupplier seeds,
       Optional<PrivacyPlans> privacyPlans) {
     this.run = run;
@@ -56,7 +58,7 @@ public final class SiteTraining {
     this.privacyPlans = privacyPlans.map(this::counting);
     test = data.test();
     isValidated = validationRows > 0;
-    split = split(data.train(), validationRows, model.data(), seeds.getAsLong());
+    split = split(data.train(), validationRows, model.data(), splitSeed);
   }
 
   /**

@@ -24,6 +24,7 @@ import java.util.Map;
  * @param rows the exact number of training rows
  * @param warnings about the columns and about δ; not all may leave the site
  * @param dataHash of the tables when they were read
+ * @param splitSeed has drawn the validation rows
  */
 record AdmittedRun(
     String submitter,
@@ -34,9 +35,10 @@ record AdmittedRun(
     SitePrivacy privacy,
     int rows,
     List<String> warnings,
-    String dataHash) {
+    String dataHash,
+    long splitSeed) {
   /** Checks a request against the policy, and reads the tables. Blocks. */
-  static AdmittedRun of(Site site, String submitter, SiteRequest request) {
+  static AdmittedRun of(Site site, String submitter, SiteRequest request, long splitSeed) {
     SitePolicy policy = site.policy();
     SiteRules rules = new SiteRules(site, submitter, request);
     RunDescription run = rules.outlinedTraining();
@@ -61,6 +63,7 @@ record AdmittedRun(
             model,
             new SiteData(train, data.test(), data.warnings(), data.notes()),
             validationRows,
+            splitSeed,
             site.seeds(),
             privacy.plan(rows));
     // Loads the native libraries now. At the start, that would make this site late for the run.
@@ -71,7 +74,16 @@ record AdmittedRun(
     List<String> warnings = new ArrayList<>(data.warnings());
     run.privacy().weakDeltaWarning(rows).ifPresent(warnings::add);
     return new AdmittedRun(
-        submitter, request, run, schema, training, privacy, rows, List.copyOf(warnings), dataHash);
+        submitter,
+        request,
+        run,
+        schema,
+        training,
+        privacy,
+        rows,
+        List.copyOf(warnings),
+        dataHash,
+        splitSeed);
   }
 
   /** Records the site's consent. */

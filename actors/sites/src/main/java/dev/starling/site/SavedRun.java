@@ -28,6 +28,7 @@ import java.util.List;
  * @param warnings as in {@link AdmittedRun}
  * @param votes the site's own signed vote, and those that decided the result
  * @param modelsSha256 the {@link #checksum} at the time of writing; only valid after reading
+ * @param splitSeed as in {@link AdmittedRun}; 0 in a file of Starling 0.6 or before
  */
 @RecordBuilder
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -46,7 +47,8 @@ record SavedRun(
     SiteReport report,
     List<String> warnings,
     @AddedKey List<SignedVote> votes,
-    @AddedKey String modelsSha256)
+    @AddedKey String modelsSha256,
+    @AddedKey long splitSeed)
     implements SavedRunBuilder.With {
   /** The ways in which a run ends at a site. */
   enum End {

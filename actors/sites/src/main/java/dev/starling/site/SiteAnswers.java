@@ -179,7 +179,7 @@ final class SiteAnswers {
   private Answer consent(String submitter, SiteRequest request, SiteRules rules) {
     rules.outlinedTraining();
     admit(TRAIN, "proposed", submitter, request);
-    AdmittedRun run = AdmittedRun.of(site, submitter, request);
+    AdmittedRun run = AdmittedRun.of(site, submitter, request, site.seeds().getAsLong());
     run.accept(site);
     proposed.set(run);
     return new Answer.Consent(
@@ -196,7 +196,7 @@ final class SiteAnswers {
     }
     new SiteRules(site, submitter, request).outlinedTraining();
     requireApproval(TRAIN, submitter, request);
-    AdmittedRun run = AdmittedRun.of(site, submitter, request);
+    AdmittedRun run = AdmittedRun.of(site, submitter, request, site.seeds().getAsLong());
     run.accept(site);
     return run;
   }

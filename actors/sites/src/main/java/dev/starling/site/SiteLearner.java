@@ -11,6 +11,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Wake;
 import dev.starling.model.Evaluation;
+import dev.starling.run.LearnerHost;
 import dev.starling.run.NodeControl;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -21,9 +22,9 @@ import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
 
 /**
- * Hosts one incarnation of a site's learner, under the controller that chooses its bits and its
- * gossip rate. The learner's time is the run's clock, so its timers stand still while the run
- * waits. Used by one thread.
+ * Gives a {@link LearnerHost} the clock and the links of a site, for one incarnation of its
+ * learner, under the controller that chooses the bits and the gossip rate. The learner's time is
+ * the run's clock, so its timers stand still while the run waits. Used by one thread.
  */
 final class SiteLearner implements LearnerEffects, AutoCloseable {
   private static final long NEVER = Long.MAX_VALUE;
@@ -35,6 +36,7 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
   private final SiteTraining training;
   private final RunAssembly assembly;
   private final Workspace workspace;
+  private final LearnerHost host = new LearnerHost(this);
   private final Learner learner;
   private final SitePushes pushes;
   private final NodeControl control;
@@ -73,7 +75,8 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
         training.assembly(saved.theta().length > 0 ? saved.theta() : admitted.request().start());
     workspace = assembly.newWorkspace();
     learner = assembly.newLearner(peers.ownSlot(), saved.incarnations() - 1, workspace);
-    pushes = new SitePushes(site, run.id(), peers, learner, measured);
+    host.take(learner);
+    pushes = new SitePushes(site, run.id(), peers, host, measured);
     int sites = admitted.request().sites().size();
     control =
         new NodeControl(
@@ -87,13 +90,13 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     validationDueNs = runNs + intervalNs();
     followLinks(runNs);
     if (saved.incarnations() == 1 && !adopts) {
-      learner.start(runNs, this);
+      host.start(runNs);
       return;
     }
-    learner.awaitModel(before.updates(), runNs, runNs, this);
+    host.awaitModel(before.updates(), runNs, runNs);
     if (!adopts) {
       // Ends the wait at once, so that the learner keeps the saved model.
-      learner.onStep(runNs, this);
+      host.step(runNs);
     }
   }
 
@@ -109,20 +112,20 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     if (pushes.isSending()) {
       measured.addBlocked(Math.min(startNs - polledNs, RunPeer.SILENT_NS));
     }
-    long updates = learner.counters().get(LearnerCounter.UPDATES);
+    long updates = 0;
     if (isTimeUp(runNs)) {
       stepDueNs = NEVER;
     } else if (stepDueNs <= runNs) {
       stepDueNs = NEVER;
-      learner.onStep(runNs, this);
+      updates = host.step(runNs);
     }
     long steppedNs = site.nanos().nanoTime();
     if (gossipDueNs <= runNs) {
       gossipDueNs = NEVER;
-      learner.onGossipTick(runNs, this);
+      host.onGossipTick(runNs);
     }
     if (pushes.isSending()) {
-      pushes.advance().ifPresent(outcome -> learner.onPushSent(outcome, runNs, this));
+      pushes.advance().ifPresent(outcome -> host.onPushSent(outcome, runNs));
     }
     long endNs = site.nanos().nanoTime();
     long passedNs = Math.min(endNs - polledNs, RunPeer.SILENT_NS);
@@ -130,8 +133,7 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     // Under a paced clock, gossip takes nothing from the training while the thread has time to
     // spare.
     long stepNs = run.clock().isPaced() ? passedNs - gossipNs : steppedNs - startNs;
-    measured.addWork(
-        learner.counters().get(LearnerCounter.UPDATES) - updates, stepNs, gossipNs, passedNs);
+    measured.addWork(updates, stepNs, gossipNs, passedNs);
     polledNs = endNs;
     if (endNs - reportedNs >= NodeControl.REPORT_NS) {
       reportedNs = endNs;
@@ -170,7 +172,7 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
       return;
     }
     live = linked;
-    learner.onPeersChanged(live, runNs, this);
+    host.onPeersChanged(live, runNs);
     int[] machineOf = new int[peers.slots()];
     Arrays.setAll(machineOf, slot -> live.get(slot) ? slot : Placement.NOWHERE);
     long[] threadOf = LongStream.range(0, machineOf.length).toArray();
@@ -182,12 +184,12 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
   private void followController(long runNs) {
     if (control.choice() != choice) {
       choice = control.choice();
-      learner.onPlan(choice.plan(), runNs, this);
+      host.onPlan(choice.plan(), runNs);
     }
   }
 
   void onPush(RunPeer source, RunMessage.Push push, long runNs) {
-    pushes.receive(source, push, runNs, this);
+    pushes.receive(source, push, runNs);
   }
 
   /** Scores the model on the validation rows if that is due, and returns whether it was. */
@@ -272,6 +274,6 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.closeAll(pushes, learner, workspace);
+    CloseHelper.closeAll(pushes, host, workspace);
   }
 }

@@ -294,7 +294,8 @@ public final class SiteProtocol implements AutoCloseable {
     String runId = header.request().runId();
     site.audit().requireNotEnded(runId);
     SavedRun initial =
-        SavedRun.initial(site.name(), answers.firstDataHash(admitted), admitted.warnings());
+        SavedRun.initial(site.name(), answers.firstDataHash(admitted), admitted.warnings())
+            .withSplitSeed(admitted.splitSeed());
     new RunFiles(site.disk(), runId).create(header, initial);
     run = new SiteRun(site, faults, header, initial, Optional.of(admitted));
   }

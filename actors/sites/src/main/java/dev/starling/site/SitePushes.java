@@ -6,11 +6,11 @@ import dev.starling.gossiprate.NodeDemand;
 import dev.starling.gossiprate.NodeMeasurements;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
-import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.push.LagSampler;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.run.LearnerHost;
 import dev.starling.version.Origins;
 import dev.starling.version.VersionVector;
 import java.util.Map;
@@ -34,6 +34,7 @@ final class SitePushes implements AutoCloseable {
   private final Site site;
   private final String runId;
   private final RunPeers peers;
+  private final LearnerHost host;
   private final Learner learner;
   private final NodeMeasurements measured;
   private final SliceQuantizer quantizer = new SliceQuantizer();
@@ -53,11 +54,12 @@ final class SitePushes implements AutoCloseable {
   private int bits;
   private long bytesSent;
 
-  SitePushes(Site site, String runId, RunPeers peers, Learner learner, NodeMeasurements measured) {
+  SitePushes(Site site, String runId, RunPeers peers, LearnerHost host, NodeMeasurements measured) {
     this.site = site;
     this.runId = runId;
     this.peers = peers;
-    this.learner = learner;
+    this.host = host;
+    learner = host.learner();
     this.measured = measured;
   }
 
@@ -146,7 +148,7 @@ final class SitePushes implements AutoCloseable {
   /**
    * Hands a slice to the learner, which validates it. A slice that cannot be decoded is dropped.
    */
-  void receive(RunPeer source, RunMessage.Push push, long learnerNs, LearnerEffects effects) {
+  void receive(RunPeer source, RunMessage.Push push, long learnerNs) {
     int words = push.values().length / Float.BYTES;
     if (words > SLICE_WORDS || push.offset() < 0) {
       return;
@@ -162,13 +164,12 @@ final class SitePushes implements AutoCloseable {
       if (NodeDemand.isValid(push.demand())) {
         measured.addDemand(push.demand());
       }
-      learner.onFrame(versions, learnerNs, effects);
+      host.onFrame(versions, learnerNs);
     }
     ParameterVector own = learner.state().isActive() ? learner.parameters() : null;
     quantizer.decode(view, own, push.offset(), decoded);
     view.wrap(decoded, 0, count);
-    learner.onFrame(
-        PushFrame.ofParameters(push, source.slot, learner.id(), view), learnerNs, effects);
+    host.onFrame(PushFrame.ofParameters(push, source.slot, learner.id(), view), learnerNs);
   }
 
   /** Returns a push's versions in the order of this learner's own vector. */

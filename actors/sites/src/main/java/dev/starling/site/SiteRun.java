@@ -44,6 +44,7 @@ final class SiteRun implements AutoCloseable {
   private final RunFiles.Header header;
   private final SiteRequest request;
   private final String ticketSha256;
+  private final long splitSeed;
   private final RunFiles files;
   private final RunDescription run;
   private final ModelDescription model;
@@ -95,10 +96,12 @@ final class SiteRun implements AutoCloseable {
     this.site = site;
     this.faults = faults;
     this.header = header;
-    this.saved = saved;
+
     this.admitted = admitted.orElse(null);
     request = header.request();
     ticketSha256 = AuditLog.sha256(header.ticket());
+    splitSeed = saved.splitSeed() == 0 ? site.seeds().getAsLong() : saved.splitSeed();
+    this.saved = saved.withSplitSeed(splitSeed);
     files = new RunFiles(site.disk(), id());
     run = admitted.map(AdmittedRun::run).orElseGet(header::describe);
     model =
@@ -263,7 +266,7 @@ final class SiteRun implements AutoCloseable {
 
   /** Runs on the worker's thread. */
   private AdmittedRun admit() {
-    return AdmittedRun.of(site, header.submitter(), request);
+    return AdmittedRun.of(site, header.submitter(), request, splitSeed);
   }
 
   private <T> void runOnWorker(Supplier<T> work, Consumer<T> onResult) {

@@ -43,6 +43,7 @@ class SiteTrainingTest {
         ModelDescription.of("test", "linear", schema),
         new SiteData(rows, Optional.of(rows), List.of(), List.of()),
         0,
+        0,
         () -> seed,
         Optional.empty());
   }

@@ -47,6 +47,7 @@ final class ScriptedSubmitter {
   List<String> selected = List.of(SitePolicy.ANY);
   Map<String, String> defaults = Map.of();
   boolean declaresSchema = true;
+  float[] startModel = {};
 
   /** Whether a ticket may be the first that the sites hear of the run, which saves CPU time. */
   boolean skipsQuestions;
@@ -106,7 +107,10 @@ final class ScriptedSubmitter {
             .filter(site -> site.isUp() && SiteRequest.includes(selected, site.name))
             .map(site -> new SiteRequest.Participant(site.name, site.name + ":1", 0))
             .toList();
-    request = SiteRequest.of(VirtualFederation.RUN, settings, asked).withWaitSeconds(waitSeconds);
+    request =
+        SiteRequest.of(VirtualFederation.RUN, settings, asked)
+            .withWaitSeconds(waitSeconds)
+            .startingFrom(startModel);
     SiteRequest survey = declaresSchema ? request.declaring(MemoryDisk.SCHEMA) : request;
     if (skipsQuestions && declaresSchema && draftFromPolicies(survey)) {
       start();

@@ -83,6 +83,21 @@ class SiteOutagesTest {
   }
 
   @Test
+  void shouldValidateOnTheSameRowsAfterARestart() {
+    // The model stands still, so its loss depends only on the rows.
+    submitter.settings.putAll(Map.of("run.patience", "1000", "steps.size", "1e-12"));
+    submitter.startModel = new float[] {1, -1, 0};
+    train("abc", "min-count = 2, min-rows = 20");
+    double before = site("a").gauges().validation().loss();
+
+    site("a").crashFor(1);
+    clock.run(5);
+
+    assertThat(before).isFinite();
+    assertThat(site("a").gauges().validation().loss()).isCloseTo(before, within(1e-6));
+  }
+
+  @Test
   void shouldEndOnTimeWithoutTheFirstSite() {
     train("abcd", "");
     site("a").crash();

@@ -76,7 +76,7 @@ final class EvaluationRound implements Runnable {
     if (hasModel && !slot.isQuarantined()) {
       consensus.add(learner.id(), learner.model());
       if (run.selectsModelsOn(part)) {
-        slot.validation().onEvaluated(learner, evaluation.loss());
+        slot.host().onEvaluated(evaluation.loss());
       }
     }
     scores.add(
@@ -87,6 +87,6 @@ final class EvaluationRound implements Runnable {
             evaluation.accuracy(),
             slot.isQuarantined(),
             learner.passes().map(MicroBatchScheduler::meanDelay).orElse(Double.NaN),
-            slot.validation().best()));
+            slot.host().best()));
   }
 }

@@ -132,15 +132,14 @@ final class LaneCheckpoints {
    */
   private void fill(CheckpointImage image, LearnerSlot learnerSlot) {
     Learner learner = learnerSlot.learner();
-    long nowNs = run.laneTimeNs();
+
     image.begin(
         run.key(),
         learner.id(),
         Version.of(learnerSlot.incarnation(), images++),
         partStartNs + run.partTimeNs(),
         learner.updatesMade());
-    learner.save(image, nowNs);
-    learnerSlot.validation().save(image);
+    learnerSlot.host().save(image, run.laneTimeNs());
   }
 
   private void schedule() {

@@ -27,9 +27,8 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LinkLog;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.model.Evaluation;
-import dev.starling.params.StateReader;
 import dev.starling.run.InputLog;
-import dev.starling.run.LearnerValidation;
+import dev.starling.run.LearnerHost;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import dev.starling.timeline.Occupation;
@@ -172,14 +171,12 @@ public final class LaneRun implements FrameRun, AutoCloseable {
       int lane) {
     StartingState state = asked;
     long updates = asked.knownUpdates();
-    LearnerValidation validation = new LearnerValidation(prepared.assembly(), workspace);
     if (asked.isSaved()) {
       try {
-        updates = updatesIn(asked, learner, incarnation, validation);
+        updates = updatesIn(asked, learner, incarnation);
       } catch (IllegalArgumentException unfit) {
         prepared.listener().onUnfit(learner, unfit.getMessage());
         state = asked.withoutSaved();
-        validation = new LearnerValidation(prepared.assembly(), workspace);
       }
     }
     finished.clear(learner);
@@ -204,16 +201,13 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     boolean isPresent = prepared.liveAtFirst().get(learner);
     LearnerSlot slot;
     try {
-      if (!state.isSaved()) {
-        validation.begin(built);
-      }
+
       slot =
           new LearnerSlot(
               built,
               incarnation,
               state,
               updates,
-              validation,
               self,
               this,
               clock,
@@ -221,6 +215,10 @@ public final class LaneRun implements FrameRun, AutoCloseable {
               log,
               cursors.apply(built),
               state.isSaved() ? null : logOf(built, incarnation));
+      slot.host().validateOn(prepared.assembly(), workspace);
+      if (!state.isSaved()) {
+        slot.host().validateInitialModel();
+      }
       membership.admit(slot, isPresent);
     } catch (RuntimeException fault) {
       built.close();
@@ -236,16 +234,15 @@ public final class LaneRun implements FrameRun, AutoCloseable {
    * Returns the update count of a saved state by restoring it into a throwaway learner. An
    * incompatible state is thus detected before the model's origin is reported.
    *
-   * @param validation receives the rest of the state
    * @throws IllegalArgumentException if the state is incompatible with the learner
    */
-  private long updatesIn(
-      StartingState state, int learner, int incarnation, LearnerValidation validation) {
-    try (Learner trial = prepared.assembly().newLearner(learner, incarnation, workspace)) {
-      StateReader saved = state.saved().get();
-      trial.onRestored(saved, laneClock.nanoTime(), NoEffects.INSTANCE);
-      validation.restore(saved);
-      return trial.updatesMade();
+  private long updatesIn(StartingState state, int learner, int incarnation) {
+    Learner throwaway = prepared.assembly().newLearner(learner, incarnation, workspace);
+    try (LearnerHost trial = new LearnerHost(NoEffects.INSTANCE)) {
+      trial.take(throwaway);
+      trial.validateOn(prepared.assembly(), workspace);
+      trial.restore(state.saved().get(), laneClock.nanoTime());
+      return trial.learner().updatesMade();
     }
   }
 
@@ -481,7 +478,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   void validate(LearnerSlot slot) {
     long before = log.track().turnTo(Occupation.EVALUATE, slot.learnerId(), Span.NOBODY);
     long startNs = clock.nanoTime();
-    slot.validation().advance(slot.learner()).ifPresent(prepared.listener()::onVoted);
+    slot.host().validate().ifPresent(prepared.listener()::onVoted);
     long spentNs = clock.nanoTime() - startNs;
     log.spendWithin(LaneCounter.EVALUATION_NS, spentNs);
     log.add(LaneCounter.VALIDATION_NS, spentNs);

@@ -11,7 +11,6 @@ import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.FrameView;
-import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
@@ -19,8 +18,7 @@ import dev.starling.learning.message.Wake;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.run.InputLog;
-import dev.starling.run.LearnerPace;
-import dev.starling.run.LearnerValidation;
+import dev.starling.run.LearnerHost;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Span;
 import java.util.BitSet;
@@ -29,10 +27,9 @@ import java.util.concurrent.CompletionStage;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Hosts one learner on its lane: delivers its inputs and performs its effects. A push starts
- * immediately, inside the tick that requested it, and continues in later duty cycles only under
- * back-pressure from Aeron. If inputs are recorded, each is logged with the time passed to the
- * learner.
+ * Gives a {@link LearnerHost} the clock and the link of its lane. A push starts immediately, inside
+ * the tick that requested it, and continues in later duty cycles only under back-pressure from
+ * Aeron.
  */
 final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Taker {
   private final ActorRef<LearnerMessage> self;
@@ -40,13 +37,12 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   private final NanoClock clock;
   private final LaneClock laneClock;
   private final LaneLog log;
-  private final LearnerPace pace = new LearnerPace();
-  private final LearnerValidation validation;
+  private final LearnerHost host = new LearnerHost(this);
   private final int incarnation;
   private final SlotInitialState beginning;
   private final SlotPresence presence;
   private Learner learner;
-  private LearnerInputs inputs;
+
   private FrameSender cursor;
 
   private boolean hasAllSteps;
@@ -63,7 +59,6 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
       int incarnation,
       StartingState state,
       long updates,
-      LearnerValidation validation,
       ActorRef<LearnerMessage> self,
       LaneRun run,
       NanoClock clock,
@@ -75,7 +70,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     hasAllSteps = incarnation == 0 || state.hasAllSteps();
     beginning = new SlotInitialState(state, updates);
     presence = new SlotPresence(clock);
-    this.validation = validation;
+
     this.self = self;
     this.run = run;
     this.clock = clock;
@@ -157,7 +152,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   LearnerActivity activity(double laneBusy) {
     return LearnerActivity.of(
         learner.id(),
-        beginning.countedSince(learner.counters()),
+        host.countedHere(),
         presence.presentSeconds(),
         run.pacedRate(learner.id()),
         laneBusy,
@@ -188,7 +183,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     if (!isRestored && known != null) {
       onPeersChanged(known, nowNs);
     }
-    beginning.begin(learner, inputs, run.sinceStartNs(nowNs), nowNs);
+    beginning.begin(host, run.sinceStartNs(nowNs), nowNs);
     if (isRestored && known != null) {
       onPeersChanged(known, nowNs);
     }
@@ -207,16 +202,16 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     run.learnerSlots().clearClocks(this);
   }
 
-  LearnerValidation validation() {
-    return validation;
+  LearnerHost host() {
+    return host;
   }
 
   /** Gives the stopped learner its best model back. */
   void restoreBestModel() {
     if (learner.state() == LearnerState.STOPPED) {
       // The recording ends with the model that its inputs lead to.
-      inputs.end();
-      validation.end(learner);
+      host.endLog();
+      host.restoreBestModel();
     }
   }
 
@@ -236,25 +231,26 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   private void take(Learner fresh, FrameSender newCursor, InputLog newLog) {
     learner = fresh;
     cursor = newCursor;
-    inputs = new LearnerInputs(fresh, newLog, this);
+    host.take(fresh);
+    host.record(newLog);
   }
 
   void onPeersChanged(BitSet known, long nowNs) {
-    inputs.onPeersChanged(known, nowNs);
+    host.onPeersChanged(known, nowNs);
     settlePush();
   }
 
   /** Hands the node's plan to the learner, unless it has not started or has gone. */
   void onPlan(GossipPlan plan, long nowNs) {
     if (!isAbsent && learner.state() != LearnerState.CREATED) {
-      inputs.onPlan(plan, nowNs);
+      host.onPlan(plan, nowNs);
     }
   }
 
   /** Sets the learner's speed to {@code factor} times normal; paced clocks only. */
   void changeSpeed(double factor, boolean isPresent, long nowNs) {
-    if (pace.change(factor, nowNs) && isPresent) {
-      run.learnerSlots().wakeAt(this, Wake.STEP, pace.passesNs());
+    if (host.pace().change(factor, nowNs) && isPresent) {
+      run.learnerSlots().wakeAt(this, Wake.STEP, host.pace().passesNs());
     }
   }
 
@@ -270,21 +266,15 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     long startNs = clock.nanoTime();
     long nowNs = laneClock.nanoTime();
     boolean awaited = learner.state() == LearnerState.AWAITING_MODEL;
-    long updates = learner.counters().get(LearnerCounter.UPDATES);
-    pace.beginStep(updates);
-    inputs.onAnneal(run.anneal(), nowNs);
-    inputs.onStep(nowNs);
-    pace.endStep();
-    run.control()
-        .onUpdates(
-            learner.counters().get(LearnerCounter.UPDATES) - updates, learner.takeGossipedModels());
+    host.onAnneal(run.anneal(), nowNs);
+    run.control().onUpdates(host.step(nowNs), learner.takeGossipedModels());
     settlePush();
     if (presence.isRunning()) {
       log.spendWithin(LaneCounter.STEP_NS, clock.nanoTime() - startNs);
     }
     log.track().turnBack(before);
     noteModel(awaited);
-    if (validation.isDue(learner)) {
+    if (host.isValidationDue()) {
       run.validate(this);
     }
   }
@@ -292,7 +282,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   /** See {@link Learner#onStall}. */
   void onStall(long stalledNs) {
     if (!isClosed && !isAbsent && presence.isRunning()) {
-      inputs.onStall(stalledNs, laneClock.nanoTime());
+      host.onStall(stalledNs, laneClock.nanoTime());
     }
   }
 
@@ -302,7 +292,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
       return;
     }
     log.addTickLateness(nowNs - deadlineNs);
-    inputs.onGossipTick(nowNs);
+    host.onGossipTick(nowNs);
     settlePush();
   }
 
@@ -313,13 +303,13 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   @Override
   public void onFrame(FrameView frame, long nowNs) {
-    long mixed = learner.counters().get(LearnerCounter.PUSHES_MIXED);
+
     boolean awaited = learner.state() == LearnerState.AWAITING_MODEL;
     long before = log.track().turnTo(Occupation.MIX, learner.id(), frame.source());
-    inputs.onFrame(frame, nowNs);
+    boolean isMixed = host.onFrame(frame, nowNs);
     log.track().turnBack(before);
     noteModel(awaited);
-    if (learner.counters().get(LearnerCounter.PUSHES_MIXED) > mixed) {
+    if (isMixed) {
       run.links().onMixed(frame.source(), learner.id(), run.sinceStartNs(nowNs));
     }
     settlePush();
@@ -370,16 +360,15 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
       log.keep(learner.counters());
       log.add(LaneCounter.LEARNER_NS, presentNs());
       presence.end();
-      inputs.end();
+      host.endLog();
     } finally {
-      validation.close();
-      learner.close();
+      host.close();
     }
   }
 
   private void stopLearner(long nowNs) {
     if (learner.state() != LearnerState.STOPPED) {
-      inputs.stop(nowNs);
+      host.stop(nowNs);
     }
   }
 
@@ -422,9 +411,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     }
     long nowNs = laneClock.nanoTime();
     long wakeNs =
-        run.isPaced()
-            ? pace.passesAt(deadlineNs, learner.counters().get(LearnerCounter.UPDATES), nowNs)
-            : deadlineNs;
+        run.isPaced() ? host.pace().passesAt(deadlineNs, host.updates(), nowNs) : deadlineNs;
     if (wakeNs <= nowNs) {
       run.learnerSlots().clear(this, Wake.STEP);
       queueStep();
@@ -435,7 +422,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   @Override
   public void record(Measure measure, double value) {
-    log.record(measure, value, pace.stretchNs());
+    log.record(measure, value, host.pace().stretchNs());
   }
 
   @Override
@@ -466,7 +453,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
       if (outcome == Offer.SENT && cursor.isPush()) {
         run.links().onSent(learner.id(), cursor.target());
       }
-      inputs.onPushSent(outcome, laneClock.nanoTime());
+      host.onPushSent(outcome, laneClock.nanoTime());
     }
     run.noteProgress(this);
   }

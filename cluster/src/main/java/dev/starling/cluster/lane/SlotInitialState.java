@@ -2,21 +2,14 @@ package dev.starling.cluster.lane;
 
 import dev.starling.actor.StartingState;
 import dev.starling.actor.StateSource;
-import dev.starling.learning.Learner;
-import dev.starling.learning.message.LearnerCounters;
+import dev.starling.run.LearnerHost;
 
-/**
- * The state from which a slot's learner starts, and the counters that it inherits. Used by one
- * thread.
- */
+/** The state from which a slot's learner starts. Used by one thread. */
 final class SlotInitialState {
   private final long updates;
 
   /** Dropped once a restored learner has started, to free the checkpoint image. */
   private StartingState state;
-
-  /** The learner's counters in the checkpoint; null if the learner was not restored. */
-  private LearnerCounters restored;
 
   /**
    * @param updates update count of the model in {@code state}
@@ -42,30 +35,24 @@ final class SlotInitialState {
   }
 
   /**
-   * Starts the clocks of {@code learner}.
+   * Starts the clocks of the host's learner.
    *
-   * @param inputs the input port of {@code learner}
    * @param elapsedNs time since the run's clocks started
    */
-  void begin(Learner learner, LearnerInputs inputs, long elapsedNs, long nowNs) {
+  void begin(LearnerHost host, long elapsedNs, long nowNs) {
     switch (state.source()) {
-      case NEW -> inputs.start(nowNs);
-      case NEXT_PUSH -> inputs.awaitModel(updates, elapsedNs, nowNs);
+      case NEW -> host.start(nowNs);
+      case NEXT_PUSH -> host.awaitModel(updates, elapsedNs, nowNs);
       case CHECKPOINT, HANDED_OVER -> {
-        inputs.onRestored(state.saved().get(), nowNs);
+        host.restore(state.saved().get(), nowNs);
         if (state.source() == StateSource.HANDED_OVER) {
-          learner.continueAfterMove(elapsedNs, nowNs);
+          host.learner().continueAfterMove(elapsedNs, nowNs);
         } else {
-          learner.catchUpWithRun(elapsedNs, nowNs);
+          host.learner().catchUpWithRun(elapsedNs, nowNs);
         }
-        restored = learner.counters().snapshot();
+
         state = StartingState.NEW;
       }
     }
-  }
-
-  /** Returns {@code counters} minus the values restored from the checkpoint. */
-  LearnerCounters countedSince(LearnerCounters counters) {
-    return restored == null ? counters : counters.minus(restored);
   }
 }

@@ -11,6 +11,7 @@ import dev.starling.cluster.node.TestRun;
 import dev.starling.config.RunConfig;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerEffects;
+import dev.starling.run.LearnerHost;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
 import dev.starling.version.Version;
@@ -109,7 +110,8 @@ class SlotInitialStateTest {
     CheckpointImage image = new CheckpointImage().begin(0, 0, 0, 0, 0);
     from.save(image, 0);
     StartingState state = new StartingState(source, Checkpoint.of(image.finish())::state, 0, false);
-    new SlotInitialState(state, 0)
-        .begin(to, new LearnerInputs(to, null, EFFECTS), PAUSE_NS, PAUSE_NS);
+    LearnerHost host = new LearnerHost(EFFECTS);
+    host.take(to);
+    new SlotInitialState(state, 0).begin(host, PAUSE_NS, PAUSE_NS);
   }
 }
