@@ -1,6 +1,7 @@
 package dev.starling.kryo;
 
 import akka.actor.typed.ActorRef;
+import dev.starling.data.SourceSpec;
 import dev.starling.random.RandomStream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
@@ -82,6 +83,9 @@ final class MessageGenerator {
     }
     if (plain == String.class) {
       return text(name);
+    }
+    if (plain == SourceSpec.class) {
+      return SourceSpec.parse(text(name));
     }
     if (plain.isArray()) {
       return array(plain.getComponentType());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.config.RunConfig;
 import dev.starling.data.DataSet;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.OwnData;
@@ -147,7 +148,8 @@ final class Dl4jNormalizerTest {
     INDArray pixel = Nd4j.create(new float[][] {{8}});
     new ImagePreProcessingScaler(-1, 1, 4).transform(pixel);
 
-    DataSet read = OwnData.read(own, HeldOutData.like("digits", 1, null, run.data().schema()));
+    DataSet read =
+        OwnData.read(own, HeldOutData.open(DataSource.parse("digits"), 1, run.data().schema()));
 
     assertThat(read.featureArray()[0]).isCloseTo(pixel.getFloat(0), within(1e-6f));
   }

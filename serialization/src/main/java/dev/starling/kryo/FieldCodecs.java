@@ -9,17 +9,25 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Selects each component's codec from its declared type when the record is registered, so that an
  * unserializable type fails at startup rather than on the first message.
  */
 final class FieldCodecs {
-  private final ActorRefs actorRefs;
+  private final Map<Class<?>, FieldCodec> texts = new HashMap<>();
 
   FieldCodecs(ActorRefs actorRefs) {
-    this.actorRefs = actorRefs;
+    addText(ActorRef.class, ref -> actorRefs.format((ActorRef<?>) ref), actorRefs::resolve);
+  }
+
+  /** Makes the components of a type travel as strings. */
+  void addText(Class<?> type, Function<Object, String> format, Function<String, ?> parser) {
+    texts.put(type, new TextCodec(format, parser));
   }
 
   FieldCodec of(RecordComponent component) {
@@ -48,8 +56,8 @@ final class FieldCodecs {
       FieldCodec element = elementCodec(type);
       return element == null ? null : new ListCodec(element);
     }
-    if (raw == ActorRef.class) {
-      return new ActorRefCodec(actorRefs);
+    if (texts.containsKey(raw)) {
+      return texts.get(raw);
     }
     if (raw.isEnum()) {
       return new EnumCodec(new EnumSerializer(raw));
@@ -117,22 +125,24 @@ final class FieldCodecs {
     }
   }
 
-  private static final class ActorRefCodec extends FieldCodec {
-    private final ActorRefs actorRefs;
+  private static final class TextCodec extends FieldCodec {
+    private final Function<Object, String> format;
+    private final Function<String, ?> parser;
 
-    ActorRefCodec(ActorRefs actorRefs) {
+    TextCodec(Function<Object, String> format, Function<String, ?> parser) {
       super(1);
-      this.actorRefs = actorRefs;
+      this.format = format;
+      this.parser = parser;
     }
 
     @Override
     void write(Kryo kryo, Output output, Object value) {
-      ScalarCodecs.writeString(output, actorRefs.format((ActorRef<?>) value));
+      ScalarCodecs.writeString(output, format.apply(value));
     }
 
     @Override
     Object read(Kryo kryo, Input input) {
-      return actorRefs.resolve(ScalarCodecs.readString(input));
+      return parser.apply(ScalarCodecs.readString(input));
     }
   }
 

@@ -56,9 +56,10 @@ public final class MessageFingerprint {
         return constants(plain);
       }
       // A nested message is identified by its id; an interface may stand for several ids.
+      // A record without an id travels as text.
       return ids.containsKey(plain)
           ? "#" + ids.get(plain)
-          : plain.isInterface() ? "#" : plain.getName();
+          : plain.isInterface() ? "#" : (plain.isRecord() ? String.class : plain).getName();
     }
     return "?";
   }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Maps message types to their ids. {@link KryoRegistrations} fill it once, on one thread; it is
@@ -54,6 +55,15 @@ public final class Registry {
       throw new IllegalArgumentException(type.getName() + " is not an enum");
     }
     add(id, type, new EnumSerializer(type));
+    return this;
+  }
+
+  /**
+   * Registers a record that travels as its {@code toString}, in the components of records that are
+   * registered afterwards.
+   */
+  public <T extends Record> Registry text(Class<T> type, Function<String, T> parser) {
+    codecs.addText(type, Object::toString, parser);
     return this;
   }
 

@@ -22,7 +22,7 @@
  *   <li>primitives and their boxes, {@code String}, {@code byte[]}, {@code int[]}, {@code long[]},
  *       {@code float[]}, {@code double[]};
  *   <li>enums (serialized by ordinal, so constants may only be appended);
- *   <li>{@code ActorRef<…>} of Akka Typed;
+ *   <li>{@code ActorRef<…>} of Akka Typed, and records that are registered as text;
  *   <li>registered records, or an interface that registered records and enums implement;
  *   <li>a {@code List} of any of these.
  * </ul>

@@ -15,6 +15,14 @@ class MessageFingerprintTest {
   }
 
   @Test
+  void shouldTakeARecordThatTravelsAsTextForAString() {
+    assertThat(
+            MessageFingerprint.of(
+                registry -> registry.text(Name.class, Name::new).record(500, Named.class)))
+        .isEqualTo(MessageFingerprint.of(one(Name.class)));
+  }
+
+  @Test
   void shouldChangeWithWhateverChangesTheBytes() {
     assertThat(
             List.of(
@@ -54,4 +62,8 @@ class MessageFingerprintTest {
   private record Listed(int count, List<Double> sums, Colour colour) {}
 
   private record OtherConstants(int count, List<Long> sums, Paint colour) {}
+
+  private record Name(String text) {}
+
+  private record Named(Name name) {}
 }

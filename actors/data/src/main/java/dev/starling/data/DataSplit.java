@@ -50,6 +50,14 @@ public record DataSplit(
             "feature", train.features(), Scale.NONE, Target.unnamed(train.classes())));
   }
 
+  public DataSplit withNotes(List<String> newNotes) {
+    return new DataSplit(train, validation, test, schema, newNotes, sites);
+  }
+
+  public DataSplit withTrain(DataSet newTrain) {
+    return new DataSplit(newTrain, validation, test, schema, notes, sites);
+  }
+
   private static void requireAlike(DataSet train, DataSet part) {
     if (part.features() != train.features() || part.classes() != train.classes()) {
       throw new DataException(

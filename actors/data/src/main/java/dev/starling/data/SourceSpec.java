@@ -9,26 +9,52 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
 
 /**
  * A parsed data source name: {@code kind:argument?option=value&option=value}.
  *
  * <p>A question mark starts the options only if an equals sign follows it, so that a file name may
  * contain one.
+ *
+ * @param text the name as written, for error messages. Configurations and messages between nodes
+ *     carry only this text, so they must not be given a copy that keeps the text of its original,
+ *     as that of {@link #with} does.
  */
-public record SourceSpec(String text, String kind, String argument, Map<String, String> options) {
+public record SourceSpec(
+    String text, SourceKind kind, String argument, Map<String, String> options) {
+  /** The option of a table of which each node holds only some rows. */
+  public static final String SHARDED = "sharded";
+
+  /** The option that the model {@code tabular} adds. */
+  public static final String EMBED = "embed";
 
   public static SourceSpec parse(String text) {
     int question = text.lastIndexOf('?');
     boolean hasOptions = question >= 0 && text.indexOf('=', question) >= 0;
     String place = hasOptions ? text.substring(0, question) : text;
     String options = hasOptions ? text.substring(question + 1) : "";
-    int colon = place.indexOf(':');
-    Map<String, String> parsed = parseOptions(text, options);
-    return colon < 0
-        ? new SourceSpec(text, place, "", parsed)
-        : new SourceSpec(text, place.substring(0, colon), place.substring(colon + 1), parsed);
+    SourceKind kind = SourceKind.of(place);
+    String rest = place.substring(kind.prefix.length());
+    String argument = kind.namesFiles() ? rest : rest.replaceFirst("^:", "");
+    return new SourceSpec(text, kind, argument, parseOptions(text, options));
+  }
+
+  /** Returns the source of one file, which error messages call by its path. */
+  public static SourceSpec of(SourceKind kind, Path file, Map<String, String> options) {
+    return new SourceSpec(file.toString(), kind, file.toString(), options);
+  }
+
+  /** Returns the text with an absolute path, if it has one, for use in any working directory. */
+  public String absolute() {
+    String path = text.substring(kind.prefix.length());
+    return !kind.namesFiles() || path.startsWith("~/") || path.isEmpty()
+        ? text
+        : kind.prefix + absolute(path);
   }
 
   /**
@@ -40,7 +66,7 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     if (question < 0) {
       return Path.of("").toAbsolutePath().resolve(pathOf(pathAndOptions)).toString();
     }
-    // A stand-in for the question mark keeps the separator before a glob such as sites/?.csv.
+    // A stand-in for the question mark keeps the separator before a glob such as clients/?.csv.
     String start = absolute(pathAndOptions.substring(0, question) + "_");
     return start.substring(0, start.length() - 1) + pathAndOptions.substring(question);
   }
@@ -69,13 +95,24 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
   }
 
   /** Percent-encodes {@code value} for use as an option value. */
-  public static String encoded(String value) {
+  private static String encoded(String value) {
     return value.replace("%", "%25").replace("&", "%26");
   }
 
   /** Returns the value of an option; "" if it is absent. */
   public String option(String name) {
     return options.getOrDefault(name, "");
+  }
+
+  public boolean has(String option) {
+    return options.containsKey(option);
+  }
+
+  /** Returns the options whose names pass a test. */
+  public Map<String, String> options(Predicate<String> isKept) {
+    Map<String, String> kept = new LinkedHashMap<>(options);
+    kept.keySet().removeIf(isKept.negate());
+    return kept;
   }
 
   /** Returns a copy with an option set. */
@@ -87,17 +124,22 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
 
   /** Returns a copy whose option {@code without} also lists {@code column}, unless that is "". */
   public SourceSpec excluding(String column) {
-    return column.isEmpty()
-        ? this
-        : with("without", options.getOrDefault("without", "") + "," + column);
+    return column.isEmpty() ? this : with("without", option("without") + "," + column);
+  }
+
+  /** Rejects the argument and the options of a built-in data set. */
+  public void requireBare() {
+    if (!argument.isEmpty() || !options.isEmpty()) {
+      throw new DataException(
+          "data '%s': %s takes no %s"
+              .formatted(text, kind.prefix, argument.isEmpty() ? "options" : "argument"));
+    }
   }
 
   /** Rejects any option that is not in {@code known}. */
   public void requireOptionsAmong(Set<String> known) {
     for (String option : options.keySet()) {
-      if (known.isEmpty()) {
-        throw new DataException("data '" + text + "': " + kind + " takes no options");
-      }
+
       if (!known.contains(option)) {
         throw new DataException(
             "data '%s': unknown option '%s'%s; known: %s"
@@ -107,23 +149,29 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     }
   }
 
-  /** Returns all text before the options as a path, for a name without a kind prefix. */
-  public Path place() {
-    return home(argument.isEmpty() ? kind : kind + ":" + argument);
+  /** Returns this source with an option appended to its text. */
+  public SourceSpec appending(String option, String value) {
+    return parse(text + (options.isEmpty() ? '?' : '&') + option + '=' + encoded(value));
   }
 
-  /**
-   * Resolves this name as a file without a kind prefix.
-   *
-   * @param folder fallback directory, searched if the path does not exist; null for none
-   * @return null if there is no such file
-   */
-  public SourceSpec asFile(Path folder) {
-    Path named = place();
-    Path there =
-        folder == null || named.getFileName() == null ? named : folder.resolve(named.getFileName());
-    Path found = Files.exists(named) ? named : there;
-    return Files.exists(found) ? new SourceSpec(text, "", found.toString(), options) : null;
+  /** Returns this source with another value in its text for an option that it has. */
+  public SourceSpec replacing(String option, String value) {
+    return parse(
+        text.replaceFirst(
+            "(?<=[?&]" + option + "=)[^&]*", Matcher.quoteReplacement(encoded(value))));
+  }
+
+  /** Returns this source with another path in its text. */
+  public SourceSpec movedTo(Path path) {
+    return parse(
+        kind.prefix + path + (options.isEmpty() ? "" : text.substring(text.lastIndexOf('?'))));
+  }
+
+  /** Returns whether both sources name the same data, ignoring their options. */
+  public boolean namesSameData(SourceSpec other) {
+    return kind.namesFiles() && other.kind.namesFiles()
+        ? path().toAbsolutePath().normalize().equals(other.path().toAbsolutePath().normalize())
+        : kind == other.kind && argument.equals(other.argument);
   }
 
   /**
@@ -133,15 +181,18 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
    * <p>The file is looked up at the given path first, then in this file's directory.
    */
   public SourceSpec beside(String option) {
-    String name = options.getOrDefault(option, "");
-    if (name.isEmpty()) {
+    if (option(option).isEmpty()) {
       return null;
     }
-    Path named = home(name);
-    Path beside = path().resolveSibling(named.getFileName());
-    Map<String, String> others = new LinkedHashMap<>(options);
-    others.keySet().removeAll(List.of("validation", "test", "sample-weights"));
-    return new SourceSpec(text, kind, (Files.exists(named) ? named : beside).toString(), others);
+    Path named = home(option(option));
+    Path file = Files.exists(named) ? named : path().resolveSibling(named.getFileName());
+    List<String> own = List.of("validation", "test", "sample-weights");
+    return new SourceSpec(text, kind, file.toString(), options(name -> !own.contains(name)));
+  }
+
+  /** Returns the validation set, the test set and the schema, as far as the options name them. */
+  public Stream<SourceSpec> otherFiles() {
+    return Stream.of("validation", "test", "schema").map(this::beside).filter(Objects::nonNull);
   }
 
   private static Path home(String path) {
@@ -165,36 +216,16 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
 
   /** Returns the argument as a path; a leading "~/" expands to the user's home directory. */
   public Path path() {
-    if (argument.isEmpty()) {
-      throw new DataException("data '" + text + "' names no file or folder after '" + kind + ":'");
+    if (argument.isEmpty() && kind != SourceKind.PATH) {
+      throw new DataException(
+          "data '" + text + "' names no file or folder after '" + kind.prefix + "'");
     }
     return home(argument);
   }
 
-  /**
-   * Resolves the source on this machine: at the given path, or else by file name in {@code folder}.
-   *
-   * @throws DataException if the data are in neither place
-   */
-  public SourceSpec in(Path folder) {
-    Path named = path();
-    Path last = named.getFileName();
-    if (Files.exists(named) || last == null) {
-      return this;
-    }
-    Path there = folder.resolve(last);
-    if (!Files.exists(there)) {
-      throw ShareableText.attach(
-          new DataException(
-              "data '" + text + "': neither " + named + " nor " + there + " exists here"),
-          "the file is neither at that path nor in the node's --data folder: copy it to one of them, or submit with --send-data");
-    }
-    return new SourceSpec(text, kind, there.toString(), options);
-  }
-
   /** Returns the option's comma-separated values; empty if the option is absent. */
   public List<String> list(String option) {
-    return Arrays.stream(options.getOrDefault(option, "").split(","))
+    return Arrays.stream(option(option).split(","))
         .map(String::strip)
         .filter(name -> !name.isEmpty())
         .toList();
@@ -256,5 +287,15 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     throw new DataException(
         "data '%s': %s must be finite and at least %s, was %s"
             .formatted(text, option, least, value));
+  }
+
+  /** Returns the text of a source for people: without the option {@link #EMBED}. */
+  public static String displayName(String text) {
+    return text.replaceFirst("(?<=[?&])embed=yes&|[?&]embed=yes$", "");
+  }
+
+  @Override
+  public String toString() {
+    return text;
   }
 }

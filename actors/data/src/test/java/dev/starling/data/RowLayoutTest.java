@@ -2,6 +2,7 @@ package dev.starling.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.PredictionInputs;
 import java.io.IOException;
@@ -31,14 +32,14 @@ class RowLayoutTest {
             folder.resolve("t.csv"), "shop,x,town,y\nc,5,p,no\nunknown,,other,yes\na,-1,q,no\n");
     float[] oneHot = {0, 0, 1, 2, 1, 0, 0, 0, 0, 0, 3, 0, 0, 1, 1, 0, 0, -1, 0, 1, 0};
 
-    DataSet data = DataSources.like(file.toString(), schema);
+    DataSet data = DataSources.readAll(DataSource.parse(file.toString()), schema, warning -> {});
 
     assertThat(data.storedRows()).hasSize(3 * 3);
     DataSet reordered = data.subset(new int[] {2, 0, 1}).withWeights(new float[3]);
     assertThat(IntStream.range(0, 9).filter(i -> reordered.isMissing(i / 3, i % 3)))
         .containsExactly(7);
     List<Boolean> inPrediction = new ArrayList<>();
-    PredictionInputs.open(file.toString(), schema)
+    PredictionInputs.open(SourceSpec.parse(file.toString()), schema)
         .forEachBlock(block -> inPrediction.add(block.rows().isMissing(1, 1)));
     assertThat(inPrediction).containsExactly(true);
     assertThat(data.featureArray()).containsExactly(oneHot);

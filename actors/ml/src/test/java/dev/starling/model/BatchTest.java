@@ -8,6 +8,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ final class BatchTest {
     Path file =
         Files.writeString(
             folder.resolve("t.csv"), "shop,x,town,y\nc,5,p,no\nunknown,,other,yes\na,-1,q,no\n");
-    DataSet data = DataSources.like(file.toString(), schema);
+    DataSet data = DataSources.readAll(DataSource.parse(file.toString()), schema, warning -> {});
 
     try (Batch batch = Batch.allocate(3, 7)) {
       batch.addRange(data.subset(new int[] {2, 0, 1}), 0, 3);

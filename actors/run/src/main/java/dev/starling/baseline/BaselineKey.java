@@ -1,13 +1,12 @@
 package dev.starling.baseline;
 
 import dev.starling.data.DataSet;
+import dev.starling.data.Digests;
 import dev.starling.data.Fnv;
 import dev.starling.run.LearningRates;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -95,12 +94,7 @@ public record BaselineKey(String hex) {
   }
 
   private static String digest(String text) {
-    try {
-      byte[] whole =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(whole, 0, DIGEST_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every JDK has SHA-256", e);
-    }
+    byte[] whole = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(whole, 0, DIGEST_BYTES);
   }
 }

@@ -2,7 +2,8 @@ package dev.starling.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
-import dev.starling.data.source.DataSources;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.source.DataSource;
 import dev.starling.keys.Keys;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,9 +44,10 @@ public final class DataDownload {
       return Optional.empty();
     }
     Settings given = new Settings(SettingLayers.merge(layers));
-    return Optional.of(DataSources.missingFiles(TableKeys.source(given)))
+    SourceSpec typed = SourceSpec.parse(given.get(Keys.SOURCE));
+    return Optional.of(new DataSource(TableKeys.source(given)).missingFiles())
         .filter(missing -> !missing.isEmpty())
         .flatMap(fetch)
-        .map(folder -> DataSources.movedTo(given.get(Keys.SOURCE), folder));
+        .map(folder -> typed.movedTo(folder.resolve(typed.path().getFileName())).text());
   }
 }

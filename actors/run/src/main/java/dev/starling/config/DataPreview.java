@@ -1,16 +1,21 @@
 package dev.starling.config;
 
 import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.SourceKind;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.SparseRows;
 import dev.starling.data.Target;
 import dev.starling.data.sample.NearDuplicates;
 import dev.starling.data.sample.ResidualVariance;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.ShardedTable;
+import dev.starling.data.source.SyntheticData;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.model.EmbeddingFit;
@@ -51,6 +56,7 @@ final class DataPreview {
   record Sparse(int samples, double squaredNorm) {}
 
   private final Settings settings;
+  private DataSource source;
   private boolean isRead;
 
   /** Only a sample if the table is sharded. */
@@ -62,12 +68,40 @@ final class DataPreview {
     this.settings = settings;
   }
 
-  boolean isTable() {
-    return settings.checked(Keys.SOURCE.name(), () -> DataSources.isTable(source()));
+  /** Returns the source with the options that the keys add. */
+  DataSource source() {
+    if (source == null) {
+      source = new DataSource(TableKeys.source(settings));
+    }
+    return source;
   }
 
-  boolean hasFilesPerSite() {
-    return readable(() -> DataSources.hasFilesPerSite(TableKeys.source(settings))).orElse(false);
+  /** Returns the seed with which the source is read. */
+  long seed() {
+    return settings.unlessAuto(Keys.DATA_SEED).orElseGet(() -> settings.get(Keys.SEED));
+  }
+
+  /** Returns the schema of the model that the run continues; null for a new model. */
+  DataSchema knownSchema() {
+    String from = FilePaths.absolute(Keys.FROM.name(), settings.get(Keys.FROM));
+    return from.isEmpty() ? null : SavedModel.open(Path.of(from)).description().data();
+  }
+
+  boolean isSharded() {
+    return source().name().has(SourceSpec.SHARDED);
+  }
+
+  boolean isTable() {
+    return settings.checked(Keys.SOURCE.name(), source()::isTable);
+  }
+
+  boolean hasFilesPerClient() {
+    return !isNamedLikeItsPrefix("csv") && readable(source()::hasClients).orElse(false);
+  }
+
+  /** Such a path has never had the defaults of its kind, and its runs keep their results. */
+  private boolean isNamedLikeItsPrefix(String word) {
+    return source().name().kind() == SourceKind.PATH && source().name().argument().equals(word);
   }
 
   /** Returns the number of clients with training samples; empty if there are none. */
@@ -77,9 +111,9 @@ final class DataPreview {
 
   /** Returns the size of the training set; empty if the data are unreadable. */
   Optional<Integer> trainingRows() {
-    return readable(() -> DataSources.syntheticTrainingRows(source()))
-        .flatMap(rows -> rows)
-        .or(() -> data().map(split -> trainingRows));
+    return source().name().kind() == SourceKind.SYNTHETIC
+        ? readable(() -> SyntheticData.trainingRows(source().name()))
+        : data().map(split -> trainingRows);
   }
 
   /** Returns empty unless the data are a dense table. */
@@ -100,7 +134,7 @@ final class DataPreview {
 
   /** Returns empty unless the data are sparse. */
   Optional<Sparse> sparse() {
-    return readable(() -> DataSources.isLibsvm(source())).orElse(false)
+    return !isNamedLikeItsPrefix("libsvm") && readable(source()::isLibsvm).orElse(false)
         ? data().map(split -> split.train().sparseRows()).map(DataPreview::sparse)
         : Optional.empty();
   }
@@ -153,28 +187,22 @@ final class DataPreview {
         Keys.SCHEMA, () -> SchemaJson.read(Path.of(settings.get(Keys.SCHEMA))).data().target());
   }
 
-  private String source() {
-    return settings.get(Keys.SOURCE);
-  }
-
   private Optional<DataSplit> data() {
     if (!isRead) {
       isRead = true;
-      data =
-          readable(() -> read(TableKeys.source(settings), TableKeys.seed(settings))).orElse(null);
+      data = readable(this::read).orElse(null);
     }
     return Optional.ofNullable(data);
   }
 
-  private DataSplit read(String source, long seed) {
-    if (ShardedTable.isSharded(source)) {
-      ShardedTable.Summary summary =
-          TableWorkers.NONE.survey(source, seed, Sharding.knownSchema(settings));
+  private DataSplit read() {
+    if (isSharded()) {
+      ShardedTable.Summary summary = TableWorkers.NONE.survey(source(), seed(), knownSchema());
       trainingRows =
           (int) Math.min(Integer.MAX_VALUE, summary.rowsOfSets().get(StratifiedHoldOut.TRAIN));
       return summary.sample();
     }
-    DataSplit whole = DataSources.preview(source, seed);
+    DataSplit whole = DataSources.preview(source(), seed());
     trainingRows = whole.train().size();
     return whole;
   }

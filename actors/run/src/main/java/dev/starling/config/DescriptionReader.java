@@ -27,6 +27,7 @@ import dev.starling.run.DataPlacement;
 import dev.starling.run.NamedTopology;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TablePlan;
 import dev.starling.topology.Topology;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -147,12 +148,14 @@ final class DescriptionReader {
           "has no effect with data.placement = local, where all rows of data.source are held out");
     }
     return new RunDescription.Data(
-            TableKeys.source(settings),
-            settings.get(Keys.SPLIT),
-            isLocal ? DataPlacement.LOCAL : DataPlacement.SHARED,
-            settings.get(Keys.CLASS_WEIGHTS).equals("balanced"),
-            "")
-        .withSeed(settings.unlessAuto(Keys.DATA_SEED).stream().toList());
+        TableKeys.source(settings),
+        settings.get(Keys.SPLIT),
+        isLocal ? DataPlacement.LOCAL : DataPlacement.SHARED,
+        settings.get(Keys.CLASS_WEIGHTS).equals("balanced"),
+        "",
+        TablePlan.NONE,
+        settings.unlessAuto(Keys.DATA_SEED).stream().toList(),
+        "");
   }
 
   private RunDescription.Limits limits() {

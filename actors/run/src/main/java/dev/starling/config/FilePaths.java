@@ -1,7 +1,6 @@
 package dev.starling.config;
 
 import dev.starling.data.SourceSpec;
-import dev.starling.data.source.DataSources;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +30,7 @@ final class FilePaths {
   /** Returns {@code text}, the value of {@code key}, with any path in it made absolute. */
   static String absolute(String key, String text) {
     if (key.equals("data.source")) {
-      return DataSources.absolute(text);
+      return SourceSpec.parse(text).absolute();
     }
     Pattern prefix = PREFIXES.get(key);
     Matcher parts = prefix == null ? null : prefix.matcher(text);
@@ -44,7 +43,7 @@ final class FilePaths {
   static Optional<Path> named(String key, String text) {
     Matcher parts = PREFIXES.get(key).matcher(text);
     return parts.matches()
-        ? Optional.of(SourceSpec.parse("file:" + parts.group(2)).path())
+        ? Optional.of(SourceSpec.parse("csv:" + parts.group(2)).path())
         : Optional.empty();
   }
 }

@@ -73,6 +73,10 @@ final class Resolver {
         .ifPresent(choice -> choices.put(Keys.STAGE_LAYERS, Optional.of(choice)));
   }
 
+  DataPreview data() {
+    return data;
+  }
+
   Settings given() {
     return given;
   }

@@ -7,7 +7,6 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Setting;
 import dev.starling.baseline.BaselineCache;
-import dev.starling.data.source.DataSources;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.run.RunDescription;
@@ -53,7 +52,7 @@ public final class RunConfig {
    */
   private RunConfig(List<Config> layers, Resolver resolver, List<DerivedValue> recorded) {
     this.layers = List.copyOf(layers);
-    Sharding.requirePossible(resolver.given());
+    Sharding.requirePossible(resolver.given(), resolver.data());
     Settings resolved = resolver.settings();
     algorithm = new AlgorithmKeys(resolved, layers);
     settings = resolved.with(AlgorithmKeys.NAME, algorithm.spec().name());
@@ -287,13 +286,13 @@ public final class RunConfig {
   /** Returns the files and folders that the run reads, by "KEY = VALUE" of the key naming them. */
   public Map<String, List<Path>> inputFiles() {
     Map<String, List<Path>> files = new LinkedHashMap<>();
-    String source = run.data().source();
+
     String name =
         Stream.of("data.source", "data.validation", "data.test", "data.schema")
             .filter(key -> !text(key).isEmpty())
             .map(key -> key + " = " + text(key))
             .collect(Collectors.joining(", "));
-    files.put(name, DataSources.files(source));
+    files.put(name, run.data().here().files());
     for (String key : List.of("run.topology", "run.model", "churn.trace")) {
       files.put(key + " = " + text(key), FilePaths.named(key, text(key)).stream().toList());
     }

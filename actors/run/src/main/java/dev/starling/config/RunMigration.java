@@ -9,7 +9,7 @@ import dev.starling.change.Behaviour;
 import dev.starling.change.Change;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.partition.Partitioners;
-import dev.starling.data.source.DataSources;
+import dev.starling.data.source.DataSource;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -169,7 +169,7 @@ public final class RunMigration {
     OptimizerSettings former =
         RunConfig.load(Optional.empty(), unfitted).describe().steps().optimizer();
     double plainRate =
-        LearningRates.plainDefault(former.rule(), DataSources.isTable(given.get(Keys.SOURCE)));
+        LearningRates.plainDefault(former.rule(), current.describe().data().here().isTable());
     all.add("steps.optimizer=" + former.rule().name().toLowerCase(Locale.ROOT));
     all.add("steps.size=" + given.unlessAuto(Keys.STEP_SIZE).orElse(plainRate));
     all.add("steps.weight-decay=" + former.weightDecay());
@@ -178,20 +178,21 @@ public final class RunMigration {
 
   /** Returns false where version 3 fell back to the plain learning rate and weight decay. */
   private static boolean keepsCurrentSteps(Settings given, RunDescription run) {
-    String source = given.get(Keys.SOURCE);
+    DataSource source = DataSource.parse(given.get(Keys.SOURCE));
     boolean statesOptimizer = given.unlessAuto(Keys.OPTIMIZER).isPresent();
     boolean statesRate =
         given.unlessAuto(Keys.STEP_SIZE).isPresent() || given.unlessAuto(Keys.MOMENTUM).isPresent();
-    if (DataSources.isLibsvm(source)) {
+    if (source.isLibsvm()) {
       return !statesRate
           && !run.model().startsWith("mlp")
           && !given.text(Keys.OPTIMIZER.name()).equals("adam");
     }
-    if (DataSources.isTable(source)) {
+    if (source.isTable()) {
       return !statesRate
           && !statesOptimizer
           && (Partitioners.isByClient(run.data().split())
-              || DataSources.isSmallTable(source, SMALL_TABLE_BYTES));
+              || (Files.isRegularFile(source.path())
+                  && source.path().toFile().length() <= SMALL_TABLE_BYTES));
     }
     if (!run.gossip().algorithm().isAnchored()) {
       return !statesOptimizer;

@@ -87,7 +87,7 @@ final class RunRules {
   }
 
   private static Choice<String> split(Inputs in) {
-    if (in.is(PLACEMENT, "shared") && in.data().hasFilesPerSite()) {
+    if (in.is(PLACEMENT, "shared") && in.data().hasFilesPerClient()) {
       return Choice.of("sites", "the source has a table per client");
     }
     if (in.data().isTable() || in.get(STAGES) > 1) {

@@ -8,7 +8,6 @@ import dev.starling.data.table.ScanSurvey;
 import dev.starling.keys.Keys;
 import dev.starling.run.shard.LearnerRows;
 import dev.starling.run.shard.TableWorkers;
-import dev.starling.saved.SavedModel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -60,15 +59,15 @@ public final class Sharding {
 
   static boolean shards(Settings given, long minCells, Supplier<Machines> cluster) {
     String mode = given.unlessAuto(Keys.SHARDED).orElse("auto");
+    DataPreview data = new DataPreview(given);
     DataSchema known;
     long cells;
     try {
-      if (mode.equals("off") || missing(given).isPresent()) {
+      if (mode.equals("off") || missing(given, data).isPresent()) {
         return false;
       }
-      known = knownSchema(given);
-      cells =
-          ShardedTable.open(TableKeys.source(given), TableKeys.seed(given), null, known).cells();
+      known = data.knownSchema();
+      cells = ShardedTable.open(data.source(), data.seed(), known).cells();
     } catch (DataException reportedByTheRun) {
       return false;
     }
@@ -77,20 +76,20 @@ public final class Sharding {
     }
     Machines machines = cluster.get();
     // Release 0.5 gave these runs baselines, which they must not lose while the table fits.
-    boolean prefersWhole = mode.equals("auto") && neededChange(given) == Change.SHARDED_HOLD_OUT;
+    boolean prefersWhole =
+        mode.equals("auto") && neededChange(given, data) == Change.SHARDED_HOLD_OUT;
     if (prefersWhole && LearnerRows.fit(cells * BYTES_PER_CELL_MAX, machines.heapBytesMin())) {
       return false;
     }
     try {
-      ShardedTable.Summary summary =
-          machines.workers().survey(TableKeys.source(given), TableKeys.seed(given), known);
+      ShardedTable.Summary summary = machines.workers().survey(data.source(), data.seed(), known);
       if (prefersWhole && LearnerRows.fit(wholeBytes(summary), machines.heapBytesMin())) {
         return false;
       }
     } catch (ScanSurvey.TotalsException needsAllRows) {
       return false;
     }
-    machines.workers().shareSample(TableKeys.source(given), TableKeys.seed(given), known);
+    machines.workers().shareSample(data.source(), data.seed(), known);
     return true;
   }
 
@@ -101,31 +100,21 @@ public final class Sharding {
         summary.table().meanWeight() > 0);
   }
 
-  /** Returns the schema of the model that the run continues; null for a new model. */
-  static DataSchema knownSchema(Settings settings) {
-    String from = FilePaths.absolute(Keys.FROM.name(), settings.get(Keys.FROM));
-    return from.isEmpty() ? null : SavedModel.open(Path.of(from)).description().data();
-  }
-
-  private static Change neededChange(Settings settings) {
-    return settings.isDefault(Keys.FROM)
-            && !ShardedTable.hasHoldOutOption(TableKeys.source(settings))
+  private static Change neededChange(Settings settings, DataPreview data) {
+    return settings.isDefault(Keys.FROM) && !ShardedTable.hasHoldOutOption(data.source().name())
         ? Change.SHARDED_TABLES
         : Change.SHARDED_HOLD_OUT;
   }
 
   /** Refuses a sharded table in a run that needs all rows in one place. */
-  static void requirePossible(Settings settings) {
-    if (ShardedTable.isSharded(TableKeys.source(settings))) {
-      missing(settings)
-          .ifPresent(
-              needed -> {
-                throw settings.refused(Keys.SHARDED.name(), "requires " + needed);
-              });
+  static void requirePossible(Settings settings, DataPreview data) {
+    Optional<String> needed = data.isSharded() ? missing(settings, data) : Optional.empty();
+    if (needed.isPresent()) {
+      throw settings.refused(Keys.SHARDED.name(), "requires " + needed.get());
     }
   }
 
-  private static Optional<String> missing(Settings settings) {
+  private static Optional<String> missing(Settings settings, DataPreview data) {
     if (!settings.unlessAuto(Keys.SPLIT).orElse("iid").equals("iid")) {
       return Optional.of("data.split = iid");
     }
@@ -136,6 +125,6 @@ public final class Sharding {
         .filter(key -> !settings.isDefault(key))
         .findFirst()
         .map(key -> "the default of " + key)
-        .or(() -> ShardedTable.missingFor(TableKeys.source(settings), neededChange(settings)));
+        .or(() -> ShardedTable.missingFor(data.source(), neededChange(settings, data)));
   }
 }

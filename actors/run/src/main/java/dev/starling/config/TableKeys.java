@@ -2,9 +2,9 @@ package dev.starling.config;
 
 import dev.starling.change.Change;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.partition.Partitioners;
-import dev.starling.data.source.DataSources;
-import dev.starling.data.source.ShardedTable;
+import dev.starling.data.source.DataSource;
 import dev.starling.keys.Keys;
 import dev.starling.model.ModelTraits;
 import java.util.LinkedHashMap;
@@ -40,34 +40,28 @@ final class TableKeys {
 
   private TableKeys() {}
 
-  /** Returns the seed with which the source is read. */
-  static long seed(Settings settings) {
-    return settings.unlessAuto(Keys.DATA_SEED).orElseGet(() -> settings.get(Keys.SEED));
-  }
-
   /** Returns the data source with its options. */
-  static String source(Settings settings) {
-    String source = settings.text(SOURCE);
+  static SourceSpec source(Settings settings) {
+    DataSource source = settings.checked(SOURCE, () -> DataSource.parse(settings.text(SOURCE)));
     Map<String, String> options = new LinkedHashMap<>();
     for (String key : KEYS) {
       String value = settings.text(SECTION + key);
       options.put(key, SILENT.contains(value) ? "" : value);
     }
-    if (ModelTraits.of(settings.text(Keys.MODEL.name())).embedsColumns()
-        && DataSources.isTable(source)) {
-      options.put("embed", "yes");
+    if (ModelTraits.of(settings.text(Keys.MODEL.name())).embedsColumns() && source.isTable()) {
+      options.put(SourceSpec.EMBED, "yes");
     }
     options.put("by", Partitioners.clientColumn(settings.text(Keys.SPLIT.name())));
     if (settings.text(Keys.SPLIT.name()).equals("sites")
         && settings.has(Change.PART_FILES)
-        && settings.checked(SOURCE, () -> DataSources.hasParts(source))) {
-      options.put(DataSources.PARTS, "clients");
+        && settings.checked(SOURCE, source::hasParts)) {
+      options.put(DataSource.PARTS, "clients");
     }
-    options.put(ShardedTable.OPTION, settings.text(Keys.SHARDED.name()).equals("on") ? "yes" : "");
+    options.put(SourceSpec.SHARDED, settings.text(Keys.SHARDED.name()).equals("on") ? "yes" : "");
     String reading = VersionKeys.reading(settings).optionValue();
-    if (!reading.isEmpty() && DataSources.isTable(source)) {
+    if (!reading.isEmpty() && source.isTable()) {
       options.put(ReadingVersion.OPTION, reading);
     }
-    return settings.checked(SOURCE, () -> DataSources.with(source, options));
+    return settings.checked(SOURCE, () -> source.withOptions(options));
   }
 }

@@ -1,6 +1,5 @@
 package dev.starling.run;
 
-import dev.starling.data.source.DataSources;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 
@@ -54,7 +53,7 @@ public final class LearningRates {
       return own;
     }
     StepSchedule schedule = own.schedule();
-    double plain = plainDefault(own.rule(), DataSources.isTable(run.data().source()));
+    double plain = plainDefault(own.rule(), run.data().here().isTable());
     double rate = schedule.initialRate();
     return own.withSchedule(
         new StepSchedule(

@@ -10,6 +10,7 @@ import dev.starling.data.partition.Partitioner;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.partition.Partitions;
 import dev.starling.data.preprocessing.RobustScaling;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.OwnData;
@@ -92,17 +93,17 @@ record NodeShare(
   }
 
   private static NodeShare ofSharded(RunDescription run, NodeData node, DataSchema known) {
-    String source = run.data().source();
     TablePlan plan = run.data().plan();
     ShardedTable table;
     DataSplit sample;
     if (plan.equals(TablePlan.NONE)) {
-      table = ShardedTable.open(source, run.dataSeed(), null, known);
+      DataSource source = run.data().here();
+      table = ShardedTable.open(source, run.dataSeed(), known);
       ShardedTable.Summary summary = TableWorkers.NONE.survey(source, run.dataSeed(), known);
       plan = TablePlan.of(table, summary);
       sample = summary.sample();
     } else {
-      table = plan.open(source, run.dataSeed(), node.folder().orElse(null));
+      table = plan.open(source(run, node), run.dataSeed());
       sample = table.readSample(plan.points(), plan.schema());
     }
     return new NodeShare(
@@ -132,24 +133,14 @@ record NodeShare(
     notes.add("the data are scaled by the normalizer that was saved with the network");
     // Converting the first reading would lose the columns that are constant in the training set.
     NodeShare scaled = of(run, node, schema);
-    DataSplit data = scaled.data;
-    return new NodeShare(
-        new DataSplit(
-            data.train(), data.validation(), data.test(), data.schema(), notes, data.sites()),
-        scaled.partitions,
-        scaled.meanSamples);
+    return new NodeShare(scaled.data.withNotes(notes), scaled.partitions, scaled.meanSamples);
   }
 
   private static NodeShare ofShared(RunDescription run, NodeData node, Optional<DataSchema> known) {
-    String source = run.data().source();
-    Path folder = node.folder().orElse(null);
+
     DataSplit data =
         RunInput.DATA.open(
-            run,
-            () ->
-                known.isPresent()
-                    ? DataSources.like(source, run.dataSeed(), folder, known.get())
-                    : DataSources.open(source, run.dataSeed(), folder));
+            run, () -> DataSources.open(source(run, node), run.dataSeed(), known.orElse(null)));
     Partitions partitions =
         RunInput.SPLIT.open(
             run, () -> partitioner(run).partition(data, run.learners(), run.dataSeed()));
@@ -160,12 +151,8 @@ record NodeShare(
     HeldOutData heldOut = heldOut(run, node, known);
     Optional<DataPlacement.Share> share = run.data().placement().of(node.node());
     if (share.isEmpty()) {
-      // A placeholder of the right shape: no learner on this node trains on it.
-      DataSet like = heldOut.validation();
-      DataSplit evaluationOnly =
-          new DataSplit(
-              like, heldOut.validation(), heldOut.test(), heldOut.schema(), heldOut.notes());
-      return new NodeShare(evaluationOnly, Partitions.none(like), 0);
+      // No learner on this node trains on the placeholder.
+      return new NodeShare(heldOut.sets(), Partitions.none(heldOut.sets().train()), 0);
     }
     DataSet own = own(run, node, heldOut);
     Partitions partitions =
@@ -175,9 +162,7 @@ record NodeShare(
                 partitioner(run)
                     .partition(own, share.get().first(), share.get().learners(), run.dataSeed()));
     return new NodeShare(
-        new DataSplit(own, heldOut.validation(), heldOut.test(), heldOut.schema(), heldOut.notes()),
-        partitions,
-        run.data().placement().meanSamples());
+        heldOut.sets().withTrain(own), partitions, run.data().placement().meanSamples());
   }
 
   /**
@@ -192,14 +177,9 @@ record NodeShare(
 
   private static HeldOutData heldOut(
       RunDescription run, NodeData node, Optional<DataSchema> known) {
-    String source = run.data().source();
-    Path folder = node.folder().orElse(null);
+
     return RunInput.DATA.open(
-        run,
-        () ->
-            known.isPresent()
-                ? HeldOutData.like(source, run.dataSeed(), folder, known.get())
-                : HeldOutData.open(source, run.dataSeed(), folder));
+        run, () -> HeldOutData.open(source(run, node), run.dataSeed(), known.orElse(null)));
   }
 
   private static DataSet own(RunDescription run, NodeData node, HeldOutData heldOut) {
@@ -219,6 +199,10 @@ record NodeShare(
     } catch (DataException fault) {
       throw new DataException("node " + node.node() + ": " + fault.getMessage(), fault);
     }
+  }
+
+  private static DataSource source(RunDescription run, NodeData node) {
+    return DataSource.in(node.folder().orElse(null), run.data().source());
   }
 
   private static Partitioner partitioner(RunDescription run) {

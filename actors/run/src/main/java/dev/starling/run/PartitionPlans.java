@@ -1,6 +1,5 @@
 package dev.starling.run;
 
-import dev.starling.data.SourceSpec;
 import dev.starling.data.partition.Partitions;
 import dev.starling.privacy.DpSgdPlan;
 import dev.starling.privacy.PrivacyLedger;
@@ -51,8 +50,7 @@ final class PartitionPlans implements PrivacyPlans {
       throw PrivacySettings.refused(
           "does not go with data.placement = local, whose nodes trust the submitter; use --sites");
     }
-    if (!SourceSpec.parse(run.data().source()).options().containsKey("schema")
-        && run.from().isEmpty()) {
+    if (!run.data().source().has("schema") && run.from().isEmpty()) {
       throw PrivacySettings.refused(
           "needs a declared schema, because scales and categories fitted on the rows would reveal"
               + " them: write one with 'starling schema', and pass it with --schema FILE");

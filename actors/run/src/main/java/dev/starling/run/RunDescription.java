@@ -5,7 +5,8 @@ import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.change.Behaviour;
 import dev.starling.data.Fnv;
-import dev.starling.data.source.ShardedTable;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.source.DataSource;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.keys.Keys;
@@ -249,7 +250,7 @@ public record RunDescription(
    */
   @RecordBuilder
   public record Data(
-      String source,
+      SourceSpec source,
       String split,
       DataPlacement placement,
       boolean areClassesBalanced,
@@ -259,22 +260,16 @@ public record RunDescription(
       String sender)
       implements RunDescriptionDataBuilder.With {
     /** The source of a run among sites, each of which trains on its own table. */
-    public static final String SITES = "csv:sites:";
+    public static final SourceSpec SITES = SourceSpec.parse("csv:sites:");
 
     public Data {
-      Check.text("data.source", source);
+      Check.text("data.source", source.text());
       Check.text("data.split", split);
     }
 
-    /** Creates a value without a plan or a seed of its own. */
-    public Data(
-        String source,
-        String split,
-        DataPlacement placement,
-        boolean areClassesBalanced,
-        String fingerprint) {
-      this(
-          source, split, placement, areClassesBalanced, fingerprint, TablePlan.NONE, List.of(), "");
+    /** Returns the source on this machine. */
+    public DataSource here() {
+      return new DataSource(source);
     }
 
     /** Returns whether a node that lacks the files downloads them. */
@@ -284,7 +279,7 @@ public record RunDescription(
 
     /** Returns whether each node holds only the rows of its learners. */
     public boolean isSharded() {
-      return ShardedTable.isSharded(source);
+      return source.has(SourceSpec.SHARDED);
     }
 
     /** Returns whether the run is among sites. */
@@ -292,9 +287,9 @@ public record RunDescription(
       return source.equals(SITES) && placement.isLocal();
     }
 
-    /** Creates a value without class weights or a fingerprint. */
+    /** Creates a value without class weights, a fingerprint, a plan or a seed of its own. */
     public Data(String source, String split, DataPlacement placement) {
-      this(source, split, placement, false, "");
+      this(SourceSpec.parse(source), split, placement, false, "", TablePlan.NONE, List.of(), "");
     }
   }
 

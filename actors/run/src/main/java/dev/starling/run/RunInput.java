@@ -1,7 +1,7 @@
 package dev.starling.run;
 
 import dev.starling.data.ShareableText;
-import dev.starling.data.source.DataSources;
+import dev.starling.data.SourceSpec;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  */
 enum RunInput {
   DATA(
-      run -> "data.source = " + DataSources.displayName(run.data().source()),
+      run -> "data.source = " + SourceSpec.displayName(run.data().source().text()),
       "the data cannot be read; every node needs the same data as the submitter, at that path or in its --data directory, unless the run has --send-data"),
   OWN_DATA(
       run -> "its own data (node --data)",

@@ -1,7 +1,7 @@
 package dev.starling.summary;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.starling.data.source.DataSources;
+import dev.starling.data.SourceSpec;
 import java.util.Objects;
 
 /**
@@ -51,7 +51,7 @@ public record RunIdentity(
 
   /** Returns {@link #data} for people; null if unknown. */
   public String dataName() {
-    return data == null ? null : DataSources.displayName(data);
+    return data == null ? null : SourceSpec.displayName(data);
   }
 
   private static void require(boolean holds, String key, Object value, String right) {

@@ -76,7 +76,7 @@ public final class RunSummariser {
         measured.seconds(),
         measured.last().updatesMin(),
         measured.end().label(),
-        run.data().source(),
+        run.data().source().text(),
         run.model(),
         run.data().placement().isLocal()
             ? run.data().split() + " of each node's own data"

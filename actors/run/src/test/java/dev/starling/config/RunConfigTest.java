@@ -74,7 +74,7 @@ class RunConfigTest {
 
     assertThat(run.model()).isEqualTo("mlp:100,50");
     assertThat(run.topology()).isEqualTo("random-regular:4");
-    assertThat(run.data().source()).isEqualTo("csv:data//a#b.csv?target=y");
+    assertThat(run.data().source().text()).isEqualTo("csv:data//a#b.csv?target=y");
     assertThat(run.data().split()).isEqualTo("shards:2");
     assertThat(run.data().placement().isUndivided()).isTrue();
     assertThat(run.limits().untilAccuracy()).isEqualTo(0.85);
@@ -270,7 +270,11 @@ class RunConfigTest {
   }
 
   private static String source(String... overrides) {
-    return RunConfig.load(Optional.empty(), List.of(overrides)).describe("r").data().source();
+    return RunConfig.load(Optional.empty(), List.of(overrides))
+        .describe("r")
+        .data()
+        .source()
+        .text();
   }
 
   @Test

@@ -42,7 +42,7 @@ class RunMigrationTest {
     RunConfig config = load(write("config.conf", FIRST_RELEASE + "gossip.protocol = exchange"));
 
     RunDescription run = config.describe();
-    assertThat(run.data().source()).isEqualTo("csv:a.csv?reading=1");
+    assertThat(run.data().source().text()).isEqualTo("csv:a.csv?reading=1");
     assertThat(run.clock().lead()).isZero();
     assertThat(run.steps().updates().hasWholeRunSpeed()).isFalse();
     assertThat(run.behaviour()).isEqualTo(new Behaviour(5));

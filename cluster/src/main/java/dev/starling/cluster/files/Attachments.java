@@ -1,16 +1,14 @@
 package dev.starling.cluster.files;
 
 import dev.starling.data.DataException;
-import dev.starling.data.SourceSpec;
+import dev.starling.data.Digests;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelFinder;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -82,23 +80,12 @@ final class Attachments {
   }
 
   static String sha256(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      MessageDigest digest = newDigest();
-      byte[] chunk = new byte[1 << 16];
-      for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
-        digest.update(chunk, 0, read);
-      }
+    try {
+      MessageDigest digest = Digests.sha256();
+      Digests.update(digest, file);
       return HexFormat.of().formatHex(digest.digest());
     } catch (IOException error) {
       throw new UncheckedIOException("cannot read " + file + ": " + error, error);
-    }
-  }
-
-  static MessageDigest newDigest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every JVM has SHA-256", impossible);
     }
   }
 
@@ -115,19 +102,12 @@ final class Attachments {
             case NETWORK -> moved.withModel(NETWORK_PATH.matcher(run.model()).replaceFirst(quoted));
             case EDGES ->
                 moved.withTopology(EDGES_PATH.matcher(run.topology()).replaceFirst(quoted));
-            case SCHEMA -> moved.withData(withSchema(run.data(), path));
+            case SCHEMA ->
+                moved.withData(run.data().withSource(run.data().source().replacing(SCHEMA, path)));
             default -> moved;
           };
     }
     return moved;
-  }
-
-  private static RunDescription.Data withSchema(RunDescription.Data data, String path) {
-    String source =
-        data.source()
-            .replaceFirst(
-                "(?<=[?&]schema=)[^&]*", Matcher.quoteReplacement(SourceSpec.encoded(path)));
-    return data.withSource(source);
   }
 
   private static Map<String, Path> paths(RunDescription run) {
@@ -139,7 +119,7 @@ final class Attachments {
             EDGES,
             find(EDGES_PATH, run.topology()),
             SCHEMA,
-            SourceSpec.parse(run.data().source()).option(SCHEMA))
+            run.data().source().option(SCHEMA))
         .entrySet()
         .stream()
         .filter(named -> !named.getValue().isEmpty())

@@ -3,6 +3,7 @@ package dev.starling.cluster.files;
 import dev.starling.baseline.BaselineCache;
 import dev.starling.cluster.files.FileMessage.FileEntry;
 import dev.starling.cluster.files.FileMessage.FileSet;
+import dev.starling.data.Digests;
 import dev.starling.data.LoadProgress;
 import dev.starling.saved.IoErrors;
 import dev.starling.summary.NumberFormats;
@@ -174,7 +175,7 @@ public record DataCache(Path root, String owner, long maxBytes) {
   }
 
   private static String keyOf(List<FileEntry> listing) {
-    MessageDigest digest = Attachments.newDigest();
+    MessageDigest digest = Digests.sha256();
     listing.forEach(
         file ->
             digest.update(

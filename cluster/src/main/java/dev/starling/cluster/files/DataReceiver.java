@@ -5,6 +5,8 @@ import dev.starling.cluster.files.FileMessage.FileEntry;
 import dev.starling.cluster.files.FileMessage.FileSet;
 import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.SourceFiles;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.IoErrors;
@@ -51,9 +53,9 @@ final class DataReceiver {
    * @param sources tried in order
    * @throws DataException with a shareable reason, if the node cannot get the files
    */
-  synchronized String locate(RunDescription run, List<RemoteFiles> sources) {
+  synchronized SourceSpec locate(RunDescription run, List<RemoteFiles> sources) {
     inUse.clear();
-    String spec = run.data().source();
+    SourceSpec spec = run.data().source();
     Map<FileSet, ListedFiles> served = new HashMap<>();
     for (String input : SourceFiles.inputsOf(spec)) {
       FileMessage.SentData set = new FileMessage.SentData(run.id(), input);
@@ -98,9 +100,9 @@ final class DataReceiver {
     throw refusal(failure);
   }
 
-  private Map<String, Path> ownFiles(String spec, String input) {
+  private Map<String, Path> ownFiles(SourceSpec spec, String input) {
     try {
-      return SourceFiles.of(spec, input, folder.orElse(null));
+      return SourceFiles.of(DataSource.in(folder.orElse(null), spec), input);
     } catch (DataException missing) {
       return Map.of();
     }

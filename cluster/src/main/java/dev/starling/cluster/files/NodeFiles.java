@@ -12,6 +12,7 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.files.FileMessage.FileEntry;
 import dev.starling.cluster.files.FileMessage.NewerCheckpoint;
 import dev.starling.cluster.files.FileMessage.Store;
+import dev.starling.data.SourceSpec;
 import dev.starling.run.RunDescription;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public final class NodeFiles {
   private CompletableFuture<Void> lastFetch = CompletableFuture.completedFuture(null);
 
   /** This node's version of the latest run's data source, by the submitter's. */
-  private volatile Map<String, String> localSources = Map.of();
+  private volatile Map<SourceSpec, SourceSpec> localSources = Map.of();
 
   private NodeFiles(ActorSystem<?> system, FileServer server, DataReceiver data) {
     this.data = data;
@@ -82,7 +83,7 @@ public final class NodeFiles {
     return openAttachments(
         run,
         attached -> {
-          String source = data.locate(attached, sources);
+          SourceSpec source = data.locate(attached, sources);
           localSources = Map.of(run.data().source(), source);
           return opener.apply(attached.withData(attached.data().withSource(source)));
         });
@@ -94,7 +95,7 @@ public final class NodeFiles {
   }
 
   /** Returns a data source with the paths of this node's copies, if the latest run has sent it. */
-  public String localSource(String source) {
+  public SourceSpec localSource(SourceSpec source) {
     return localSources.getOrDefault(source, source);
   }
 

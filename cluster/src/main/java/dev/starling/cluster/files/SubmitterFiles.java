@@ -68,7 +68,7 @@ public final class SubmitterFiles {
   static Map<FileSet, ListedFiles> dataOf(RunDescription run) {
     Map<FileSet, ListedFiles> inputs = new HashMap<>();
     for (String input : SourceFiles.inputsOf(run.data().source())) {
-      Map<String, Path> files = SourceFiles.of(run.data().source(), input, null);
+      Map<String, Path> files = SourceFiles.of(run.data().here(), input);
       if (files.keySet().stream()
               .mapToLong(name -> ENTRY_BYTES + name.getBytes(StandardCharsets.UTF_8).length)
               .sum()

@@ -19,6 +19,7 @@ import dev.starling.cluster.measure.LearnerUpdates;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.SplitKey;
 import dev.starling.data.sample.SplitPoints;
 import dev.starling.gossiprate.CapacitySettings;
@@ -95,6 +96,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
 
   @Override
   public void register(Registry registry) {
+    registry.text(SourceSpec.class, SourceSpec::parse);
     registerLearners(registry);
     registerGroups(registry);
     registerDescription(registry);

@@ -9,6 +9,8 @@ import dev.starling.cluster.node.TestRun;
 import dev.starling.data.DataException;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.ShareableText;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.SourceFiles;
 import dev.starling.run.RunDescription;
@@ -59,10 +61,11 @@ class DataReceiverTest {
 
     String copy = receive(spec);
 
-    assertThat(DataSources.files(copy)).allMatch(file -> file.startsWith(cache));
+    assertThat(DataSource.parse(copy).files()).allMatch(file -> file.startsWith(cache));
     assertThat(DataFingerprint.of(DataSources.open(copy, 1), true))
         .isEqualTo(
-            DataFingerprint.of(DataSources.open(run(spec, submitter).data().source(), 1), true));
+            DataFingerprint.of(
+                DataSources.open(run(spec, submitter).data().source().text(), 1), true));
     assertThat(receive(spec)).isEqualTo(copy);
     assertThat(cached()).hasSize(reads).hasSameSizeAs(files.split(" ", -1));
   }
@@ -70,7 +73,8 @@ class DataReceiverTest {
   @ParameterizedTest
   @CsvSource({"., ''", "../.., ''", "./t.csv, t.csv", "../a/t.csv, t.csv", "a/*/t.csv, */t.csv"})
   void shouldFindTheCopyOfARelativePathInAnyWorkingDirectory(String path, String copy) {
-    assertThat(SourceFiles.moved(path, "data", cache)).isEqualTo(cache.resolve(copy).toString());
+    assertThat(SourceFiles.moved(SourceSpec.parse(path), "data", cache).text())
+        .isEqualTo(cache.resolve(copy).toString());
   }
 
   @Test
@@ -193,7 +197,7 @@ class DataReceiverTest {
             RemoteFiles.unreachable("node c"),
             new RemoteFiles("node a", request -> server.answer(request, true)));
 
-    assertThat(Path.of(later.locate(run("@/t.csv", node), peers)))
+    assertThat(later.locate(run("@/t.csv", node), peers).path())
         .isNotEqualTo(copy)
         .hasContent(ROWS);
     assertThat(server.answer(new FileMessage.ReadFile(DATA, "t.csv", 0), false))
@@ -222,11 +226,13 @@ class DataReceiverTest {
               return network.apply(sender.answer(request));
             });
     return new DataReceiver(server, Optional.empty(), new DataCache(cache, "a", maxBytes))
-        .locate(run(spec, node), List.of(source));
+        .locate(run(spec, node), List.of(source))
+        .text();
   }
 
   private static RunDescription run(String spec, Path directory) {
-    return RUN.withData(RUN.data().withSource(spec.replace("@", directory.toString())));
+    return RUN.withData(
+        RUN.data().withSource(SourceSpec.parse(spec.replace("@", directory.toString()))));
   }
 
   private List<String> cached() throws IOException {

@@ -1,6 +1,6 @@
 package dev.starling.api;
 
-import dev.starling.data.source.DataSources;
+import dev.starling.data.SourceSpec;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -130,7 +130,7 @@ public abstract sealed class TrainingData {
 
     @Override
     String nameIn(Path folder) {
-      return DataSources.absolute(name);
+      return SourceSpec.parse(name).absolute();
     }
   }
 

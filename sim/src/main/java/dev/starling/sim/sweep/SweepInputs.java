@@ -2,23 +2,20 @@ package dev.starling.sim.sweep;
 
 import dev.starling.config.RunConfigException;
 import dev.starling.data.DataException;
+import dev.starling.data.Digests;
 import dev.starling.data.text.CommaLine;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.TrialInput;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -195,19 +192,13 @@ final class SweepInputs {
 
   /** Hashes contents and not paths, so that an experiment may move with its files. */
   private static String sha256(String text, List<Path> files) throws IOException {
-    try {
-      MessageDigest sha = MessageDigest.getInstance("SHA-256");
-      sha.update(text.getBytes(StandardCharsets.UTF_8));
-      for (Path each : files) {
-        try (InputStream in = new DigestInputStream(Files.newInputStream(each), sha)) {
-          long bytes = in.transferTo(OutputStream.nullOutputStream());
-          sha.update(Long.toString(bytes).getBytes(StandardCharsets.UTF_8));
-        }
-      }
-      return HexFormat.of().formatHex(sha.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+    MessageDigest sha = Digests.sha256();
+    sha.update(text.getBytes(StandardCharsets.UTF_8));
+    for (Path each : files) {
+      long bytes = Digests.update(sha, each);
+      sha.update(Long.toString(bytes).getBytes(StandardCharsets.UTF_8));
     }
+    return HexFormat.of().formatHex(sha.digest());
   }
 
   private static List<Path> regularFiles(Path place) throws IOException {

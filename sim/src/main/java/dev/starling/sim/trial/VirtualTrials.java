@@ -65,7 +65,8 @@ public final class VirtualTrials implements TrialHost {
               + LearnerFigure.DECAY.key()
               + ", which needs all models");
     }
-    boolean isQuadratic = run.model().equals("linear") && run.data().source().startsWith(TWO_MEANS);
+    boolean isQuadratic =
+        run.model().equals("linear") && run.data().source().text().startsWith(TWO_MEANS);
     for (LearnerFigure figure : plan.figures()) {
       if (figure.needsTarget() && run.isStaged()) {
         throw new IllegalArgumentException("run.stages must be 1 to measure " + figure.key());

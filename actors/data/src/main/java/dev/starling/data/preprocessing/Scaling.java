@@ -6,6 +6,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -94,7 +95,7 @@ public final class Scaling {
    */
   public static boolean isEnabled(SourceSpec spec, boolean byDefault) {
     String wanted = spec.options().getOrDefault(OPTION, byDefault ? STANDARD : NONE);
-    boolean mayBeRobust = spec.kind().equals("csv");
+    boolean mayBeRobust = spec.kind() == SourceKind.TABLE;
     if (!wanted.equals(STANDARD) && !wanted.equals(NONE) && !(mayBeRobust && isRobust(spec))) {
       throw new DataException(
           "data '%s': scale must be %sstandard or none, was '%s'"

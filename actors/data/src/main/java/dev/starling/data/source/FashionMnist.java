@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  */
 final class FashionMnist {
   private static final String FOLDER = "fashion-mnist";
+  private static final String MINI = "fashion-mini";
 
   /** The authors' class names, in label order. */
   private static final List<String> NAMES =
@@ -35,6 +36,13 @@ final class FashionMnist {
   static final int CLASSES = NAMES.size();
 
   private FashionMnist() {}
+
+  /** Loads the embedded subset. */
+  static DataSplit openMini(long seed) {
+    return named(
+        IdxFolder.read(
+            MINI, file -> DataSources.resource(MINI + "/" + file + ".gz"), CLASSES, seed));
+  }
 
   static DataSplit open(long seed) {
     return open(placesToLook(), seed);
@@ -55,7 +63,7 @@ final class FashionMnist {
   }
 
   /** Adds the class names to Fashion-MNIST images or a subset of them. */
-  static DataSplit named(DataSplit images) {
+  private static DataSplit named(DataSplit images) {
     return new DataSplit(
         images.train(),
         images.validation(),

@@ -3,9 +3,9 @@ package dev.starling.data.source;
 import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.libsvm.LibsvmSamples;
 import dev.starling.data.parquet.ParquetFile;
@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * An open table, set of tables per site, or LIBSVM file. Used by one thread.
+ * An open table, set of tables per client, or LIBSVM file. Used by one thread.
  *
  * <p>The source option {@code reading=1} selects the first version's table preprocessing, on which
  * models from that version depend: no column is dropped, and {@link Scaling} scales the data.
@@ -48,21 +48,19 @@ final class FileSamples {
   private final List<String> notesOnParts = new ArrayList<>();
   private final TableFile table;
 
-  private FileSamples(SourceSpec source, DataSchema known) {
-    this.source = source;
+  private FileSamples(DataSource data, DataSchema known) {
+    this.source = data.spec();
     this.known = known;
     requireKnownOptions(source);
-    if (isTable(source) && SiteFiles.isOfSites(source.path(), source)) {
+    if (isTable(source)) {
+      input = data.hasClients() ? ClientFiles.join(data, known) : input(data.path(), source, known);
       text = null;
-      input = SiteFiles.join(source, known);
-    } else if (isTable(source) || SiteFiles.hasParts(source.path())) {
-      input = input(source.path(), source, known);
-      text =
-          !isTable(source) && input instanceof PartTable parts
-              ? parts.lines(notesOnParts, ReadingVersion.of(source))
-              : null;
+    } else if (data.hasParts()) {
+      PartTable parts = parts(source, known);
+      input = parts;
+      text = parts.lines(notesOnParts, ReadingVersion.of(source));
     } else {
-      text = text(source.path(), source, known);
+      text = text(data.path(), source, known);
       input = TableInput.of(text);
     }
     table = new TableFile(input);
@@ -73,7 +71,7 @@ final class FileSamples {
    *
    * @param known the preprocessing to apply; null to infer one
    */
-  static <T> T read(SourceSpec source, DataSchema known, Function<FileSamples, T> action) {
+  static <T> T read(DataSource source, DataSchema known, Function<FileSamples, T> action) {
     FileSamples files = new FileSamples(source, known);
     try (files.table) {
       return action.apply(files);
@@ -83,15 +81,16 @@ final class FileSamples {
   }
 
   /** Reads a file and splits it, by default with 70 % for training. */
-  static DataSplit split(SourceSpec source, long seed) {
-    DataSchema declared = declared(source);
-    if (declared != null || !isFirstReading(source)) {
+  static DataSplit split(DataSource source, long seed) {
+    DataSchema declared = declared(source.spec());
+    if (declared != null || !isFirstReading(source.spec())) {
       return FileSplit.read(source, seed, declared);
     }
     requireOneFile(source);
     List<String> notes = new ArrayList<>();
     return Scaling.apply(
-        source, read(source, null, files -> SampleReader.split(files.samples(notes), seed, notes)));
+        source.spec(),
+        read(source, null, files -> SampleReader.split(files.samples(notes), seed, notes)));
   }
 
   /**
@@ -99,29 +98,22 @@ final class FileSamples {
    *
    * @param known the preprocessing to apply; null for the declared one, or else to fit one
    */
-  static DataSplit evaluationSets(SourceSpec source, long seed, DataSchema known) {
-    DataSchema schema = known == null ? declared(source) : known;
-    if (schema != null) {
-      return read(
-          source,
-          schema,
-          files -> SampleReader.evaluationSets(files.samples(), seed, schema, true, List.of()));
+  static DataSplit evaluationSets(DataSource source, long seed, DataSchema known) {
+    SourceSpec spec = source.spec();
+    DataSchema schema = known == null ? declared(spec) : known;
+    if (schema == null) {
+      requireOneFile(source);
     }
-    requireOneFile(source);
+    boolean scalesAfterwards = schema == null && isFirstReading(spec);
+    boolean isScaled = schema == null && !scalesAfterwards && isScaled(spec);
     List<String> notes = new ArrayList<>();
-    boolean isScaled = isScaled(source) && !isFirstReading(source);
     DataSplit data =
         read(
             source,
-            null,
+            schema,
             files ->
-                SampleReader.evaluationSets(files.samples(notes), seed, null, isScaled, notes));
-    return isFirstReading(source) ? Scaling.applyToEvaluationSets(source, data) : data;
-  }
-
-  /** Reads all samples of a file with an existing {@code schema}. */
-  static DataSet like(SourceSpec source, DataSchema schema) {
-    return read(source, schema, files -> SampleReader.all(files.samples(), schema));
+                SampleReader.evaluationSets(files.samples(notes), seed, schema, isScaled, notes));
+    return scalesAfterwards ? Scaling.applyToEvaluationSets(spec, data) : data;
   }
 
   /** Returns the schema that the option {@code schema} names; null without the option. */
@@ -133,7 +125,7 @@ final class FileSamples {
       return null;
     }
     for (String option : List.of("without", "categorical", "task", "classes", Scaling.OPTION)) {
-      if (source.options().containsKey(option)) {
+      if (source.has(option)) {
         throw new DataException(
             "data '%s': %s has no effect with a schema; edit the schema instead"
                 .formatted(source.text(), option));
@@ -183,7 +175,7 @@ final class FileSamples {
         .toList();
   }
 
-  /** Returns the joined tables; null unless the source has files per site. */
+  /** Returns the joined tables; null unless the source has files per client. */
   JoinedTable joined() {
     return input instanceof JoinedTable joined ? joined : null;
   }
@@ -193,22 +185,23 @@ final class FileSamples {
     return TableInput.of(path, file -> text(file, source, known), ReadingVersion.of(source));
   }
 
+  /** Opens the part files of a source in LIBSVM format. */
+  static PartTable parts(SourceSpec source, DataSchema known) {
+    return new PartTable(
+        PartFolder.of(source.path(), ReadingVersion.of(source)), part -> text(part, source, known));
+  }
+
   static TextFile text(Path file, SourceSpec source, DataSchema known) {
-    if (SiteFiles.hasParts(file)) {
-      return new PartTable(
-              PartFolder.of(file, ReadingVersion.of(source)), part -> text(part, source, known))
-          .lines(new ArrayList<>(), ReadingVersion.of(source));
-    }
     if (!isTable(source) && ParquetFile.isParquet(file)) {
       throw new DataException(file + " is a Parquet file; expected LIBSVM format");
     }
-    FileKind.requireText(file);
+    KindGuess.requireText(file);
     TextFile text = TextFile.of(file, source.option("encoding"), ReadingVersion.of(source));
     return known == null ? text : text.decodedFor(known);
   }
 
-  private static void requireOneFile(SourceSpec source) {
-    if (SiteFiles.isOfSites(source.path(), source)) {
+  private static void requireOneFile(DataSource source) {
+    if (source.hasClients()) {
       throw new DataException(
           source.path() + " has the tables of several clients; expected a single table");
     }
@@ -219,12 +212,12 @@ final class FileSamples {
     known.add(Scaling.OPTION);
     known.add(ReadingVersion.OPTION);
     // The model adds this option to any file, though only a table has categories.
-    known.add("embed");
+    known.add(SourceSpec.EMBED);
     source.requireOptionsAmong(known);
   }
 
   static boolean isTable(SourceSpec source) {
-    return source.kind().equals(FileKind.TABLE.prefix());
+    return source.kind() == SourceKind.TABLE;
   }
 
   private static boolean isFirstReading(SourceSpec source) {

@@ -26,12 +26,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Reads a file, or the files of several sites, into training, validation and test sets. Decides
- * which rows are held out, and records the site of each row. Used once, by one thread.
+ * Reads a file, or the files of several clients, into training, validation and test sets. Decides
+ * which rows are held out, and records the client of each row. Used once, by one thread.
  */
 final class FileSplit {
 
-  /** The source option that names the column of sites. */
+  /** The source option that names the column of clients. */
   static final String BY = "by";
 
   /** The source option that names the column by which rows are held out. */
@@ -46,14 +46,14 @@ final class FileSplit {
   /** The preprocessing to apply; null to fit one. */
   private final DataSchema known;
 
-  /** Null unless the source has files per site. */
+  /** Null unless the source has files per client. */
   private final JoinedTable joined;
 
   private final List<String> notes = new ArrayList<>();
   private final List<String> heldOutWarnings = new ArrayList<>();
   private SampleFile file;
   private boolean hasTestRows;
-  private List<String> testSites = List.of();
+  private List<String> testClients = List.of();
 
   private FileSplit(SourceSpec source, FileSamples files, long seed, DataSchema known) {
     this.source = source;
@@ -68,9 +68,9 @@ final class FileSplit {
    *
    * @param known the preprocessing to apply; null to fit one on the training set
    */
-  static DataSplit read(SourceSpec source, long seed, DataSchema known) {
+  static DataSplit read(DataSource source, long seed, DataSchema known) {
     return FileSamples.read(
-        source, known, files -> new FileSplit(source, files, seed, known).read());
+        source, known, files -> new FileSplit(source.spec(), files, seed, known).read());
   }
 
   private DataSplit read() {
@@ -84,15 +84,15 @@ final class FileSplit {
       // Unlike the id of a group, a time is a useful feature of unseen rows.
       open("");
     }
-    List<String> sites =
-        siteColumn().isEmpty() ? List.of() : filledCells(siteColumn(), "--split by");
-    byte[] parts = parts(sites, heldBy, times);
+    List<String> clients =
+        clientColumn().isEmpty() ? List.of() : filledCells(clientColumn(), "--split by");
+    byte[] parts = parts(clients, heldBy, times);
     if (known == null && isStratified()) {
       file = file.withCategoriesOf(row -> parts[row] == StratifiedHoldOut.TRAIN, notes);
     }
     SampleReader.OtherPart validation = other("validation");
     SampleReader.OtherPart test = other("test");
-    testSites = select(sites, parts, StratifiedHoldOut.TEST);
+    testClients = select(clients, parts, StratifiedHoldOut.TEST);
     DataSplit data =
         known == null
             ? SampleReader.split(file, parts, FileSamples.isScaled(source), validation, test, notes)
@@ -101,15 +101,17 @@ final class FileSplit {
       DataSet weighted = SampleWeights.ofValidation(data.validation(), file, parts);
       data = new DataSplit(data.train(), weighted, data.test(), data.schema(), data.notes());
     }
-    return annotated(data, Sites.of(select(sites, parts, StratifiedHoldOut.TRAIN), testSites));
+    return annotated(data, Sites.of(select(clients, parts, StratifiedHoldOut.TRAIN), testClients));
   }
 
-  /** Returns the column of sites; "" if there is none. */
-  private String siteColumn() {
-    return source.option(BY).isEmpty() && joined != null ? joined.siteColumn() : source.option(BY);
+  /** Returns the column of clients; "" if there is none. */
+  private String clientColumn() {
+    return source.option(BY).isEmpty() && joined != null
+        ? joined.clientColumn()
+        : source.option(BY);
   }
 
-  /** Opens the samples, without the column of sites and {@code excluded} among the features. */
+  /** Opens the samples, without the column of clients and {@code excluded} among the features. */
   private void open(String excluded) {
     notes.clear();
     file = files.samples(notes, source.option(BY), excluded);
@@ -126,8 +128,8 @@ final class FileSplit {
     return cells;
   }
 
-  /** Returns the set of each sample. Test rows that the sites' files supply stay test rows. */
-  private byte[] parts(List<String> sites, HoldOutColumn heldBy, Optional<double[]> times) {
+  /** Returns the set of each sample. Test rows that the clients' files supply stay test rows. */
+  private byte[] parts(List<String> clients, HoldOutColumn heldBy, Optional<double[]> times) {
     List<String> sets = joined == null ? List.of() : file.cells(joined.setColumn());
     int[] free =
         IntStream.range(0, file.size())
@@ -151,10 +153,10 @@ final class FileSplit {
       notes.add(heldBy.note(true));
     } else if (!heldBy.name().isEmpty()) {
       int[] groups = ids(filledCells(heldBy.name(), "--holdout-by"), free);
-      ofFree = holdOut.grouped(groups, ids(sites, free), classes(free), heldBy.name());
+      ofFree = holdOut.grouped(groups, ids(clients, free), classes(free), heldBy.name());
       notes.add(heldBy.note(false));
-    } else if (isStratified() && !(sites.isEmpty() && file.schema().target().isNumber())) {
-      ofFree = holdOut.stratified(ids(sites, free), classes(free));
+    } else if (isStratified() && !(clients.isEmpty() && file.schema().target().isNumber())) {
+      ofFree = holdOut.stratified(ids(clients, free), classes(free));
     } else {
       ofFree = holdOut.random(free.length);
     }
@@ -205,36 +207,35 @@ final class FileSplit {
     }
     return schema ->
         FileSamples.read(
-            beside,
+            new DataSource(beside),
             schema,
             otherFiles -> {
               FileSplit other = new FileSplit(beside, otherFiles, seed, schema);
               other.open("");
               heldOutWarnings.addAll(otherFiles.warnings());
-              if (part.equals("test") && other.file.hasColumn(other.siteColumn())) {
-                testSites = other.file.cells(other.siteColumn());
+              if (part.equals("test") && other.file.hasColumn(other.clientColumn())) {
+                testClients = other.file.cells(other.clientColumn());
               }
               String weights = source.option(WEIGHTS);
 
               if (part.equals("validation")
                   && weighsValidation()
                   && SampleWeights.areIn(other.file::hasColumn, weights)) {
-                return FileSamples.read(
-                    beside.with(WEIGHTS, weights),
-                    schema,
-                    weighted -> SampleReader.all(weighted.samples(), schema));
+                return DataSources.readAll(
+                    new DataSource(beside.with(WEIGHTS, weights)), schema, warning -> {});
               }
               return SampleReader.all(other.file, schema);
             });
   }
 
-  /** Adds the sites, and warnings about the split. */
-  private DataSplit annotated(DataSplit data, Sites sites) {
+  /** Adds the clients, and warnings about the split. */
+  private DataSplit annotated(DataSplit data, Sites clients) {
     List<String> all = new ArrayList<>(known == null ? data.notes() : files.warnings());
     all.addAll(heldOutWarnings);
-    Set<String> trained = new HashSet<>(sites.names());
-    long untrained = testSites.stream().distinct().filter(site -> !trained.contains(site)).count();
-    if (!trained.isEmpty() && testSites.isEmpty()) {
+    Set<String> trained = new HashSet<>(clients.names());
+    long untrained =
+        testClients.stream().distinct().filter(client -> !trained.contains(client)).count();
+    if (!trained.isEmpty() && testClients.isEmpty()) {
       all.add("the test set does not name its clients, so there are no scores per client");
     } else if (!trained.isEmpty() && untrained > 0) {
       all.add("clients with test rows only, which get no learner: %,d".formatted(untrained));
@@ -254,6 +255,6 @@ final class FileSplit {
         all.addAll(SplitWarnings.ofRows(data));
       }
     }
-    return new DataSplit(data.train(), data.validation(), data.test(), data.schema(), all, sites);
+    return new DataSplit(data.train(), data.validation(), data.test(), data.schema(), all, clients);
   }
 }

@@ -4,11 +4,10 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.HoldOut;
 import dev.starling.data.sample.SchemaChange;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -28,10 +27,6 @@ public final class HeldOutData {
   /** The scaling in which {@link OwnData} reads samples; images come with their own. */
   private final DataSchema asRead;
 
-  private HeldOutData(SourceSpec source, DataSplit parts) {
-    this(source, parts, parts.schema());
-  }
-
   private HeldOutData(SourceSpec source, DataSplit parts, DataSchema asRead) {
     this.asRead = asRead;
     this.source = source;
@@ -39,50 +34,36 @@ public final class HeldOutData {
   }
 
   /**
-   * Loads the data source {@code spec}, in the syntax of {@link DataSources}.
+   * Loads the held-out data.
    *
-   * @param folder fallback directory for files that are not at the path in {@code spec}; null for
-   *     none
-   * @throws DataException if the data do not exist or are unusable
+   * @param known an existing schema; null to fit one
+   * @throws DataException if the data do not exist, are unusable or do not match the schema; the
+   *     message then describes both
    */
-  public static HeldOutData open(String spec, long seed, Path folder) {
-    SourceSpec source = DataSources.located(SourceSpec.parse(spec), folder);
-    return switch (source.kind()) {
-      case "csv", "libsvm" ->
-          new HeldOutData(source, FileSamples.evaluationSets(source, seed, null));
-      case "synthetic" ->
-          throw new DataException(
-              "data '%s': synthetic data cannot be the held-out set for node-local data; specify a file or folder"
-                  .formatted(spec));
-      default -> new HeldOutData(source, ofImages(source, seed));
-    };
-  }
-
-  /**
-   * Like {@link #open}, but with an existing {@code schema}.
-   *
-   * @throws DataException also if the data do not match the schema; the message describes both
-   */
-  public static HeldOutData like(String spec, long seed, Path folder, DataSchema schema) {
-    SourceSpec source = DataSources.located(SourceSpec.parse(spec), folder);
-    return DataSources.isFile(source)
-        ? new HeldOutData(source, FileSamples.evaluationSets(source, seed, schema))
-        : open(spec, seed, folder).rescaled(schema);
-  }
-
-  private HeldOutData rescaled(DataSchema schema) {
-    return new HeldOutData(source, SchemaChange.of(parts, schema), asRead);
+  public static HeldOutData open(DataSource source, long seed, DataSchema known) {
+    if (source.kind() == SourceKind.SYNTHETIC) {
+      throw new DataException(
+          "data '%s': synthetic data cannot be the held-out set for node-local data; specify a file or folder"
+              .formatted(source.spec()));
+    }
+    if (source.kind().hasRows()) {
+      DataSplit sets = FileSamples.evaluationSets(source, seed, known);
+      return new HeldOutData(source.spec(), sets, sets.schema());
+    }
+    DataSplit images =
+        source.kind() == SourceKind.IMAGES && IdxFolder.hasOnlyTestSet(source.path())
+            ? ofTestImages(source.spec(), seed)
+            : DataSources.open(source, seed, null);
+    return new HeldOutData(
+        source.spec(), known == null ? images : SchemaChange.of(images, known), images.schema());
   }
 
   /** Converts a node's own samples, as they were read, to the scaling of the run. */
   DataSet rescaled(DataSet own) {
-    return asRead.equals(schema()) ? own : SchemaChange.changed(own, asRead, schema());
+    return asRead.equals(parts.schema()) ? own : SchemaChange.changed(own, asRead, parts.schema());
   }
 
-  private static DataSplit ofImages(SourceSpec source, long seed) {
-    if (!source.kind().equals("idx") || !IdxFolder.hasOnlyTestSet(source.path())) {
-      return DataSources.open(source, seed);
-    }
+  private static DataSplit ofTestImages(SourceSpec source, long seed) {
     source.requireOptionsAmong(Set.of("classes"));
     DataSet all =
         IdxFolder.readPair(
@@ -99,22 +80,12 @@ public final class HeldOutData {
         IdxFolder.pixels(all.features(), IdxFolder.BRIGHTEST, all.classes()));
   }
 
-  public DataSet validation() {
-    return parts.validation();
-  }
-
-  public DataSet test() {
-    return parts.test();
-  }
-
-  /** Returns the schema that applies to every node's data. */
-  public DataSchema schema() {
-    return parts.schema();
-  }
-
-  /** Returns notes on what was inferred and preprocessed, one line each. */
-  public List<String> notes() {
-    return parts.notes();
+  /**
+   * Returns the validation and test sets, with the schema that applies to every node's data. The
+   * training set is a placeholder of the right shape.
+   */
+  public DataSplit sets() {
+    return parts.withTrain(parts.validation());
   }
 
   SourceSpec source() {

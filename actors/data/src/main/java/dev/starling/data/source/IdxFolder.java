@@ -4,7 +4,9 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.sample.HoldOut;
 import dev.starling.data.text.DataFile;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -52,6 +55,15 @@ final class IdxFolder {
   /** Returns whether {@code folder} has test images but no training images. */
   static boolean hasOnlyTestSet(Path folder) {
     return locate(folder, TEST_IMAGES) != null && !isPresent(folder);
+  }
+
+  /** Reads the folder that a source names. */
+  static DataSplit open(SourceSpec source, long seed) {
+    source.requireOptionsAmong(Set.of("classes", ReadingVersion.OPTION));
+    int classes = source.whole("classes", 0, 2);
+    Path folder = source.path();
+    Path last = folder.toAbsolutePath().normalize().getFileName();
+    return read(last == null ? folder.toString() : last.toString(), folder, classes, seed);
   }
 
   /**

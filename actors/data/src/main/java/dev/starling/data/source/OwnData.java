@@ -7,6 +7,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.format.PartFolder;
@@ -16,10 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,7 +68,7 @@ public final class OwnData {
     }
     try (Stream<Path> files = Files.list(folder)) {
       files
-          .filter(file -> !kindOf(file).isEmpty() && !isHeldOut(file, run))
+          .filter(file -> kindOf(file) != null && !isHeldOut(file, run))
           .sorted()
           .forEach(sets::add);
     } catch (IOException error) {
@@ -84,7 +83,7 @@ public final class OwnData {
     }
     if (sets.isEmpty()) {
       PartFolder.of(folder).skipped().stream()
-          .filter(inner -> SiteFiles.hasParts(inner) && !isHeldOut(inner, run))
+          .filter(inner -> ClientFiles.hasParts(inner) && !isHeldOut(inner, run))
           .forEach(sets::add);
     }
     if (sets.isEmpty()) {
@@ -115,7 +114,7 @@ public final class OwnData {
   }
 
   private static boolean isOneTable(Path folder, HeldOutData run) {
-    return SiteFiles.hasParts(folder)
+    return ClientFiles.hasParts(folder)
         && !isHeldOut(folder, run)
         && PartFolder.of(folder).parts().stream().noneMatch(part -> isHeldOut(part.path(), run));
   }
@@ -128,29 +127,29 @@ public final class OwnData {
   private static boolean isHeldOut(Path file, HeldOutData run) {
 
     try {
-      return DataSources.isFile(run.source()) && Files.isSameFile(file, run.source().path());
+      return run.source().kind().hasRows() && Files.isSameFile(file, run.source().path());
     } catch (IOException error) {
       throw new DataException(file + " cannot be read: " + error, error);
     }
   }
 
-  /** Returns the source kind for the file's extension, or "" if it is unsupported. */
-  private static String kindOf(Path file) {
+  /** Returns the source kind for the file's extension, or null if it is unsupported. */
+  private static SourceKind kindOf(Path file) {
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
     String bare = Compression.withoutExtension(name);
     if (TABLES.stream().anyMatch(bare::endsWith) || ParquetFile.hasExtension(file)) {
-      return "csv";
+      return SourceKind.TABLE;
     }
-    return bare.endsWith(".libsvm") || bare.endsWith(".svm") ? "libsvm" : "";
+    return bare.endsWith(".libsvm") || bare.endsWith(".svm") ? SourceKind.LIBSVM : null;
   }
 
   private static DataSet readAs(Path set, HeldOutData run) {
-    if (Files.isDirectory(set) && !SiteFiles.hasParts(set)) {
+    if (Files.isDirectory(set) && !ClientFiles.hasParts(set)) {
       requireClasses(set, run);
       return IdxFolder.readPair(
-          set, IdxFolder.TRAIN_IMAGES, IdxFolder.TRAIN_LABELS, run.test().classes());
+          set, IdxFolder.TRAIN_IMAGES, IdxFolder.TRAIN_LABELS, run.sets().test().classes());
     }
-    return FileSamples.like(specOf(set, run), schemaOf(run));
+    return DataSources.readAll(new DataSource(specOf(set, run)), schemaOf(run), warning -> {});
   }
 
   /**
@@ -158,40 +157,39 @@ public final class OwnData {
    * already scaled to [0, 1].
    */
   private static DataSchema schemaOf(HeldOutData run) {
-    DataSchema schema = run.schema();
-    return !run.source().kind().equals("idx") && !DataSources.isBuiltIn(run.source())
+    DataSchema schema = run.sets().schema();
+    return run.source().kind().hasRows()
         ? schema
         : schema.scaled(Collections.nCopies(schema.features(), Scale.NONE), Scale.NONE);
   }
 
   private static void requireClasses(Path set, HeldOutData run) {
-    if (run.test().classes() == 0) {
+    if (run.sets().test().classes() == 0) {
       throw ShareableText.attach(
           new DataException(
               "%s contains images with class labels, but the run's data (%s) have a regression target"
-                  .formatted(set, run.source().text())),
+                  .formatted(set, run.source())),
           "the data are images with class labels, but the run is a regression");
     }
   }
 
   /** Returns a source for {@code file} that inherits the run's column options. */
   private static SourceSpec specOf(Path file, HeldOutData run) {
-    String kind = Files.isDirectory(file) ? FileKind.of(file, run.source()).prefix() : kindOf(file);
-    Map<String, String> options = new LinkedHashMap<>(run.source().options());
-    options.keySet().retainAll(kind.equals("csv") ? SHARED_OPTIONS : Set.of(ReadingVersion.OPTION));
-    return new SourceSpec(file.toString(), kind, file.toString(), options);
+    SourceKind kind = Files.isDirectory(file) ? KindGuess.of(file, run.source()) : kindOf(file);
+    Set<String> shared = kind == SourceKind.TABLE ? SHARED_OPTIONS : Set.of(ReadingVersion.OPTION);
+    return SourceSpec.of(kind, file, run.source().options(shared::contains));
   }
 
   private static DataSet requireAlike(DataSet own, HeldOutData run) {
-    if (own.features() != run.test().features()) {
+    if (own.features() != run.sets().test().features()) {
       throw ShareableText.attach(
           new DataException(
               "%s has %s features, but the run's data (%s) have %s"
                   .formatted(
-                      own.name(), own.features(), run.source().text(), run.test().features())),
+                      own.name(), own.features(), run.source(), run.sets().test().features())),
           "the data have %d features, but the run needs %d",
           own.features(),
-          run.test().features());
+          run.sets().test().features());
     }
     return own;
   }

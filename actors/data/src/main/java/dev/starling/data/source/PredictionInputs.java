@@ -3,6 +3,7 @@ package dev.starling.data.source;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
 import dev.starling.data.libsvm.LibsvmRows;
@@ -16,6 +17,7 @@ import dev.starling.data.text.StreamStart;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -36,28 +38,39 @@ public final class PredictionInputs {
    * @param spec the path, with options in the syntax of {@link DataSources}
    * @throws DataException if the file is missing or lacks a column that the model needs
    */
-  public static PredictionInput open(String spec, DataSchema schema) {
-    SourceSpec source = located(SourceSpec.parse(spec));
-    if (!DataSources.isFile(source)) {
+  public static PredictionInput open(SourceSpec spec, DataSchema schema) {
+    DataSource data = new DataSource(spec);
+    SourceSpec source;
+    try {
+      source = data.spec();
+    } catch (UnknownDataException unknown) {
+      // The original message lists the built-in data sets, which are no use as inference input.
+      throw new DataException(data.path() + ": there is no such file", unknown);
+    }
+    if (!source.kind().hasRows()) {
       throw new DataException(
           "'%s' cannot be used as prediction input: specify a table or a LIBSVM file"
               .formatted(spec));
     }
     source.requireOptionsAmong(OPTIONS);
-    return FileSamples.isTable(source)
-        ? new TableRows(
-            FileSamples.input(source.path(), source, schema), TableOptions.of(source), schema)
-        : new LibsvmRows(FileSamples.text(source.path(), source, schema), schema);
+    if (source.kind() == SourceKind.TABLE) {
+      return new TableRows(
+          FileSamples.input(data.path(), source, schema), TableOptions.of(source), schema);
+    }
+    return new LibsvmRows(
+        data.hasParts()
+            ? FileSamples.parts(source, schema).lines(new ArrayList<>(), ReadingVersion.LATEST)
+            : FileSamples.text(data.path(), source, schema),
+        schema);
   }
 
   /**
    * Opens piped input, inferring its format from the start of the stream.
    *
-   * @param spec {@code -}, with the same options as {@link #open}
+   * @param source {@code -}, with the same options as {@link #open}
    * @param in read to its end by {@link PredictionInput#forEachBlock}
    */
-  public static PredictionInput open(String spec, InputStream in, DataSchema schema) {
-    SourceSpec source = SourceSpec.parse(spec);
+  public static PredictionInput open(SourceSpec source, InputStream in, DataSchema schema) {
     source.requireOptionsAmong(OPTIONS);
     try {
       StreamStart start = StreamStart.of(STANDARD_INPUT, in);
@@ -70,22 +83,13 @@ public final class PredictionInputs {
       OtherFormats.refuse(STANDARD_INPUT, start.head().readNBytes(OtherFormats.START_BYTES));
       TextFile head =
           TextFile.of(STANDARD_INPUT, start::head, source.option("encoding")).decodedFor(schema);
-      boolean isLibsvm = FileKind.of(head, ReadingVersion.LATEST) == FileKind.LIBSVM;
+      boolean isLibsvm = KindGuess.of(head, ReadingVersion.LATEST) == SourceKind.LIBSVM;
       TextFile all = head.from(start::all);
       return isLibsvm
           ? new LibsvmRows(all, schema)
           : new TableRows(TableInput.of(head, all), TableOptions.of(source), schema);
     } catch (IOException error) {
       throw DataFile.unreadable(STANDARD_INPUT, error);
-    }
-  }
-
-  private static SourceSpec located(SourceSpec named) {
-    try {
-      return DataSources.located(named, null);
-    } catch (UnknownDataException unknown) {
-      // The original message lists the built-in data sets, which are no use as inference input.
-      throw new DataException(named.place() + ": there is no such file", unknown);
     }
   }
 }

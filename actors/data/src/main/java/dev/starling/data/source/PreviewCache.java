@@ -2,10 +2,9 @@ package dev.starling.data.source;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSplit;
+import dev.starling.data.Digests;
 import dev.starling.data.SourceSpec;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
 
 /**
  * Hands the data that were read to resolve a run's defaults on to that run. The cache has one
@@ -35,7 +33,7 @@ final class PreviewCache {
   private final AtomicReference<Entry> latest = new AtomicReference<>();
 
   /** Returns the cached data, or else reads and caches them. */
-  DataSplit preview(SourceSpec source, long seed, Supplier<DataSplit> reader) {
+  DataSplit preview(DataSource source, long seed, Supplier<DataSplit> reader) {
     Key key = key(source, seed);
     DataSplit data = key == null ? reader.get() : find(latest.get(), key);
     if (data == null) {
@@ -51,7 +49,7 @@ final class PreviewCache {
   }
 
   /** Returns the cached data, and stops keeping them alive; or else reads them. */
-  DataSplit take(SourceSpec source, long seed, Supplier<DataSplit> reader) {
+  DataSplit take(DataSource source, long seed, Supplier<DataSplit> reader) {
     Entry entry = latest.getAndSet(null);
     DataSplit data = entry == null ? null : find(entry, key(source, seed));
     if (data == null) {
@@ -72,24 +70,24 @@ final class PreviewCache {
   }
 
   /** Returns null unless the source consists of readable, regular files. */
-  private static Key key(SourceSpec source, long seed) {
-    if (!DataSources.isFile(source)) {
+  private static Key key(DataSource source, long seed) {
+    if (!source.kind().hasRows()) {
       return null;
     }
-    List<Path> paths = DataSources.tableFiles(source);
+    List<Path> paths = source.files();
     if (!paths.stream().allMatch(Files::isRegularFile)) {
       return null;
     }
     List<FileVersion> files = new ArrayList<>();
     for (Path path : paths) {
       CRC32C checksum = new CRC32C();
-      try (InputStream in = new CheckedInputStream(Files.newInputStream(path), checksum)) {
-        long bytes = in.transferTo(OutputStream.nullOutputStream());
+      try {
+        long bytes = Digests.update(checksum, path);
         files.add(new FileVersion(path, bytes, checksum.getValue()));
       } catch (IOException reportedByTheReader) {
         return null;
       }
     }
-    return new Key(source, seed, files);
+    return new Key(source.spec(), seed, files);
   }
 }

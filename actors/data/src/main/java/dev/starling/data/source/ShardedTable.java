@@ -5,6 +5,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.Digests;
 import dev.starling.data.LoadProgress;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.ShareableText;
@@ -20,15 +21,12 @@ import dev.starling.data.table.TableScan;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +38,6 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
 
 /**
  * The files of a source with the option {@code sharded}, of which each node holds only some rows.
@@ -48,7 +45,6 @@ import java.util.zip.CheckedInputStream;
  * defaults share one survey. Thread-safe.
  */
 public final class ShardedTable {
-  public static final String OPTION = "sharded";
 
   /** The source options that need all rows in one place. */
   private static final List<String> UNSUPPORTED = List.of("by", "schema", "missing");
@@ -64,7 +60,12 @@ public final class ShardedTable {
   private static final AtomicReference<ShardedTable> LATEST = new AtomicReference<>();
 
   private record Key(
-      SourceSpec source, long seed, DataSchema known, String digestOfEnds, List<Long> modifiedMs) {}
+      SourceSpec source,
+      long seed,
+      DataSchema known,
+      List<Path> files,
+      String digestOfEnds,
+      List<Long> modifiedMs) {}
 
   /**
    * The result of surveying all files.
@@ -93,12 +94,8 @@ public final class ShardedTable {
   }
 
   /** Returns whether a source has held-out files, a column to hold out by, or sample weights. */
-  public static boolean hasHoldOutOption(String spec) {
-    return HOLD_OUT.stream().anyMatch(SourceSpec.parse(spec).options()::containsKey);
-  }
-
-  public static boolean isSharded(String spec) {
-    return SourceSpec.parse(spec).options().containsKey(OPTION);
+  public static boolean hasHoldOutOption(SourceSpec spec) {
+    return HOLD_OUT.stream().anyMatch(spec::has);
   }
 
   /**
@@ -106,24 +103,23 @@ public final class ShardedTable {
    *
    * @param needed the change that allows the options of the run
    */
-  public static Optional<String> missingFor(String spec, Change needed) {
-    if (!DataSources.isTable(spec)
-        || DataSources.hasFilesPerSite(spec)
-        || !DataSources.pipes(spec).isEmpty()
-        || DataSources.isLibsvm(spec)) {
+  public static Optional<String> missingFor(DataSource source, Change needed) {
+    if (!source.isTable()
+        || source.hasClients()
+        || !source.pipes().isEmpty()
+        || source.isLibsvm()) {
       return Optional.of("one table in a file or in part files, and not in LIBSVM format");
     }
-    if (!ReadingVersion.of(SourceSpec.parse(spec)).has(needed)) {
+    if (!ReadingVersion.of(source.name()).has(needed)) {
       return Optional.of("data.reading above " + ReadingVersion.before(needed));
     }
-    if (hasHoldOutOption(spec)
-        && DataSources.missingFiles(spec).isEmpty()
-        && heldOutFiles(DataSources.located(SourceSpec.parse(spec), null))
-            .anyMatch(file -> SiteFiles.isOfSites(file.path(), file))) {
+    if (hasHoldOutOption(source.name())
+        && source.missingFiles().isEmpty()
+        && heldOutFiles(source.spec()).map(DataSource::new).anyMatch(DataSource::hasClients)) {
       return Optional.of("validation and test sets that are one table each");
     }
     return UNSUPPORTED.stream()
-        .filter(SourceSpec.parse(spec).options()::containsKey)
+        .filter(source.name()::has)
         .findFirst()
         .map(option -> "a table without the option " + option);
   }
@@ -133,33 +129,26 @@ public final class ShardedTable {
   }
 
   private static SourceSpec without(String option, SourceSpec source) {
-    Map<String, String> options = new LinkedHashMap<>(source.options());
-    options.remove(option);
-    return new SourceSpec(source.argument(), source.kind(), source.argument(), options);
+    return SourceSpec.of(
+        source.kind(), source.path(), source.options(name -> !name.equals(option)));
   }
 
   /**
    * Reads the format of a table.
    *
-   * @param folder fallback directory for files that are not at the path in {@code spec}; may be
-   *     null
    * @param known the schema of the model that the run continues; null to infer one
    */
-  public static ShardedTable open(String spec, long seed, Path folder, DataSchema known) {
-    SourceSpec source = without(OPTION, DataSources.located(SourceSpec.parse(spec), folder));
+  public static ShardedTable open(DataSource data, long seed, DataSchema known) {
+    SourceSpec source = without(SourceSpec.SHARDED, data.spec());
     if (known != null) {
       // The model adds this option only after the survey, and it cannot change a known schema.
-      source = without("embed", source);
+      source = without(SourceSpec.EMBED, source);
     }
     FileSamples.requireKnownOptions(source);
-    List<Path> files = DataSources.tableFiles(source);
-    Key key =
-        new Key(
-            source,
-            seed,
-            known,
-            digestOf(files),
-            files.stream().map(file -> file.toFile().lastModified()).toList());
+    List<Path> files = data.files();
+    String ends = digestOf(files);
+    List<Long> modifiedMs = files.stream().map(file -> file.toFile().lastModified()).toList();
+    Key key = new Key(source, seed, known, files, ends, modifiedMs);
     ShardedTable table = LATEST.get();
     if (table == null || !table.key.equals(key)) {
       table = new ShardedTable(key);
@@ -169,12 +158,7 @@ public final class ShardedTable {
   }
 
   private static String digestOf(List<Path> files) {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException error) {
-      throw new AssertionError("every JDK has SHA-256", error);
-    }
+    MessageDigest digest = Digests.sha256();
     for (Path file : files) {
       try (InputStream in = Files.newInputStream(file)) {
         long bytes = Files.size(file);
@@ -195,12 +179,11 @@ public final class ShardedTable {
    */
   public String digest() {
     if (digest == null) {
-      List<Path> files = DataSources.tableFiles(key.source());
       CRC32C checksum = new CRC32C();
-      for (Path file : files) {
+      for (Path file : key.files()) {
         LoadProgress.report(0, 0);
-        try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
-          in.transferTo(OutputStream.nullOutputStream());
+        try {
+          Digests.update(checksum, file);
         } catch (IOException error) {
           throw DataFile.unreadable(file.toString(), error);
         }
@@ -305,7 +288,7 @@ public final class ShardedTable {
     notes.addAll(key.known() == null ? SplitWarnings.ofColumns(sample) : List.of());
     return new Summary(
         main,
-        new DataSplit(sample.train(), sample.validation(), sample.test(), schema, notes),
+        sample.withNotes(notes),
         IntStream.range(0, SETS.size())
             .mapToObj(set -> ofSets.get(set).rowsOfSets().get(set))
             .toList());

@@ -1,5 +1,6 @@
 package dev.starling.data.source;
 
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
@@ -8,8 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -21,21 +20,11 @@ import java.util.stream.StreamSupport;
  */
 public final class SourceFiles {
   private static final String DATA = "data";
-  private static final Pattern GLOB = Pattern.compile("[*?\\[{]");
 
   private SourceFiles() {}
 
-  /** Returns false for built-in and synthetic data. */
-  public static boolean areNamedBy(String spec) {
-    SourceSpec source = SourceSpec.parse(spec);
-    return !DataSources.isNamed(source)
-        || DataSources.isFile(source)
-        || source.kind().equals("idx");
-  }
-
   /** Returns the names of the inputs of a source that names files. */
-  public static List<String> inputsOf(String spec) {
-    SourceSpec source = SourceSpec.parse(spec);
+  public static List<String> inputsOf(SourceSpec source) {
     return Stream.of(DATA, "validation", "test")
         .filter(input -> input.equals(DATA) || !source.option(input).isEmpty())
         .toList();
@@ -45,18 +34,15 @@ public final class SourceFiles {
    * Returns the files that loading an input reads on this machine, by relative names that begin
    * with the name of its file or folder.
    *
-   * @param folder fallback directory for files that are not at the path in {@code spec}; null for
-   *     none
    * @throws DataException if the data do not exist
    */
-  public static Map<String, Path> of(String spec, String input, Path folder) {
-    SourceSpec data = DataSources.located(SourceSpec.parse(spec), folder);
-    SourceSpec source = input.equals(DATA) ? data : data.beside(input);
+  public static Map<String, Path> of(DataSource data, String input) {
+    DataSource source = input.equals(DATA) ? data : new DataSource(data.spec().beside(input));
     int depth = depthOf(source.path());
     Map<String, Path> files = new TreeMap<>();
     // The marker decides whether a folder is one table.
     Stream.concat(
-            source.kind().equals("idx") ? idxFiles(source.path()) : SiteFiles.paths(source),
+            source.kind() == SourceKind.IMAGES ? idxFiles(source.path()) : source.ownFiles(),
             Stream.of(source.path().resolve("_SUCCESS")))
         .filter(Files::isRegularFile)
         .forEach(file -> files.put(below(depth, file), file));
@@ -64,9 +50,9 @@ public final class SourceFiles {
   }
 
   /** Returns the size of the files of all inputs. */
-  public static long bytesOf(String spec) {
-    return inputsOf(spec).stream()
-        .flatMap(input -> of(spec, input, null).values().stream())
+  public static long bytesOf(DataSource source) {
+    return inputsOf(source.name()).stream()
+        .flatMap(input -> of(source, input).values().stream())
         .mapToLong(file -> file.toFile().length())
         .sum();
   }
@@ -75,16 +61,10 @@ public final class SourceFiles {
    * Returns {@code spec} with one input in {@code folder}, which has the files under the names that
    * {@link #of} gives.
    */
-  public static String moved(String spec, String input, Path folder) {
-    SourceSpec source = SourceSpec.parse(spec);
-    if (!input.equals(DATA)) {
-      String copy = SourceSpec.encoded(copyOf(Path.of(source.option(input)), folder).toString());
-      return spec.replaceFirst("(?<=[?&]" + input + "=)[^&]*", Matcher.quoteReplacement(copy));
-    }
-    String options = source.options().isEmpty() ? "" : spec.substring(spec.lastIndexOf('?'));
-    return DataSources.isNamed(source)
-        ? source.kind() + ":" + copyOf(source.path(), folder) + options
-        : copyOf(source.place(), folder) + options;
+  public static SourceSpec moved(SourceSpec spec, String input, Path folder) {
+    return input.equals(DATA)
+        ? spec.movedTo(copyOf(spec.path(), folder))
+        : spec.replacing(input, copyOf(Path.of(spec.option(input)), folder).toString());
   }
 
   private static Path copyOf(Path path, Path folder) {
@@ -98,7 +78,7 @@ public final class SourceFiles {
   private static int depthOf(Path path) {
     List<String> names = namesOf(path);
     int depth = names.lastIndexOf("..") + 1;
-    while (depth < names.size() - 1 && !GLOB.matcher(names.get(depth)).find()) {
+    while (depth < names.size() - 1 && !ClientFiles.isGlob(Path.of(names.get(depth)))) {
       depth++;
     }
     return depth;

@@ -31,7 +31,7 @@ import java.util.TreeSet;
  * (default 2,000) is the size of the training set; the validation and test sets are drawn in
  * addition, each a quarter of that size, and in {@code teacher} at most 10,000.
  */
-final class SyntheticData {
+public final class SyntheticData {
   static final List<String> NAMES = List.of("linear", "sine", "two-means", "teacher");
   private static final int DEFAULT_SAMPLES = 2_000;
   private static final int DEFAULT_FEATURES = 10;
@@ -50,7 +50,8 @@ final class SyntheticData {
     this.random = RandomStream.named(seed, "synthetic", 0);
   }
 
-  static int trainingRows(SourceSpec spec) {
+  /** Returns the size of the training set without drawing it. */
+  public static int trainingRows(SourceSpec spec) {
     return spec.whole("samples", DEFAULT_SAMPLES, 1);
   }
 

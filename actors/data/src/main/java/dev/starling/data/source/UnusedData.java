@@ -6,6 +6,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.RowLayout;
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.text.TextCell;
@@ -34,11 +35,11 @@ public final class UnusedData {
   /**
    * Returns one line per finding.
    *
-   * @param data the table {@code spec}, read with the model's schema
+   * @param data the table {@code source}, read with the model's schema
    */
-  public static List<String> notes(String spec, DataSplit data) {
+  public static List<String> notes(DataSource source, DataSplit data) {
     List<String> notes = new ArrayList<>();
-    List<String> columns = unusedColumns(spec, data.schema());
+    List<String> columns = unusedColumns(source, data.schema());
     if (!columns.isEmpty()) {
       notes.add(CANNOT_USE + "columns that it was not trained with: " + listed(columns));
     }
@@ -55,7 +56,7 @@ public final class UnusedData {
       }
       first += column.features();
     }
-    boolean isSample = ShardedTable.isSharded(spec);
+    boolean isSample = source.name().has(SourceSpec.SHARDED);
     String affected =
         "; of %,d %straining rows, that affects "
             .formatted(data.train().size(), isSample ? "sampled " : "");
@@ -67,7 +68,7 @@ public final class UnusedData {
               + listed(unknown));
     } else if (!unknown.isEmpty()) {
       // The rows have lost the names of these categories, so the table is read again.
-      DataSources.unknownCategories(spec, data.schema())
+      DataSources.unknownCategories(source, data.schema())
           .forEach(line -> notes.add(CANNOT_USE + "new categories in " + TextCell.plain(line)));
     }
     if (!pooled.isEmpty()) {
@@ -96,9 +97,9 @@ public final class UnusedData {
   }
 
   /** Returns the quoted columns that neither the model reads nor an option names. */
-  private static List<String> unusedColumns(String spec, DataSchema schema) {
-    SourceSpec source = DataSources.located(SourceSpec.parse(spec), null);
-    List<String> header = header(source, schema);
+  private static List<String> unusedColumns(DataSource data, DataSchema schema) {
+    SourceSpec source = data.spec();
+    List<String> header = header(data, schema);
     Set<String> used = new HashSet<>();
     schema.columns().forEach(column -> used.add(column.name()));
     if (!new HashSet<>(header).containsAll(used)) {
@@ -121,15 +122,12 @@ public final class UnusedData {
   }
 
   /** Returns the columns of the table, or of its first client. */
-  private static List<String> header(SourceSpec source, DataSchema schema) {
-    Path file =
-        SiteFiles.isOfSites(source.path(), source)
-            ? DataSources.tableFiles(source).get(0)
-            : source.path();
-    Map<String, String> options =
-        Map.of("header", source.option("header"), "encoding", source.option("encoding"));
+  private static List<String> header(DataSource source, DataSchema schema) {
+    Path file = source.hasClients() ? source.files().get(0) : source.path();
+    Map<String, String> options = source.name().options(Set.of("header", "encoding")::contains);
     try {
-      return PredictionInputs.open(DataSources.with("csv:" + file, options), schema).columns();
+      return PredictionInputs.open(SourceSpec.of(SourceKind.TABLE, file, options), schema)
+          .columns();
     } catch (DataException noHeader) {
       // LEAF's JSON has none.
       return List.of();

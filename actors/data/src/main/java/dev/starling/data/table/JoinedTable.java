@@ -43,9 +43,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Streams the files of several sites as one table, so that column types, categories and classes are
- * inferred from all of them. Each file may have its own delimiter, encoding and column order. Two
- * columns are appended: the site, and whether the row is a test row. Not thread-safe.
+ * Streams the files of several clients as one table, so that column types, categories and classes
+ * are inferred from all of them. Each file may have its own delimiter, encoding and column order.
+ * Two columns are appended: the client, and whether the row is a test row. Not thread-safe.
  */
 public final class JoinedTable extends TableInput {
 
@@ -90,8 +90,13 @@ public final class JoinedTable extends TableInput {
   /**
    * @param places where the file has each of the joined columns
    */
-  private record SiteTable(
-      Path path, TableInput file, TableFormat format, int[] places, String site, boolean isTest) {}
+  private record ClientTable(
+      Path path,
+      TableInput file,
+      TableFormat format,
+      int[] places,
+      String client,
+      boolean isTest) {}
 
   /**
    * @param source its options apply to every file
@@ -101,7 +106,7 @@ public final class JoinedTable extends TableInput {
     this.source = source;
   }
 
-  /** Returns the formats of the sites' tables. The first decides whether all have a header. */
+  /** Returns the formats of the clients' tables. The first decides whether all have a header. */
   public List<TableFormat> formatsOf(List<TableInput> files, DataSchema known) {
     SourceSpec[] spec = {source};
     SourceSpec features =
@@ -127,9 +132,9 @@ public final class JoinedTable extends TableInput {
         });
   }
 
-  /** Appends the rows of one site's table. */
+  /** Appends the rows of one client's table. */
   public void addTable(
-      Path path, TableInput file, TableFormat format, String site, boolean isTest) {
+      Path path, TableInput file, TableFormat format, String client, boolean isTest) {
     storage = format.storage();
     haveOwnMissingMarks &= format.hasOwnMissingMark();
     List<String> own = IntStream.range(0, width(format)).mapToObj(format::nameOf).toList();
@@ -137,7 +142,7 @@ public final class JoinedTable extends TableInput {
     int[] places = places(path, own);
     format.categorical().forEach(column -> categorical.add(columns.indexOf(own.get(column))));
     format.indices().forEach(column -> indices.add(columns.indexOf(own.get(column))));
-    SiteTable table = new SiteTable(path, file, format, places, site, isTest);
+    ClientTable table = new ClientTable(path, file, format, places, client, isTest);
     readers.add((selection, sink) -> readTable(table, selection, sink));
   }
 
@@ -169,7 +174,7 @@ public final class JoinedTable extends TableInput {
   @Override
   public TableFormat format(TableOptions options, DataSchema known) {
     List<String> names =
-        Stream.concat(columns.stream().map(NormalCell::of), Stream.of(siteColumn(), setColumn()))
+        Stream.concat(columns.stream().map(NormalCell::of), Stream.of(clientColumn(), setColumn()))
             .toList();
     List<String> warnings = new ArrayList<>();
     if (known != null || options.reading().has(Change.UNIQUE_COLUMN_NAMES)) {
@@ -180,7 +185,7 @@ public final class JoinedTable extends TableInput {
     return format.joined(indices, options.reading().has(Change.CHECKED_QUOTES), storage);
   }
 
-  /** Passes on all rows, whichever are selected, since the tables of sites are never sharded. */
+  /** Passes on all rows, whichever are selected, since the tables of clients are never sharded. */
   @Override
   protected long submit(
       TableFormat format, Selection selection, Consumer<Supplier<ColumnBlock>> tasks) {
@@ -196,7 +201,7 @@ public final class JoinedTable extends TableInput {
     }
   }
 
-  private void readTable(SiteTable own, Selection selection, Consumer<ColumnBlock> sink) {
+  private void readTable(ClientTable own, Selection selection, Consumer<ColumnBlock> sink) {
     BitSet used = new BitSet();
     IntStream.range(0, columns.size())
         .filter(selection.columns())
@@ -216,7 +221,7 @@ public final class JoinedTable extends TableInput {
               UnaryOperator<String> withPoint = cell -> withDecimalPoint(cell, table.numbers());
               cells.replaceAll(column -> column.mapped(withPoint, selection.numbers()));
             }
-            cells.add(Column.repeating(own.site, block.rows(), selection.numbers()));
+            cells.add(Column.repeating(own.client, block.rows(), selection.numbers()));
             sink.accept(joined(own.path, block.lines(), cells, own.isTest));
           });
     }
@@ -346,8 +351,10 @@ public final class JoinedTable extends TableInput {
             before.getValue().file(), before.getValue().row() + joinedLine - before.getKey());
   }
 
-  /** Returns the name of the column of sites: {@code site}, unless the files have such a column. */
-  public String siteColumn() {
+  /**
+   * Returns the name of the column of clients: {@code site}, unless the files have such a column.
+   */
+  public String clientColumn() {
     requireSamples(columns != null);
     return columns.contains("site") ? "site (of the file)" : "site";
   }
@@ -376,7 +383,7 @@ public final class JoinedTable extends TableInput {
     return (target.isEmpty() ? source : source.with("target", target))
         .with("header", "yes")
         .with("decimal", "point")
-        .excluding(siteColumn())
+        .excluding(clientColumn())
         .excluding(setColumn());
   }
 

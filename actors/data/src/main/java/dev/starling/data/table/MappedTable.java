@@ -8,6 +8,7 @@ import dev.starling.data.NearestName;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.TimeFeatures;
 import dev.starling.data.preprocessing.SampleBlock;
@@ -80,8 +81,7 @@ public final class MappedTable implements AutoCloseable {
     TableInput file =
         TableInput.of(path, TextFile::of, ReadingVersion.before(Change.NUMBERED_PARTS));
     TableOptions options =
-        TableOptions.of(
-            new SourceSpec(path.toString(), "csv", path.toString(), Map.of("header", header)));
+        TableOptions.of(SourceSpec.of(SourceKind.TABLE, path, Map.of("header", header)));
     boolean isNullAValue =
         mappings.values().stream().anyMatch(each -> each.values().containsKey(Spelling.HIVE_NULL))
             || agreed.stream().anyMatch(each -> each.categories().contains(Spelling.HIVE_NULL));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.ReadSamples;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class LibsvmSamplesTest {
     Path second = Files.writeString(folder.resolve("b"), "-1 1:1 9:5\n-1 1:3\n");
     DataSchema schema = DataSources.open(first.toString(), 7).schema();
 
-    DataSet other = DataSources.like(second.toString(), schema);
+    DataSet other = DataSources.readAll(DataSource.parse(second.toString()), schema, warning -> {});
 
     assertThat(other.features()).isEqualTo(2);
     assertThat(other.classes()).isEqualTo(2);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,9 @@ class SampleWeightsTest {
     assertThat(data.schema().features()).isEqualTo(1);
     assertThreeToOne(data.train());
     assertThat(data.test().weights()).isNull();
-    assertThreeToOne(DataSources.like(table + "?sample-weights=w", data.schema()));
+    assertThreeToOne(
+        DataSources.readAll(
+            DataSource.parse(table + "?sample-weights=w"), data.schema(), warning -> {}));
     assertThat(DataFingerprint.of(data, true))
         .isNotEqualTo(DataFingerprint.of(DataSources.open(table + "?without=w", SEED), true));
   }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +30,7 @@ class SchemaChangeTest {
     Path table = Files.writeString(folder.resolve("plants.csv"), text);
     for (String source : new String[] {table.toString(), "digits", "synthetic:linear"}) {
       DataSplit trained = DataSources.open(source, SEED);
-      DataSplit again = DataSources.like(source, SEED, null, trained.schema());
+      DataSplit again = DataSources.open(DataSource.parse(source), SEED, trained.schema());
       assertThat(again.test().featureArray()).containsExactly(trained.test().featureArray());
       assertThat(again.train().target(3)).isEqualTo(trained.train().target(3));
     }
@@ -38,7 +40,7 @@ class SchemaChangeTest {
   void shouldBringOtherSamplesToTheScaleOfTheFirst() {
     DataSchema first = DataSources.open("synthetic:linear", SEED).schema();
     DataSplit others = DataSources.open("synthetic:linear", SEED + 1);
-    DataSplit changed = DataSources.like("synthetic:linear", SEED + 1, null, first);
+    DataSplit changed = DataSources.open(DataSource.parse("synthetic:linear"), SEED + 1, first);
     double plain = others.schema().scales().get(0).undo(others.test().featureArray()[0]);
     assertThat(changed.test().featureArray()[0]).isEqualTo(first.scales().get(0).apply(plain));
     assertThat(changed.schema()).isEqualTo(first);
@@ -47,17 +49,20 @@ class SchemaChangeTest {
   @Test
   void shouldNameBothSidesOfWhatDoesNotFit() {
     DataSchema digits = DataSources.open("digits", SEED).schema();
-    assertThatThrownBy(() -> DataSources.like("fashion-mini", SEED, null, digits))
+    assertThatThrownBy(() -> DataSources.open(DataSource.parse("fashion-mini"), SEED, digits))
         .isInstanceOf(DataException.class)
         .hasMessageEndingWith("has 196 features, but the model expects 64");
-    assertThatThrownBy(() -> DataSources.like("synthetic:linear?features=64", SEED, null, digits))
+    assertThatThrownBy(
+            () -> DataSources.open(DataSource.parse("synthetic:linear?features=64"), SEED, digits))
         .hasMessageEndingWith("has a regression target, but the model has 10 classes");
   }
 
   @Test
   void shouldRecognizeTheSameDataUnderAnotherName() {
-    assertThat(DataSources.areSame("csv:/a/b.csv?target=x", "/a/./b.csv")).isTrue();
-    assertThat(DataSources.areSame("/a/b.csv", "/a/c.csv")).isFalse();
-    assertThat(DataSources.areSame("digits", "digits")).isTrue();
+    assertThat(
+            SourceSpec.parse("csv:/a/b.csv?target=x").namesSameData(SourceSpec.parse("/a/./b.csv")))
+        .isTrue();
+    assertThat(SourceSpec.parse("/a/b.csv").namesSameData(SourceSpec.parse("/a/c.csv"))).isFalse();
+    assertThat(SourceSpec.parse("digits").namesSameData(SourceSpec.parse("digits"))).isTrue();
   }
 }

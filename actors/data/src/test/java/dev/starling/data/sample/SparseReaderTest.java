@@ -12,6 +12,7 @@ import dev.starling.data.DataSplit;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.Scale;
 import dev.starling.data.libsvm.LibsvmRows;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.ReadSamples;
 import dev.starling.data.text.TextFile;
@@ -76,7 +77,7 @@ class SparseReaderTest {
     DataSchema schema = DataSources.open(counts(100) + options, SEED).schema();
     String wider = file(row -> row % 2 + " 0:7 " + (1 + row) + ":3 100:2 101:5");
 
-    DataSet evaluated = DataSources.like(wider, schema);
+    DataSet evaluated = DataSources.readAll(DataSource.parse(wider), schema, warning -> {});
     List<float[]> predicted = new ArrayList<>();
     new LibsvmRows(TextFile.of(Path.of(wider)), schema)
         .forEachBlock(ReadSamples.byRow((cells, features) -> predicted.add(features.clone())));

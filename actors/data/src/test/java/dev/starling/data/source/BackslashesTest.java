@@ -5,6 +5,7 @@ import static dev.starling.data.source.ParquetTablesTest.features;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.data.DataSchema;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.table.ColumnMapping;
 import dev.starling.data.table.MappedTable;
 import dev.starling.data.text.TextFile;
@@ -78,7 +79,8 @@ class BackslashesTest {
     assertThat(categories(file)).containsExactly("a", "");
     assertThat(
             features(
-                PredictionInputs.open(file, DataSources.open(file + "?reading=5", 1).schema())))
+                PredictionInputs.open(
+                    SourceSpec.parse(file), DataSources.open(file + "?reading=5", 1).schema())))
         .startsWith("[1.0, 0.0, 0.0]", "[0.0, 0.0, 1.0]");
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.SourceSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class DataSourcesTest {
     "parts/embed=yes, parts/embed=yes"
   })
   void shouldLeaveTheOptionOfTabularOutOfADisplayName(String spec, String shown) {
-    assertThat(DataSources.displayName(spec)).isEqualTo(shown);
+    assertThat(SourceSpec.displayName(spec)).isEqualTo(shown);
   }
 
   @Test

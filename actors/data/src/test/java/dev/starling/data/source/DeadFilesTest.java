@@ -63,9 +63,12 @@ class DeadFilesTest {
             .hasMessageContainingAll("that hold deleted", "export it");
       }
       String read =
-          verdict.equals("dead") ? DataSources.with(source, Map.of("reading", "5")) : source;
+          verdict.equals("dead")
+              ? DataSource.parse(source).withOptions(Map.of("reading", "5")).text()
+              : source;
       DataSplit split = DataSources.open(read, 1);
-      for (DataSplit each : List.of(split, DataSources.like(read, 1, null, split.schema()))) {
+      for (DataSplit each :
+          List.of(split, DataSources.open(DataSource.parse(read), 1, split.schema()))) {
         assertThat(each.notes())
             .filteredOn(note -> note.matches("warning: .*hold deleted.*"))
             .hasSize(verdict.equals("alive") ? 0 : 1);

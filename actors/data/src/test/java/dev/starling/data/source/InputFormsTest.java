@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.starling.data.DataException;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.HeapFullException;
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.Pipes;
 import java.io.ByteArrayOutputStream;
@@ -58,7 +59,7 @@ class InputFormsTest {
   void shouldReadAPipeInSeveralPassesAndAnewAfterItsRelease() throws Exception {
     Path pipe = directory.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
-    assertThat(DataSources.pipes("libsvm:" + pipe + "?scale=none")).containsExactly(pipe);
+    assertThat(DataSource.parse("libsvm:" + pipe + "?scale=none").pipes()).containsExactly(pipe);
     for (String text : List.of(HALF, HALF + HALF)) {
       Path file = write(text.getBytes(UTF_8));
       Process writer = new ProcessBuilder("cp", file.toString(), pipe.toString()).start();
@@ -92,12 +93,12 @@ class InputFormsTest {
   @ParameterizedTest
   @ValueSource(strings = {"1 | 2.5 | oak", "1|red oak|2", "PAR1,PAR2,y", "ORCID,x", "[m],[kg]"})
   void shouldNotTakeATableForAnotherFormat(String start) throws IOException {
-    assertThat(kindOf(start)).isEqualTo(FileKind.TABLE);
+    assertThat(kindOf(start)).isEqualTo(SourceKind.TABLE);
   }
 
   @Test
   void shouldRecognizeALibsvmLineOfManyPairs() throws IOException {
-    assertThat(kindOf("1" + " 7:1".repeat(50_000))).isEqualTo(FileKind.LIBSVM);
+    assertThat(kindOf("1" + " 7:1".repeat(50_000))).isEqualTo(SourceKind.LIBSVM);
   }
 
   @ParameterizedTest
@@ -114,20 +115,20 @@ class InputFormsTest {
         "4,John 3:16,a"
       })
   void shouldTakeCellsWithASpaceBeforeAColonForATable(String row) throws IOException {
-    assertThat(kindOf("a,b\n" + (row + "\n").repeat(3))).isEqualTo(FileKind.TABLE);
-    assertThat(kindOf(row)).isEqualTo(FileKind.TABLE);
+    assertThat(kindOf("a,b\n" + (row + "\n").repeat(3))).isEqualTo(SourceKind.TABLE);
+    assertThat(kindOf(row)).isEqualTo(SourceKind.TABLE);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"1 7:00", "1,2 3:0.5 4:1", "spam 1:1,000", "1 1:0,5", "1 1:x", "a,b qid:x 1:2"})
   void shouldStillTakePairsForLibsvmEvenIfTheyAreMalformed(String line) throws IOException {
-    assertThat(kindOf(line)).isEqualTo(FileKind.LIBSVM);
+    assertThat(kindOf(line)).isEqualTo(SourceKind.LIBSVM);
   }
 
-  private FileKind kindOf(String text) throws IOException {
+  private SourceKind kindOf(String text) throws IOException {
     SourceSpec source = SourceSpec.parse("csv:" + write(text.getBytes(UTF_8)));
-    return FileKind.of(source.path(), source);
+    return KindGuess.of(source.path(), source);
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
+import dev.starling.data.SourceSpec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -78,9 +79,9 @@ class MisreadsTest {
     DataSchema schema = DataSources.open(file + "?reading=" + reading, 1).schema();
     List<Float> hot = new ArrayList<>();
 
-    PredictionInputs.open(file.toString(), schema)
+    PredictionInputs.open(SourceSpec.parse(file.toString()), schema)
         .forEachBlock(ReadSamples.byRow((cells, features) -> hot.add(features[0] + features[1])));
-    PredictionInputs.open("-", new ByteArrayInputStream(bytes), schema)
+    PredictionInputs.open(SourceSpec.parse("-"), new ByteArrayInputStream(bytes), schema)
         .forEachBlock(ReadSamples.byRow((cells, features) -> hot.add(features[0] + features[1])));
 
     assertThat(schema.columns().get(0).categories().contains("Łódź")).isEqualTo(reading == 3);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
+import dev.starling.data.SourceSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,9 @@ class MissingMarksTest {
       assertThat(schema.columns().get(0).isCategorical()).isFalse();
       assertThat(schema.columns().get(1).categories()).containsExactly("EU", "NA", "");
       assertThat(data.train().size()).isEqualTo(source.equals(file) ? 21 : 42);
-      assertThat(DataFingerprint.of(DataSources.like(source.toString(), 1, null, schema), true))
+      assertThat(
+              DataFingerprint.of(
+                  DataSources.open(DataSource.parse(source.toString()), 1, schema), true))
           .isEqualTo(DataFingerprint.of(data, true));
       assertThat(ReadSamples.encode(schema, Map.of("from", "NA"))).endsWith(0, 1, 0);
       assertThat(ReadSamples.encode(schema, Map.of("from", "n/a"))).endsWith(0, 0, 1);
@@ -62,7 +65,7 @@ class MissingMarksTest {
 
     assertThat(schema.target().classes()).containsExactly("1", "2");
     List<Float> missing = new ArrayList<>();
-    PredictionInputs.open(file.toString(), schema)
+    PredictionInputs.open(SourceSpec.parse(file.toString()), schema)
         .forEachBlock(ReadSamples.byRow((cells, features) -> missing.add(features[2])));
     assertThat(missing).startsWith(1f, 0f, 1f, 0f);
   }

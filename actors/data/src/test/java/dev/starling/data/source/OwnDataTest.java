@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.data.DataSet;
+import dev.starling.data.SourceSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class OwnDataTest {
   void shouldTakeTheScaleFromTheHeldOutDataAndNotFromItsOwn() throws IOException {
     Path common = write(place, "held-out.csv", "0,0.1\n2,0.3\n0,0.5\n2,0.7\n");
     write(own, "mine.csv", "1,0.4\n101,0.4\n");
-    HeldOutData run = HeldOutData.open("csv:" + common, 7, null);
+    HeldOutData run = HeldOutData.open(DataSource.parse("csv:" + common), 7, null);
 
     DataSet read = OwnData.read(own, run);
 
@@ -54,7 +55,7 @@ class OwnDataTest {
     Path common =
         write(place, "held-out.csv", "a,b,kind\n0,0.5,cat\n2,0.5,dog\n0,1.5,cat\n1,1,dog\n");
     write(own, "mine.csv", "kind,note,b,a\ndog,x,0.5,2\n");
-    HeldOutData run = HeldOutData.open("csv:" + common + "?scale=none", 7, null);
+    HeldOutData run = HeldOutData.open(DataSource.parse("csv:" + common + "?scale=none"), 7, null);
 
     DataSet read = OwnData.read(own, run);
 
@@ -72,7 +73,8 @@ class OwnDataTest {
     Path common = write(place, "held-out.svm", "1 1:1 4:2\n2 2:1\n1 3:1\n2 4:1\n");
     write(own, "mine.svm", "2 1:5\n");
 
-    DataSet read = OwnData.read(own, HeldOutData.open("libsvm:" + common, 7, null));
+    DataSet read =
+        OwnData.read(own, HeldOutData.open(DataSource.parse("libsvm:" + common), 7, null));
 
     assertThat(read.features()).isEqualTo(4);
     assertThat(read.target(0)).isEqualTo(1);
@@ -83,9 +85,11 @@ class OwnDataTest {
     write(own, "held-out.csv", HELD_OUT);
     write(own, "mine.csv", "4,4,dog\n");
 
-    HeldOutData run = HeldOutData.open("csv:/nowhere/held-out.csv", 7, own);
+    HeldOutData run =
+        HeldOutData.open(
+            DataSource.in(own, SourceSpec.parse("csv:/nowhere/held-out.csv")), 7, null);
 
-    assertThat(run.validation().size() + run.test().size()).isEqualTo(6);
+    assertThat(run.sets().validation().size() + run.sets().test().size()).isEqualTo(6);
     assertThat(OwnData.read(own, run).size()).isEqualTo(1);
   }
 
@@ -109,7 +113,7 @@ class OwnDataTest {
   @Test
   void shouldRefuseALabelBeyondTheClassesOfARunThatCountsThem() throws IOException {
     write(own, "mine.csv", "0".repeat(1) + ",0".repeat(63) + ",12\n");
-    HeldOutData digits = HeldOutData.open("digits", 7, null);
+    HeldOutData digits = HeldOutData.open(DataSource.parse("digits"), 7, null);
 
     assertThatThrownBy(() -> OwnData.read(own, digits))
         .hasMessageEndingWith(
@@ -132,13 +136,16 @@ class OwnDataTest {
 
   @Test
   void shouldRefuseSyntheticHeldOutData() {
-    assertThatThrownBy(() -> HeldOutData.open("synthetic:sine", 7, null))
+    assertThatThrownBy(() -> HeldOutData.open(DataSource.parse("synthetic:sine"), 7, null))
         .hasMessageContaining("synthetic data cannot be the held-out set for node-local data");
   }
 
   @Test
   void shouldNameBothPlacesWhereHeldOutDataAreNot() {
-    assertThatThrownBy(() -> HeldOutData.open("csv:/nowhere/x.csv", 7, own))
+    assertThatThrownBy(
+            () ->
+                HeldOutData.open(
+                    DataSource.in(own, SourceSpec.parse("csv:/nowhere/x.csv")), 7, null))
         .hasMessage(
             "data 'csv:/nowhere/x.csv': neither /nowhere/x.csv nor "
                 + own.resolve("x.csv")
@@ -146,7 +153,8 @@ class OwnDataTest {
   }
 
   private HeldOutData heldOut(String kind) throws IOException {
-    return HeldOutData.open(kind + ":" + write(place, "held-out." + kind, HELD_OUT), 7, null);
+    return HeldOutData.open(
+        DataSource.parse(kind + ":" + write(place, "held-out." + kind, HELD_OUT)), 7, null);
   }
 
   private static Path write(Path folder, String name, String text) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.DataSchema;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.parquet.ParquetFiles;
 import dev.starling.data.sample.PredictionInput;
@@ -50,9 +51,11 @@ class ParquetTablesTest {
   static void assertSameFeatures(Path actual, Path expected) {
     DataSchema schema = DataSources.open(expected.toString(), 1).schema();
     assertThat(DataSources.open(actual.toString(), 1).schema()).isEqualTo(schema);
-    assertThat(DataSources.like(actual.toString(), schema).size()).isEqualTo(ROWS.size());
-    assertThat(features(PredictionInputs.open(actual.toString(), schema)))
-        .isEqualTo(features(PredictionInputs.open(expected.toString(), schema)));
+    assertThat(
+            DataSources.readAll(DataSource.parse(actual.toString()), schema, warning -> {}).size())
+        .isEqualTo(ROWS.size());
+    assertThat(features(PredictionInputs.open(SourceSpec.parse(actual.toString()), schema)))
+        .isEqualTo(features(PredictionInputs.open(SourceSpec.parse(expected.toString()), schema)));
   }
 
   private Path write(String name) throws IOException {
@@ -114,14 +117,16 @@ class ParquetTablesTest {
   @Test
   void shouldReadClientsSitesNodesAndStandardInput() throws IOException {
     Path file = write("north/train.parquet");
-    HeldOutData run = HeldOutData.open(write("south/train.parquet").toString(), 1, null);
+    HeldOutData run =
+        HeldOutData.open(DataSource.parse(write("south/train.parquet").toString()), 1, null);
     assertThat(DataSources.open(folder.toString(), 1).sites().names())
         .containsExactly("north", "south");
     assertThat(SiteTables.in(file.getParent(), SiteMapping.of(Map.of())).columns())
         .containsExactly("size", "colour", "kind");
     assertThat(OwnData.read(file.getParent(), run).size()).isEqualTo(60);
     try (InputStream in = Files.newInputStream(file)) {
-      assertThat(features(PredictionInputs.open("-", in, run.schema()))).hasSize(60);
+      assertThat(features(PredictionInputs.open(SourceSpec.parse("-"), in, run.sets().schema())))
+          .hasSize(60);
     }
   }
 
@@ -140,7 +145,9 @@ class ParquetTablesTest {
     assertThatThrownBy(() -> DataSources.open(folder + "?target=kind", 1))
         .hasMessageContaining("damaged");
     DataSchema schema = DataSources.open(folder + "?without=remark", 1).schema();
-    assertThat(DataSources.like(folder.toString(), schema).size()).isEqualTo(60);
+    assertThat(
+            DataSources.readAll(DataSource.parse(folder.toString()), schema, warning -> {}).size())
+        .isEqualTo(60);
     assertThat(site.read(AgreedSchema.of(schema)).train().size()).isEqualTo(60);
     assertThat(site.statistics("kind", "size"::equals, Set.of(), 1).rows()).isEqualTo(60);
   }

@@ -64,7 +64,9 @@ class PartFilesTest {
     Path whole = parts(pattern, hasHeader ? HEADER : "", ROWS);
     assertSameFeatures(folder, whole);
     assertThat(open("").notes()).contains("the folder is read as one table; part files: 3");
-    assertThat(OwnData.read(folder, HeldOutData.open(whole.toString(), 1, null)).size())
+    assertThat(
+            OwnData.read(folder, HeldOutData.open(DataSource.parse(whole.toString()), 1, null))
+                .size())
         .isEqualTo(60);
     assertThat(open("?parts=clients").sites().names()).hasSize(3);
   }

@@ -8,6 +8,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.sample.PredictionInput;
 import java.io.ByteArrayInputStream;
@@ -53,7 +54,7 @@ class PredictionInputsTest {
   void shouldWarnOfCategoriesNotSeenInTraining() {
     PredictionInput input =
         PredictionInputs.open(
-            "-",
+            SourceSpec.parse("-"),
             new ByteArrayInputStream(
                 "colour,height\nRed,1\nred,2\n,3\nblue,4\nRed,5\n"
                     .getBytes(StandardCharsets.UTF_8)),
@@ -96,7 +97,7 @@ class PredictionInputsTest {
     }
     for (byte[] bytes : List.of(text, zipped.toByteArray())) {
       int[] count = {0};
-      PredictionInputs.open("-", new ByteArrayInputStream(bytes), PLANTS)
+      PredictionInputs.open(SourceSpec.parse("-"), new ByteArrayInputStream(bytes), PLANTS)
           .forEachBlock(
               ReadSamples.byRow(
                   (cells, features) -> count[0] += cells.get(2).text().equals("größer") ? 1 : 0));
@@ -109,7 +110,7 @@ class PredictionInputsTest {
     String rows = "1.5,red,größer\r\n".repeat(20_000);
     byte[] text = ("\uFEFFheight,colour,note\r\n" + rows).getBytes(StandardCharsets.UTF_16LE);
     int[] count = {0};
-    PredictionInputs.open("-", new ByteArrayInputStream(text), PLANTS)
+    PredictionInputs.open(SourceSpec.parse("-"), new ByteArrayInputStream(text), PLANTS)
         .forEachBlock(ReadSamples.byRow((cells, features) -> count[0]++));
     assertThat(count[0]).isEqualTo(20_000);
   }
@@ -160,12 +161,13 @@ class PredictionInputsTest {
   void shouldReadAFileWithItsOptions(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("plants.txt");
     Files.write(file, "height;colour;größe\n1;red;2\n".getBytes(StandardCharsets.ISO_8859_1));
-    PredictionInput input = PredictionInputs.open(file + "?encoding=ISO-8859-1", PLANTS);
+    PredictionInput input =
+        PredictionInputs.open(SourceSpec.parse(file + "?encoding=ISO-8859-1"), PLANTS);
     assertThat(input.columns()).containsExactly("height", "colour", "größe");
     assertThat(input.notes()).isEmpty();
-    assertThatThrownBy(() -> PredictionInputs.open("digits", PLANTS))
+    assertThatThrownBy(() -> PredictionInputs.open(SourceSpec.parse("digits"), PLANTS))
         .hasMessageContaining("cannot be used as prediction input");
-    assertThatThrownBy(() -> PredictionInputs.open("nowhere.csv", PLANTS))
+    assertThatThrownBy(() -> PredictionInputs.open(SourceSpec.parse("nowhere.csv"), PLANTS))
         .hasMessage("nowhere.csv: there is no such file");
   }
 
@@ -176,7 +178,9 @@ class PredictionInputsTest {
   private static Told read(String text, String spec, DataSchema schema) {
     PredictionInput input =
         PredictionInputs.open(
-            spec, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), schema);
+            SourceSpec.parse(spec),
+            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+            schema);
     Told told = new Told(input.columns(), new ArrayList<>(), new ArrayList<>());
     input.forEachBlock(
         ReadSamples.byRow(

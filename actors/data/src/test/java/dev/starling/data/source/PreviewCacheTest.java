@@ -29,9 +29,9 @@ class PreviewCacheTest {
 
   @Test
   void shouldHandThePreviewedDataToTheRun() {
-    DataSplit previewed = DataSources.preview(source, 1);
+    DataSplit previewed = DataSources.preview(DataSource.parse(source), 1);
 
-    assertThat(DataSources.preview(source, 1)).isSameAs(previewed);
+    assertThat(DataSources.preview(DataSource.parse(source), 1)).isSameAs(previewed);
     assertThat(DataSources.open(source, 1)).isSameAs(previewed);
     assertThat(DataSources.open(source, 2)).isNotSameAs(previewed);
   }
@@ -46,7 +46,7 @@ class PreviewCacheTest {
   void shouldReadAgainAfterAChangeThatKeepsSizeAndTime(String name) throws IOException {
     Path file = folder.resolve(name);
     FileTime modified = Files.getLastModifiedTime(file);
-    DataSplit previewed = DataSources.preview(source, 1);
+    DataSplit previewed = DataSources.preview(DataSource.parse(source), 1);
 
     Files.setLastModifiedTime(Files.writeString(file, TABLE.replace('2', '3')), modified);
 
@@ -57,7 +57,7 @@ class PreviewCacheTest {
   @Test
   void shouldHandARefusalToTheRunOnce() {
     String wrong = source + "&target=z";
-    Throwable refusal = catchThrowable(() -> DataSources.preview(wrong, 1));
+    Throwable refusal = catchThrowable(() -> DataSources.preview(DataSource.parse(wrong), 1));
 
     assertThat(refusal).isInstanceOf(DataException.class);
     assertThat(catchThrowable(() -> DataSources.open(wrong, 1))).isSameAs(refusal);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.parquet.ParquetFiles;
 import dev.starling.data.sample.PredictionInput;
@@ -69,7 +70,8 @@ class StoredTypesTest {
 
   private static PredictionInput.Cell firstCell(String file, DataSchema schema) {
     List<PredictionInput.Cells> blocks = new ArrayList<>();
-    PredictionInputs.open(file, schema).forEachBlock(block -> blocks.add(block.columns().get(0)));
+    PredictionInputs.open(SourceSpec.parse(file), schema)
+        .forEachBlock(block -> blocks.add(block.columns().get(0)));
     return blocks.get(0).values().get(blocks.get(0).codes()[0]);
   }
 
@@ -98,11 +100,15 @@ class StoredTypesTest {
     assertThat(categories(folder + "?categorical=x&reading=5")).hasSize(4);
     for (String trained : List.of(one, other, folder.toString())) {
       DataSchema model = schema(trained + "?categorical=x");
-      assertThat(features(PredictionInputs.open(one, model)))
-          .isEqualTo(features(PredictionInputs.open(other, model)));
-      assertThat(DataSources.unknownCategories(folder.toString(), model)).isEmpty();
+      assertThat(features(PredictionInputs.open(SourceSpec.parse(one), model)))
+          .isEqualTo(features(PredictionInputs.open(SourceSpec.parse(other), model)));
+      assertThat(DataSources.unknownCategories(DataSource.parse(folder.toString()), model))
+          .isEmpty();
       DataSet labelled =
-          DataSources.like(folder.toString(), schema(trained + "?target=x&task=classification"));
+          DataSources.readAll(
+              DataSource.parse(folder.toString()),
+              schema(trained + "?target=x&task=classification"),
+              warning -> {});
       assertThat(labelled.target(0))
           .isEqualTo(labelled.target(120))
           .isNotEqualTo(labelled.target(121));
@@ -121,7 +127,9 @@ class StoredTypesTest {
   void shouldKeepCodesOfOneTextApart() throws IOException {
     DataSchema model = schema(write("a", null, "", "250", "250.0", "3.1", "7") + "?categorical=x");
     assertThat(model.features()).isEqualTo(4);
-    assertThat(DataSources.unknownCategories(write("b", null, "", "250.00", "3.10", "007"), model))
+    assertThat(
+            DataSources.unknownCategories(
+                DataSource.parse(write("b", null, "", "250.00", "3.10", "007")), model))
         .singleElement()
         .asString()
         .contains("120 rows");
@@ -144,21 +152,26 @@ class StoredTypesTest {
     assertThat(model.units()).isEqualTo(Map.of("x", "ms"));
     assertThat(SchemaJson.read(SchemaJson.write(AgreedSchema.of(model))).data()).isEqualTo(model);
     for (String later : List.of(seconds, nanos, interval)) {
-      assertThat(features(PredictionInputs.open(later, model)))
-          .isEqualTo(features(PredictionInputs.open(millis, model)));
+      assertThat(features(PredictionInputs.open(SourceSpec.parse(later), model)))
+          .isEqualTo(features(PredictionInputs.open(SourceSpec.parse(millis), model)));
     }
     assertThat(firstCell(seconds, model).text()).isEqualTo("1");
     for (String reading : List.of("?parts=table", "?parts=clients")) {
       assertThat(schema(folder + reading).units()).isEqualTo(Map.of("x", "ns"));
       assertThat(categories(folder + reading + "&categorical=x"))
           .containsExactly("1000000000", "4000000000", "");
-      assertThat(DataSources.like(folder + reading, model).feature(0, 0))
-          .isEqualTo(DataSources.like(millis, model).feature(0, 0));
+      assertThat(
+              DataSources.readAll(DataSource.parse(folder + reading), model, warning -> {})
+                  .feature(0, 0))
+          .isEqualTo(
+              DataSources.readAll(DataSource.parse(millis), model, warning -> {}).feature(0, 0));
     }
     DataSchema regression = schema(seconds + "?target=x&task=regression");
-    assertThat(DataSources.like(nanos, regression).target(1))
-        .isEqualTo(DataSources.like(seconds, regression).target(1));
-    assertThat(PredictionInputs.open(nanos, schema(millis + "?reading=5")).notes())
+    assertThat(DataSources.readAll(DataSource.parse(nanos), regression, warning -> {}).target(1))
+        .isEqualTo(
+            DataSources.readAll(DataSource.parse(seconds), regression, warning -> {}).target(1));
+    assertThat(
+            PredictionInputs.open(SourceSpec.parse(nanos), schema(millis + "?reading=5")).notes())
         .singleElement()
         .asString()
         .contains("the model records no unit");
@@ -170,12 +183,12 @@ class StoredTypesTest {
     DataSchema model = schema(millis);
     String text = Files.writeString(folder.resolve("c.csv"), "x,other\n1,2\n4,5\n").toString();
     for (String plain : List.of(write("b", "int64 x", "", "1", "4"), text)) {
-      assertThat(PredictionInputs.open(plain, model).notes())
+      assertThat(PredictionInputs.open(SourceSpec.parse(plain), model).notes())
           .singleElement()
           .asString()
           .contains("column 'x' has no unit, and is read as durations in ms");
     }
-    assertThat(PredictionInputs.open(millis, model).notes()).isEmpty();
+    assertThat(PredictionInputs.open(SourceSpec.parse(millis), model).notes()).isEmpty();
   }
 
   @Test
@@ -239,6 +252,9 @@ class StoredTypesTest {
   void shouldPassOnATypeThatAllPartsDeclare() throws IOException {
     write("a", "int32 x (DATE)", "", "1", "40");
     String part = write("b", "int32 x (DATE)", "", "2", "50");
-    assertThat(PredictionInputs.open(folder.toString(), schema(part)).declaredType(0)).isPresent();
+    assertThat(
+            PredictionInputs.open(SourceSpec.parse(folder.toString()), schema(part))
+                .declaredType(0))
+        .isPresent();
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.SourceSpec;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,12 +19,11 @@ class SyntheticDataTest {
     for (String name : SyntheticData.NAMES) {
       for (String options : List.of("", "?samples=14")) {
         String spec = "synthetic:" + name + options;
-        assertThat(DataSources.syntheticTrainingRows(spec))
+        assertThat(SyntheticData.trainingRows(SourceSpec.parse(spec)))
             .as(spec)
-            .contains(DataSources.open(spec, 1).train().size());
+            .isEqualTo(DataSources.open(spec, 1).train().size());
       }
     }
-    assertThat(DataSources.syntheticTrainingRows("digits")).isEmpty();
   }
 
   @Test

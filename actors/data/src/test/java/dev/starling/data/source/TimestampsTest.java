@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.SourceSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,8 @@ class TimestampsTest {
     var data = DataSources.open(file + "?holdout-by=t", 1);
 
     assertThat(data.test().featureArray()).isEqualTo(expected);
-    assertThat(PredictionInputs.open(file, data.schema()).columns()).containsExactly("t", "x", "y");
+    assertThat(PredictionInputs.open(SourceSpec.parse(file), data.schema()).columns())
+        .containsExactly("t", "x", "y");
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +85,8 @@ class VectorColumnsTest {
     assertThat(
             features(
                 PredictionInputs.open(
-                    file.toString(), DataSources.open(file + "?keep=v", 1).schema())))
+                    SourceSpec.parse(file.toString()),
+                    DataSources.open(file + "?keep=v", 1).schema())))
         .hasSize(60);
   }
 
@@ -95,7 +97,7 @@ class VectorColumnsTest {
     assertThat(stored.columns())
         .extracting(FeatureColumn::name)
         .containsExactly("v.type", "v.size");
-    assertThat(PredictionInputs.open(file.toString(), stored).columns())
+    assertThat(PredictionInputs.open(SourceSpec.parse(file.toString()), stored).columns())
         .containsExactly("y", "v.type", "v.size");
   }
 

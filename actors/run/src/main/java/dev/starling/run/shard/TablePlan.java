@@ -7,6 +7,7 @@ import dev.starling.data.sample.SplitPoints;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.data.table.ScanSurvey;
 import java.io.BufferedOutputStream;
@@ -17,7 +18,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.DeflaterOutputStream;
@@ -88,9 +88,8 @@ public record TablePlan(
   /**
    * Opens the files on this machine, which must be the submitter's; see {@link ShardedTable#open}.
    */
-  public ShardedTable open(String source, long seed, Path folder) {
-    return ShardedTable.open(source, seed, folder, isSchemaKnown ? schema() : null)
-        .requireDigest(digest);
+  public ShardedTable open(DataSource source, long seed) {
+    return ShardedTable.open(source, seed, isSchemaKnown ? schema() : null).requireDigest(digest);
   }
 
   private static byte[] deflate(ShardedTable table, DataSchema schema, int[] rowsOfFeatures) {

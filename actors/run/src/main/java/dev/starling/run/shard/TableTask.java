@@ -1,6 +1,8 @@
 package dev.starling.run.shard;
 
+import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.StratifiedHoldOut;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.data.table.ScanSurvey;
 import dev.starling.data.table.TableScan;
@@ -9,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Work on a sharded table, which any machine with its files can do. */
-public record TableTask(String source, long seed, TablePlan plan, Work work) {
+public record TableTask(SourceSpec source, long seed, TablePlan plan, Work work) {
   /** The kinds of work. */
   public sealed interface Work {}
 
@@ -31,7 +33,7 @@ public record TableTask(String source, long seed, TablePlan plan, Work work) {
    */
   public byte[] execute(int chunk, Path folder) {
     if (work instanceof KeepSample sample) {
-      plan.open(source, seed, folder)
+      plan.open(DataSource.in(folder, source), seed)
           .offerSample(sample.blocks().isEmpty() ? null : sample.blocks());
       return new byte[1];
     }
@@ -41,14 +43,14 @@ public record TableTask(String source, long seed, TablePlan plan, Work work) {
   }
 
   TableScan scan(Path folder) {
-    ShardedTable table = plan.open(source, seed, folder);
+    ShardedTable table = plan.open(DataSource.in(folder, source), seed);
     return work instanceof Predict
         ? table.scanOf(StratifiedHoldOut.TEST, plan.points(), plan.schema())
         : table.scan(plan.points());
   }
 
   /** Returns the task for a copy of the files. */
-  public TableTask withSource(String copy) {
+  public TableTask withSource(SourceSpec copy) {
     return new TableTask(copy, seed, plan, work);
   }
 }

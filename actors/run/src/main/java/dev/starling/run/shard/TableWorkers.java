@@ -2,6 +2,7 @@ package dev.starling.run.shard;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.LoadProgress;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.ShardedTable;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +38,13 @@ public record TableWorkers(List<Node> nodes) {
   }
 
   /** Surveys a table, unless this process has just done so; see {@link ShardedTable#open}. */
-  public ShardedTable.Summary survey(String source, long seed, DataSchema known) {
-    ShardedTable table = ShardedTable.open(source, seed, null, known);
+  public ShardedTable.Summary survey(DataSource source, long seed, DataSchema known) {
+    ShardedTable table = ShardedTable.open(source, seed, known);
     return table.summary(
         merge ->
             execute(
-                new TableTask(source, seed, TablePlan.beforeSurvey(table), new TableTask.Survey()),
+                new TableTask(
+                    source.name(), seed, TablePlan.beforeSurvey(table), new TableTask.Survey()),
                 merge));
   }
 
@@ -50,14 +52,15 @@ public record TableWorkers(List<Node> nodes) {
    * Sends the sample of a table to the nodes, each of which would otherwise pass over all rows for
    * it. A node gets no row before it has confirmed that it has the same files.
    */
-  public void shareSample(String source, long seed, DataSchema known) {
+  public void shareSample(DataSource source, long seed, DataSchema known) {
     List<byte[]> sample = survey(source, seed, known).table().sample();
     if (sample.stream().mapToLong(block -> block.length).sum() > MAX_SENT_SAMPLE_BYTES) {
       return;
     }
-    TablePlan plan = TablePlan.beforeSurvey(ShardedTable.open(source, seed, null, known));
-    TableTask verify = new TableTask(source, seed, plan, new TableTask.KeepSample(List.of()));
-    TableTask keep = new TableTask(source, seed, plan, new TableTask.KeepSample(sample));
+    TablePlan plan = TablePlan.beforeSurvey(ShardedTable.open(source, seed, known));
+    TableTask verify =
+        new TableTask(source.name(), seed, plan, new TableTask.KeepSample(List.of()));
+    TableTask keep = new TableTask(source.name(), seed, plan, new TableTask.KeepSample(sample));
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
       threads.invokeAll(

@@ -2,6 +2,7 @@ package dev.starling.run.shard;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.sample.DataSetBuilder;
 import dev.starling.data.sample.StratifiedHoldOut;
@@ -36,7 +37,7 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
 
   /** Has each test row scored once, by one of the workers. */
   public static TestPredictions collect(
-      String source, long seed, TablePlan plan, TableTask.Predict task, TableWorkers workers) {
+      SourceSpec source, long seed, TablePlan plan, TableTask.Predict task, TableWorkers workers) {
     List<ByteBuffer> chunks = new ArrayList<>();
     workers.execute(
         new TableTask(source, seed, plan, task), bytes -> chunks.add(ByteBuffer.wrap(bytes)));

@@ -10,8 +10,10 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.LoadProgress;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.sample.StratifiedHoldOut;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.data.source.UnusedData;
@@ -73,20 +75,21 @@ class ShardedHoldOutTest {
   }
 
   private ShardedTable table() {
-    return ShardedTable.open(source, SEED, null, known);
+    return ShardedTable.open(DataSource.parse(source), SEED, known);
   }
 
   private DataSplit sample() {
-    return TableWorkers.NONE.survey(source, SEED, known).sample();
+    return TableWorkers.NONE.survey(DataSource.parse(source), SEED, known).sample();
   }
 
   private TablePlan plan(String options) {
     source = parts + "?scale=none&" + options;
-    return TablePlan.of(table(), TableWorkers.NONE.survey(source, SEED, known));
+    return TablePlan.of(table(), TableWorkers.NONE.survey(DataSource.parse(source), SEED, known));
   }
 
   private List<DataSet> ofLearners(TablePlan plan) {
-    LearnerRows rows = new LearnerRows(plan.open(source, SEED, null).scan(plan.points()), plan, 2);
+    LearnerRows rows =
+        new LearnerRows(plan.open(DataSource.parse(source), SEED).scan(plan.points()), plan, 2);
     return List.of(rows.load(0, new LoadProgress()), rows.load(1, new LoadProgress())).stream()
         .map(CompletableFuture::join)
         .toList();
@@ -124,7 +127,9 @@ class ShardedHoldOutTest {
     assertThat(sets.get(0).size()).isCloseTo(whole.train().size(), within(88));
     assertThat(sets.stream().map(set -> (long) set.size())).isEqualTo(plan.rowsOfSets());
     assertThat(
-            TestPredictions.collect(source, SEED, plan, model, TableWorkers.NONE).total().samples())
+            TestPredictions.collect(SourceSpec.parse(source), SEED, plan, model, TableWorkers.NONE)
+                .total()
+                .samples())
         .isEqualTo(plan.testRows());
     assertThat(DataFingerprint.of(table().readSample(plan.points(), plan.schema()), true))
         .isEqualTo(DataFingerprint.of(sample(), true));
@@ -191,9 +196,10 @@ class ShardedHoldOutTest {
 
     assertThat(plan.schema()).isEqualTo(known);
     assertThat(DataFingerprint.of(sample(), true))
-        .isEqualTo(DataFingerprint.of(DataSources.like(source, SEED, null, known), true));
+        .isEqualTo(
+            DataFingerprint.of(DataSources.open(DataSource.parse(source), SEED, known), true));
     assertThat(plan.rowsOfClasses()).hasSize(PERSONS).containsOnly(42L);
-    assertThat(UnusedData.notes(source + "&sharded=yes", sample()))
+    assertThat(UnusedData.notes(DataSource.parse(source + "&sharded=yes"), sample()))
         .anyMatch(note -> note.contains("2,100 in 'season'"));
   }
 
@@ -231,7 +237,7 @@ class ShardedHoldOutTest {
     TablePlan plan = plan("test=t.csv");
     write(folder.resolve("t.csv"), 0, 10);
 
-    assertThatThrownBy(() -> plan.open(source, SEED, null))
+    assertThatThrownBy(() -> plan.open(DataSource.parse(source), SEED))
         .hasMessageContaining("differ from the submitter's");
   }
 

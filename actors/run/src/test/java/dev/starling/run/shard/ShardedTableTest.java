@@ -11,7 +11,9 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.LoadProgress;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.StratifiedHoldOut;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.model.Models;
@@ -61,11 +63,11 @@ class ShardedTableTest {
   }
 
   private ShardedTable table() {
-    return ShardedTable.open(source, SEED, null, null);
+    return ShardedTable.open(DataSource.parse(source), SEED, null);
   }
 
   private TablePlan plan() {
-    return TablePlan.of(table(), TableWorkers.NONE.survey(source, SEED, null));
+    return TablePlan.of(table(), TableWorkers.NONE.survey(DataSource.parse(source), SEED, null));
   }
 
   @Test
@@ -131,7 +133,10 @@ class ShardedTableTest {
           return chunk < 2 ? Optional.of(task.execute(chunk, null)) : Optional.empty();
         };
 
-    DataSplit merged = new TableWorkers(List.of(failsAtThird)).survey(source, SEED, null).sample();
+    DataSplit merged =
+        new TableWorkers(List.of(failsAtThird))
+            .survey(DataSource.parse(source), SEED, null)
+            .sample();
 
     assertThat(asked).containsExactly(0, 1, 2);
     assertThat(DataFingerprint.of(merged, true))
@@ -148,7 +153,7 @@ class ShardedTableTest {
 
     TestPredictions streamed =
         TestPredictions.collect(
-            source,
+            SourceSpec.parse(source),
             SEED,
             plan(),
             new TableTask.Predict("softmax", List.of(), theta),
@@ -170,7 +175,7 @@ class ShardedTableTest {
   void shouldCountRowsWithoutATarget() throws IOException {
     Files.writeString(part(5), Files.readString(part(5)) + "6000,1,s1,1972-01-01,\n");
 
-    assertThat(TableWorkers.NONE.survey(source, SEED, null).sample().notes())
+    assertThat(TableWorkers.NONE.survey(DataSource.parse(source), SEED, null).sample().notes())
         .contains("1 row was dropped because of a missing target");
   }
 
@@ -178,7 +183,8 @@ class ShardedTableTest {
   void shouldGiveNoRowsToASubmitterWithOtherFiles() {
     assertThatThrownBy(
             () ->
-                new TableTask(source, SEED, TablePlan.NONE, new TableTask.Survey())
+                new TableTask(
+                        SourceSpec.parse(source), SEED, TablePlan.NONE, new TableTask.Survey())
                     .execute(0, null))
         .hasMessageContaining("differ from the submitter's")
         .hasMessageNotContaining(table().digest());
@@ -236,8 +242,8 @@ class ShardedTableTest {
     Path one = Files.writeString(folder.resolve("one.csv"), "x,y\n" + half + "2,b\n" + half);
     Path other = Files.writeString(folder.resolve("other.csv"), "x,y\n" + half + "3,b\n" + half);
 
-    assertThat(ShardedTable.open(one.toString(), SEED, null, null).digest())
-        .isNotEqualTo(ShardedTable.open(other.toString(), SEED, null, null).digest());
+    assertThat(ShardedTable.open(DataSource.parse(one.toString()), SEED, null).digest())
+        .isNotEqualTo(ShardedTable.open(DataSource.parse(other.toString()), SEED, null).digest());
   }
 
   @Test
@@ -259,11 +265,11 @@ class ShardedTableTest {
           refused.add(task.work());
           return Optional.empty();
         };
-    DataSplit surveyed = TableWorkers.NONE.survey(source, SEED, null).sample();
+    DataSplit surveyed = TableWorkers.NONE.survey(DataSource.parse(source), SEED, null).sample();
     ShardedTable table = table();
 
     new TableWorkers(List.of(lacksFiles, (task, chunk) -> Optional.of(task.execute(chunk, null))))
-        .shareSample(source, SEED, null);
+        .shareSample(DataSource.parse(source), SEED, null);
     Files.delete(part(0));
 
     assertThat(refused).containsExactly(new TableTask.KeepSample(List.of()));

@@ -2,8 +2,9 @@ package dev.starling.ops.command;
 
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.data.DataSet;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
-import dev.starling.data.source.DataSources;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.text.TextCell;
 import dev.starling.model.Curvature;
 import dev.starling.ops.launch.VersionLines;
@@ -151,11 +152,11 @@ public final class EvaluateCommand implements Callable<Integer> {
     if (stepSize != null && format == OutputFormat.JSON) {
       throw new IllegalArgumentException("--step-size has only text output: remove --format json");
     }
-    String source =
+    SourceSpec source =
         data == null
             ? null
-            : DataSources.with(
-                data, Map.of("target", target, "header", header, "encoding", encoding));
+            : DataSource.parse(data)
+                .withOptions(Map.of("target", target, "header", header, "encoding", encoding));
     EvaluatedModel evaluated =
         EvaluatedModel.find(new EvaluatedModel.Wanted(file, source, model, seed, part));
     evaluated

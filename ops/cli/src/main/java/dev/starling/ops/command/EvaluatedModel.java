@@ -6,8 +6,10 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.ShardedTable;
@@ -45,7 +47,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
    * @param data the data source, which may differ from the run's
    * @param model the model specification, for a model file without metadata
    */
-  record Wanted(Path file, String data, String model, Long seed, DataPart part) {
+  record Wanted(Path file, SourceSpec data, String model, Long seed, DataPart part) {
     DataPart partOrTest() {
       return part == null ? DataPart.TEST : part;
     }
@@ -92,9 +94,9 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     List<String> overrides = new ArrayList<>();
     override(overrides, TrainKeyOption.MODEL, model.kind());
     RunDescription run = describe(config, wanted, overrides);
-    String own = run.data().source();
+    DataSource own = run.data().here();
     DataSchema known = model.description().data();
-    if (config.isEmpty() || !(wanted.data() == null || DataSources.areSame(wanted.data(), own))) {
+    if (config.isEmpty() || !(wanted.data() == null || wanted.data().namesSameData(own.name()))) {
       return ofOtherData(wanted, run, model);
     }
     requireUnmoved(own, config.get());
@@ -104,12 +106,12 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     Optional<ShardedTable> sharded =
         run.data().isSharded()
             ? Optional.of(
-                ShardedTable.open(own, run.dataSeed(), null, run.from().isEmpty() ? null : known))
+                ShardedTable.open(own, run.dataSeed(), run.from().isEmpty() ? null : known))
             : Optional.empty();
     DataSplit split =
         sharded
             .map(table -> table.readSample(table.points(), known))
-            .orElseGet(() -> DataSources.like(own, run.dataSeed(), null, known));
+            .orElseGet(() -> DataSources.open(own, run.dataSeed(), known));
     return new EvaluatedModel(
         model,
         sharded
@@ -122,13 +124,13 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
   }
 
   /** Throws what reading would, so that the exit code is the same, but with the remedy. */
-  private static void requireUnmoved(String source, Path config) {
-    List<Path> missing = DataSources.missingFiles(source);
+  private static void requireUnmoved(DataSource source, Path config) {
+    List<Path> missing = source.missingFiles();
     if (!missing.isEmpty()) {
       String line =
           "the run's data are no longer at %s: replace that path in data.source in %s, or evaluate on other data with --data"
               .formatted(missing.get(0), config);
-      throw SourceSpec.parse(source).place().equals(missing.get(0))
+      throw source.name().kind() == SourceKind.PATH
           ? new UnknownDataException(line)
           : new DataException(line);
     }
@@ -139,17 +141,18 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
    */
   private static EvaluatedModel ofOtherData(Wanted wanted, RunDescription run, SavedModel model) {
     DataSchema known = model.description().data();
-    String source = wanted.data();
-    boolean isTable = DataSources.isTable(source);
-    ReadingVersion reading = ReadingVersion.of(SourceSpec.parse(run.data().source()));
+    DataSource source = new DataSource(wanted.data());
+    boolean isTable = source.isTable();
+    ReadingVersion reading = ReadingVersion.of(run.data().source());
     if (isTable) {
-      source = DataSources.with(source, Map.of(ReadingVersion.OPTION, reading.optionValue()));
+      source =
+          new DataSource(source.withOptions(Map.of(ReadingVersion.OPTION, reading.optionValue())));
     }
     List<String> warnings = new ArrayList<>();
     DataSet samples =
         wanted.part() == null && isTable
-            ? DataSources.like(source, known, warnings::add)
-            : wanted.partOrTest().of(DataSources.like(source, run.dataSeed(), null, known));
+            ? DataSources.readAll(source, known, warnings::add)
+            : wanted.partOrTest().of(DataSources.open(source, run.dataSeed(), known));
     warnings.addAll(DataSources.unknownCategories(source, known));
     if (wanted.part() != null && isTable) {
       warnings.add(newSplitWarning(wanted.data()));
@@ -158,7 +161,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
   }
 
   /** A run's split depends on its seed, its options, its sharding and the order of the rows. */
-  private static String newSplitWarning(String table) {
+  private static String newSplitWarning(SourceSpec table) {
     return ("the split of %s may differ from the run's, so the score may include training rows;"
             + " for the run's own sets, evaluate the run directory without --data, and if the"
             + " table has moved, replace its path in data.source in the run's %s")
@@ -166,15 +169,12 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
   }
 
   private static DataSet heldOut(RunDescription run, DataPart part, DataSchema known) {
-    HeldOutData heldOut = HeldOutData.like(run.data().source(), run.dataSeed(), null, known);
-    return switch (part) {
-      case VALIDATION -> heldOut.validation();
-      case TEST -> heldOut.test();
-      case TRAIN ->
-          throw new IllegalArgumentException(
-              "--part train: each node trained on its own local data, which is not"
-                  + " available here");
-    };
+    DataSplit sets = HeldOutData.open(run.data().here(), run.dataSeed(), known).sets();
+    if (part == DataPart.TRAIN) {
+      throw new IllegalArgumentException(
+          "--part train: each node trained on its own local data, which is not available here");
+    }
+    return part.of(sets);
   }
 
   /** Loads a model without metadata, using the run's configuration or the options instead. */
@@ -205,20 +205,18 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     return new EvaluatedModel(
         new SavedModel(theta, description, values),
         wanted.partOrTest().of(split),
-        wanted.data() != null && DataSources.isTable(wanted.data())
+        wanted.data() != null && new DataSource(wanted.data()).isTable()
             ? List.of(newSplitWarning(wanted.data()))
             : List.of());
   }
 
   /** Reads the data as training does: with the model's normalizer, if the model has one. */
   private static DataSplit scaledForModel(RunDescription run) {
-    String source = run.data().source();
-    DataSplit plain = DataSources.open(source, run.dataSeed());
+    DataSource source = run.data().here();
+    DataSplit plain = DataSources.open(source, run.dataSeed(), null);
     return Models.parse(run.model())
         .scaling()
-        .map(
-            scaling ->
-                DataSources.like(source, run.dataSeed(), null, scaling.apply(plain.schema())))
+        .map(scaling -> DataSources.open(source, run.dataSeed(), scaling.apply(plain.schema())))
         .orElse(plain);
   }
 

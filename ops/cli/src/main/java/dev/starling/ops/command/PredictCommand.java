@@ -1,8 +1,9 @@
 package dev.starling.ops.command;
 
 import dev.starling.cluster.node.JvmFlags;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.PredictionInput;
-import dev.starling.data.source.DataSources;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.PredictionInputs;
 import dev.starling.data.text.TextCell;
 import dev.starling.ops.launch.VersionLines;
@@ -198,7 +199,8 @@ public final class PredictCommand implements Callable<Integer> {
   }
 
   private PredictionInput input(SavedModel saved) {
-    String rows = DataSources.with(file, Map.of("header", header, "encoding", encoding));
+    SourceSpec rows =
+        DataSource.parse(file).withOptions(Map.of("header", header, "encoding", encoding));
     return file.equals(STANDARD_INPUT)
         ? PredictionInputs.open(rows, System.in, saved.description().data())
         : PredictionInputs.open(rows, saved.description().data());

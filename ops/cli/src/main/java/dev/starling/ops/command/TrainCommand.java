@@ -17,7 +17,6 @@ import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.config.Hardware;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
-import dev.starling.data.source.SourceFiles;
 import dev.starling.keys.Keys;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ClusterOption;
@@ -451,7 +450,7 @@ public final class TrainCommand implements Callable<Integer> {
         standing != null
             && !options.isDryRun()
             && (standing.sendsData || options.resumesSentData())
-            && SourceFiles.areNamedBy(request.run().data().source());
+            && request.run().data().source().kind().namesFiles();
     return sends ? request.sendingDataFrom(reach(request.config()).address()) : request;
   }
 

@@ -3,7 +3,7 @@ package dev.starling.ops.web;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.starling.data.source.DataSources;
+import dev.starling.data.SourceSpec;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
@@ -60,7 +60,7 @@ public record RunFacts(
         run.id(),
         run.learners(),
         List.of(
-            DataSources.displayName(run.data().source()),
+            SourceSpec.displayName(run.data().source().text()),
             run.model(),
             run.gossip().algorithm().name(),
             run.topology(),

@@ -3,7 +3,6 @@ package dev.starling.ops.results;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.NumberedColumns;
-import dev.starling.data.source.DataSources;
 import dev.starling.data.source.UnusedData;
 import dev.starling.keys.Keys;
 import dev.starling.model.Model;
@@ -38,14 +37,14 @@ final class ModelNotes {
     if (run.data().placement().isLocal() || !isTable(assembly.data())) {
       ofData = List.of();
     } else if (assembly.start().isPresent()) {
-      ofData = UnusedData.notes(run.data().source(), assembly.data());
+      ofData = UnusedData.notes(run.data().here(), assembly.data());
     } else {
       ofData = tabularAdvice(assembly).stream().toList();
     }
   }
 
   private boolean isTable(DataSplit data) {
-    return DataSources.isTable(run.data().source())
+    return run.data().here().isTable()
         && !data.train().isSparse()
         && !(data.schema().columns() instanceof NumberedColumns);
   }

@@ -71,7 +71,7 @@ public final class RemoteTrainer implements Trainer {
     try (FollowedRun followed = new FollowedRun(request, console, interruption);
         ClusterClient client = cluster.get()) {
       if (assembly.description().data().isSent() && !request.quiet()) {
-        long bytes = SourceFiles.bytesOf(request.run().data().source());
+        long bytes = SourceFiles.bytesOf(request.run().data().here());
         console
             .people()
             .println(

@@ -2,7 +2,7 @@ package dev.starling.ops.training;
 
 import dev.starling.baseline.Baselines;
 import dev.starling.data.DataException;
-import dev.starling.data.source.DataSources;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.text.Pipes;
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
@@ -94,7 +94,7 @@ public final class TrainingRun {
     try {
       return openAndExecute();
     } finally {
-      DataSources.pipes(run.data().source()).forEach(Pipes::release);
+      run.data().here().pipes().forEach(Pipes::release);
     }
   }
 
@@ -103,7 +103,7 @@ public final class TrainingRun {
   }
 
   private RunAssembly open() {
-    List<Path> pipes = DataSources.pipes(run.data().source());
+    List<Path> pipes = run.data().here().pipes();
     if (!pipes.isEmpty() && !hostsAllLearners()) {
       throw new DataException(
           pipes.get(0) + " is a pipe, which other nodes cannot read: write the data to a file");
@@ -266,7 +266,7 @@ public final class TrainingRun {
     if (outcome.measured().end() == RunEnd.STOPPED
         && !(trainer instanceof VirtualTrainer)
         && run.churn().events().isEmpty()
-        && DataSources.pipes(run.data().source()).isEmpty()) {
+        && run.data().here().pipes().isEmpty()) {
       text.println(
           "continue    "
               + (run.checkpoints().isOn()
@@ -296,7 +296,7 @@ public final class TrainingRun {
     if (run.limits().untilAccuracy() > 0 && assembly.data().train().classes() == 0) {
       throw new IllegalArgumentException(
           "run.until is a target accuracy, but %s is a regression data set: use --updates"
-                  .formatted(DataSources.displayName(run.data().source()))
+                  .formatted(SourceSpec.displayName(run.data().source().text()))
               + " or --seconds");
     }
   }
@@ -333,7 +333,7 @@ public final class TrainingRun {
       say(
           "%s: %s %s %d training samples with %s (%s); %d validation, %d test"
               .formatted(
-                  DataSources.displayName(run.data().source()),
+                  SourceSpec.displayName(run.data().source().text()),
                   NumberFormats.learners(run.learners()),
                   run.learners() == 1 ? "has" : "share",
                   assembly.trainingRows(),

@@ -11,6 +11,8 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.PredictionInputs;
 import dev.starling.data.table.encoding.SampleEncoder;
@@ -100,9 +102,9 @@ class PreprocessingPropertyTest {
     boolean isNew =
         List.of(Kind.HEAVY_TAIL, Kind.TIME, Kind.CODE).stream().anyMatch(kinds::contains);
     assertThat(json).contains("\"format\" : " + (embeds ? 3 : isNew ? 2 : 1));
-    DataSet asInTraining = DataSources.like(others, fitted);
+    DataSet asInTraining = DataSources.readAll(DataSource.parse(others), fitted, warning -> {});
     List<DataSet> asInPredict = new ArrayList<>();
-    PredictionInputs.open(others, model.data())
+    PredictionInputs.open(SourceSpec.parse(others), model.data())
         .forEachBlock(
             block -> {
               for (int row = 0; row < block.rows().size(); row++) {

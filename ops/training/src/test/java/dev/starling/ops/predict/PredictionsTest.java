@@ -8,6 +8,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.sample.PredictionInput;
@@ -124,7 +125,10 @@ class PredictionsTest {
     assertThat(ParquetFile.isParquet(file)).isTrue();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     on(1, WEIGHT)
-        .write(PredictionInputs.open(file.toString(), WEIGHT.description().data()), JSON, out);
+        .write(
+            PredictionInputs.open(SourceSpec.parse(file.toString()), WEIGHT.description().data()),
+            JSON,
+            out);
     assertThat(out.toString(StandardCharsets.UTF_8))
         .isEqualTo(
             """
@@ -233,7 +237,7 @@ class PredictionsTest {
 
   private static PredictionInput input(SavedModel model, String text) {
     return PredictionInputs.open(
-        "-",
+        SourceSpec.parse("-"),
         new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
         model.description().data());
   }

@@ -63,7 +63,7 @@ public record TableOptions(
               "holdout-by",
               "categorical",
               "max-categories",
-              "embed",
+              SourceSpec.EMBED,
               "dates",
               "sample-weights",
               "header",
@@ -121,14 +121,14 @@ public record TableOptions(
   }
 
   public static TableOptions of(SourceSpec spec) {
-    String sampleWeights = spec.options().getOrDefault("sample-weights", "");
+    String sampleWeights = spec.option("sample-weights");
     List<String> without = new ArrayList<>(spec.list("without"));
     if (!sampleWeights.isEmpty()) {
       without.add(sampleWeights);
     }
-    boolean embeds = spec.choice("embed", Embed.NO) == Embed.YES;
+    boolean embeds = spec.choice(SourceSpec.EMBED, Embed.NO) == Embed.YES;
     return new TableOptions(
-        spec.options().getOrDefault("target", ""),
+        spec.option("target"),
         List.copyOf(without),
         spec.list("keep"),
         spec.list("categorical"),
@@ -141,7 +141,7 @@ public record TableOptions(
         spec.choice("decimal", Decimal.AUTO),
         spec.choice("missing", Missing.FILL),
         spec.choice("totals", Totals.DROP),
-        spec.options().getOrDefault("encoding", ""),
+        spec.option("encoding"),
         ReadingVersion.of(spec));
   }
 

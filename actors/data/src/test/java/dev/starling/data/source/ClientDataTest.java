@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SiteDataTest {
+class ClientDataTest {
 
   private static final long SEED = 7;
 
@@ -44,7 +44,7 @@ class SiteDataTest {
   }
 
   private Path site(String name, int rows) throws IOException {
-    return write(name, "age,state", rows, SiteDataTest::patient);
+    return write(name, "age,state", rows, ClientDataTest::patient);
   }
 
   private static List<Integer> sizes(DataSplit data) {
@@ -127,7 +127,7 @@ class SiteDataTest {
     assertThat(data.sites().testRows(1)).hasSize(9);
     assertThat(
             DataFingerprint.of(
-                DataSources.like(folder.toString(), SEED, null, data.schema()), true))
+                DataSources.open(DataSource.parse(folder.toString()), SEED, data.schema()), true))
         .isEqualTo(DataFingerprint.of(data, true));
   }
 
@@ -175,7 +175,7 @@ class SiteDataTest {
     assertThatThrownBy(() -> DataSources.open(folder + "?missing=refuse", SEED))
         .hasMessageContaining("row 6 of " + folder.resolve("b.csv"));
 
-    write("b.csv", "years,state", 20, SiteDataTest::patient);
+    write("b.csv", "years,state", 20, ClientDataTest::patient);
     assertThatThrownBy(() -> DataSources.open(folder.toString(), SEED))
         .hasMessageContaining("b.csv lacks the column 'age'");
 

@@ -3,6 +3,7 @@ package dev.starling.data.source;
 import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.format.PartFolder;
@@ -19,15 +20,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Data file formats, detected from the content. */
-enum FileKind {
-  /** A table: delimited, JSON lines, ARFF or Parquet. */
-  TABLE("csv"),
-  /** Sparse lines of index:value pairs. */
-  LIBSVM("libsvm"),
-  /** A directory of MNIST-style IDX files. */
-  IMAGES("idx");
-
+/** Detects from its content whether a file is a table or in LIBSVM format. Stateless. */
+final class KindGuess {
   private static final int SAMPLED_LINES = 20;
   private static final int SAMPLED_CHARS = 1 << 20;
 
@@ -39,34 +33,23 @@ enum FileKind {
       Pattern.compile("\\d[-/.]\\w+[-/.]\\d+,? \\d\\d?:\\d\\d");
   private static final Pattern DELIMITER = Pattern.compile("[,;|\"]");
 
-  private final String prefix;
-
-  FileKind(String prefix) {
-    this.prefix = prefix;
-  }
-
-  /** Returns the format's optional prefix in a data source name. */
-  String prefix() {
-    return prefix;
-  }
+  private KindGuess() {}
 
   /**
    * Detects the format from the start of a file, or of the largest part in a folder.
    *
    * @throws DataException if the file is missing or unreadable
    */
-  static FileKind of(Path file, SourceSpec source) {
-    if (SiteFiles.hasParts(file)) {
+  static SourceKind of(Path file, SourceSpec source) {
+    if (Files.isDirectory(file)) {
       return PartFolder.of(file).parts().stream()
           .max(PartFolder.BY_SIZE)
           .map(part -> of(part.path(), source))
-          .orElse(TABLE);
+          .orElse(SourceKind.TABLE);
     }
-    if (Files.isDirectory(file)) {
-      return IMAGES;
-    }
+
     if (ParquetFile.isParquet(file)) {
-      return TABLE;
+      return SourceKind.TABLE;
     }
     String ofAscii = TextFile.encodingOfAscii(requireText(file));
     String encoding = source.option("encoding").isEmpty() ? ofAscii : source.option("encoding");
@@ -75,7 +58,7 @@ enum FileKind {
   }
 
   /** Detects whether a text file is a table or in LIBSVM format. */
-  static FileKind of(TextFile text, ReadingVersion reading) {
+  static SourceKind of(TextFile text, ReadingVersion reading) {
     List<String> lines = new ArrayList<>();
     try (BufferedReader reader = text.open()) {
       String line = reader.readLine();
@@ -93,13 +76,13 @@ enum FileKind {
       String content = line.replaceFirst("(?s)#.*", "").strip();
       Matcher pairs = PAIRS.matcher(content);
       if (!content.isEmpty() && !pairs.matches()) {
-        return TABLE;
+        return SourceKind.TABLE;
       }
       if (!content.isEmpty() && pairs.group(2) != null) {
         votesForLibsvm += isRowOfTable(pairs.group(1), pairs.group(2), reading) ? -1 : 1;
       }
     }
-    return votesForLibsvm > 0 ? LIBSVM : TABLE;
+    return votesForLibsvm > 0 ? SourceKind.LIBSVM : SourceKind.TABLE;
   }
 
   /**
