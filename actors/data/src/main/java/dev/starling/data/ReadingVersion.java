@@ -25,9 +25,8 @@ public record ReadingVersion(int number) {
   public static ReadingVersion of(SourceSpec source) {
     int number = source.whole(OPTION, LATEST.number, 1);
     if (number > LATEST.number) {
-      throw new DataException(
-          "data '%s': reading must be between 1 and %d, was %d"
-              .formatted(source.text(), LATEST.number, number));
+      throw source.refused(
+          "reading must be between 1 and %d, was %d".formatted(LATEST.number, number));
     }
     return new ReadingVersion(number);
   }

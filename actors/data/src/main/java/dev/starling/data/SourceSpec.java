@@ -127,12 +127,15 @@ public record SourceSpec(
     return column.isEmpty() ? this : with("without", option("without") + "," + column);
   }
 
+  /** Returns the error about this source; {@code reason} says what is wrong and what is right. */
+  public DataException refused(String reason) {
+    return new DataException("data '" + text + "': " + reason);
+  }
+
   /** Rejects the argument and the options of a built-in data set. */
   public void requireBare() {
     if (!argument.isEmpty() || !options.isEmpty()) {
-      throw new DataException(
-          "data '%s': %s takes no %s"
-              .formatted(text, kind.prefix, argument.isEmpty() ? "options" : "argument"));
+      throw refused(kind.prefix + " takes no " + (argument.isEmpty() ? "options" : "argument"));
     }
   }
 
@@ -141,10 +144,9 @@ public record SourceSpec(
     for (String option : options.keySet()) {
 
       if (!known.contains(option)) {
-        throw new DataException(
-            "data '%s': unknown option '%s'%s; known: %s"
-                .formatted(
-                    text, option, NearestName.question(option, known), String.join(", ", known)));
+        throw refused(
+            "unknown option '%s'%s; known: %s"
+                .formatted(option, NearestName.question(option, known), String.join(", ", known)));
       }
     }
   }
@@ -248,9 +250,7 @@ public record SourceSpec(
       }
       known.add(name);
     }
-    throw new DataException(
-        "data '%s': %s must be one of %s, was '%s'"
-            .formatted(text, option, String.join(", ", known), value));
+    throw refused(option + " must be one of " + String.join(", ", known) + ", was '" + value + "'");
   }
 
   /**
@@ -260,8 +260,7 @@ public record SourceSpec(
   public int whole(String option, int absent, int least) {
     double value = number(option, absent, least);
     if (value != (int) value) {
-      throw new DataException(
-          "data '" + text + "': " + option + " must be an integer of at least " + least);
+      throw refused(option + " must be an integer of at least " + least);
     }
     return (int) value;
   }
@@ -284,9 +283,7 @@ public record SourceSpec(
       throw new DataException(
           "data '" + text + "': " + option + " must be a number, was '" + value + "'", e);
     }
-    throw new DataException(
-        "data '%s': %s must be finite and at least %s, was %s"
-            .formatted(text, option, least, value));
+    throw refused("%s must be finite and at least %s, was %s".formatted(option, least, value));
   }
 
   /** Returns the text of a source for people: without the option {@link #EMBED}. */

@@ -115,9 +115,8 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
         new LibsvmSamples(file, reading.has(Change.LIBSVM_WEIGHTS), 0, Integer.MAX_VALUE);
     int wanted = spec.whole("features", 0, 1);
     if (wanted > 0 && samples.last - samples.first >= wanted) {
-      throw new DataException(
-          "data '%s': features=%d, but the file contains feature %d"
-              .formatted(spec.text(), wanted, samples.last));
+      throw spec.refused(
+          "features=%d, but the file contains feature %d".formatted(wanted, samples.last));
     }
     samples.last = wanted > 0 ? samples.first + wanted - 1 : Math.max(samples.last, samples.first);
     TableLimits.requireFeatures(file.name(), samples.last - (long) samples.first + 1);

@@ -1,7 +1,6 @@
 package dev.starling.data.preprocessing;
 
 import dev.starling.change.Change;
-import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
@@ -97,9 +96,9 @@ public final class Scaling {
     String wanted = spec.options().getOrDefault(OPTION, byDefault ? STANDARD : NONE);
     boolean mayBeRobust = spec.kind() == SourceKind.TABLE;
     if (!wanted.equals(STANDARD) && !wanted.equals(NONE) && !(mayBeRobust && isRobust(spec))) {
-      throw new DataException(
-          "data '%s': scale must be %sstandard or none, was '%s'"
-              .formatted(spec.text(), mayBeRobust ? "robust, " : "", wanted));
+      throw spec.refused(
+          "scale must be %sstandard or none, was '%s'"
+              .formatted(mayBeRobust ? "robust, " : "", wanted));
     }
     return !wanted.equals(NONE);
   }

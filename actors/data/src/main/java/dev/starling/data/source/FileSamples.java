@@ -126,9 +126,8 @@ final class FileSamples {
     }
     for (String option : List.of("without", "categorical", "task", "classes", Scaling.OPTION)) {
       if (source.has(option)) {
-        throw new DataException(
-            "data '%s': %s has no effect with a schema; edit the schema instead"
-                .formatted(source.text(), option));
+        throw source.refused(
+            "%s has no effect with a schema; edit the schema instead".formatted(option));
       }
     }
     return SchemaJson.read(file.path()).data();

@@ -12,7 +12,6 @@ import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,12 +100,8 @@ final class KindGuess {
 
   /** Rejects files in a known format that is not read, and returns the first bytes of others. */
   static byte[] requireText(Path file) {
-    try (InputStream in = DataFile.open(file)) {
-      byte[] start = in.readNBytes(OtherFormats.START_BYTES);
-      OtherFormats.refuse(file.toString(), start);
-      return start;
-    } catch (IOException error) {
-      throw DataFile.unreadable(file.toString(), error);
-    }
+    byte[] start = DataFile.head(file, OtherFormats.START_BYTES);
+    OtherFormats.refuse(file.toString(), start);
+    return start;
   }
 }

@@ -12,6 +12,7 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.text.Compression;
+import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Loads a node's private training data, the single labelled data set in a directory: MNIST-style
@@ -52,8 +52,7 @@ public final class OwnData {
    *     run}
    */
   public static DataSet read(Path folder, HeldOutData run) {
-    Path set = find(folder, run);
-    return run.rescaled(requireAlike(readAs(set, run), run));
+    return run.rescaled(requireAlike(readAs(find(folder, run), run), run));
   }
 
   private static Path find(Path folder, HeldOutData run) {
@@ -66,14 +65,9 @@ public final class OwnData {
     if (IdxFolder.isPresent(folder)) {
       sets.add(folder);
     }
-    try (Stream<Path> files = Files.list(folder)) {
-      files
-          .filter(file -> kindOf(file) != null && !isHeldOut(file, run))
-          .sorted()
-          .forEach(sets::add);
-    } catch (IOException error) {
-      throw new DataException(folder + " cannot be read: " + error, error);
-    }
+    DataFile.list(folder).stream()
+        .filter(file -> kindOf(file) != null && !isHeldOut(file, run))
+        .forEach(sets::add);
     if (!sets.stream().allMatch(ParquetFile::hasExtension)) {
       // A folder that was valid before Parquet was read stays valid.
       sets.removeIf(ParquetFile::hasExtension);

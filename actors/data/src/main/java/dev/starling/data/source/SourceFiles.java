@@ -3,7 +3,6 @@ package dev.starling.data.source;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.DataFile;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,13 +92,7 @@ public final class SourceFiles {
   }
 
   private static Stream<Path> idxFiles(Path folder) {
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries
-          .filter(file -> file.getFileName().toString().contains("-ubyte"))
-          .toList()
-          .stream();
-    } catch (IOException error) {
-      throw DataFile.unreadable(folder.toString(), error);
-    }
+    return DataFile.list(folder).stream()
+        .filter(file -> file.getFileName().toString().contains("-ubyte"));
   }
 }

@@ -1,6 +1,5 @@
 package dev.starling.data.source;
 
-import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.NearestName;
@@ -121,8 +120,7 @@ public final class SyntheticData {
 
   private DataSplit twoMeans() {
     if (samples % 2 != 0) {
-      throw new DataException(
-          "data '" + spec.text() + "': samples must be even, so that the two halves are equal");
+      throw spec.refused("samples must be even, so that the two halves are equal");
     }
     return split(this::twoMeans);
   }

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import org.tukaani.xz.MemoryLimitException;
 import org.tukaani.xz.XZIOException;
@@ -33,6 +35,24 @@ public final class DataFile {
     } catch (IOException error) {
       raw.close();
       throw error;
+    }
+  }
+
+  /** Returns up to {@code bytes} from the start of a file, after decompression. */
+  public static byte[] head(Path file, int bytes) {
+    try (InputStream in = open(file)) {
+      return in.readNBytes(bytes);
+    } catch (IOException error) {
+      throw unreadable(file.toString(), error);
+    }
+  }
+
+  /** Returns the entries of a folder, sorted by their paths. */
+  public static List<Path> list(Path folder) {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.sorted().toList();
+    } catch (IOException error) {
+      throw unreadable(folder.toString(), error);
     }
   }
 

@@ -60,16 +60,13 @@ public final class LabelGuess {
     this.numbers = numbers;
     String task = spec.options().getOrDefault("task", "");
     if (!Set.of("", "classification", "regression").contains(task)) {
-      throw new DataException(
-          "data '%s': task must be classification or regression, was '%s'"
-              .formatted(spec.text(), task));
+      throw spec.refused("task must be classification or regression, was '%s'".formatted(task));
     }
     this.declaredClasses = spec.whole("classes", 0, 2);
     this.regression = task.equals("regression");
     this.classification = task.equals("classification") || declaredClasses > 0;
     if (classification && regression) {
-      throw new DataException(
-          "data '" + spec.text() + "': classes cannot be given when task=regression");
+      throw spec.refused("classes cannot be given when task=regression");
     }
   }
 

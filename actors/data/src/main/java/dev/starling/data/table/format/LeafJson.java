@@ -40,13 +40,9 @@ public final class LeafJson {
     if (!Files.isRegularFile(file)) {
       return false;
     }
-    try (InputStream in = DataFile.open(file)) {
-      Matcher start =
-          START.matcher(new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1));
-      return start.lookingAt() && KEYS.contains(start.group(1));
-    } catch (IOException error) {
-      throw DataFile.unreadable(file.toString(), error);
-    }
+    byte[] head = DataFile.head(file, HEAD_BYTES);
+    Matcher start = START.matcher(new String(head, StandardCharsets.ISO_8859_1));
+    return start.lookingAt() && KEYS.contains(start.group(1));
   }
 
   /**

@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The part files of one table, as Spark, Hive and pandas lay them out.
@@ -96,14 +95,10 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
   }
 
   private static List<Path> entries(Path folder) {
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries
-          .filter(entry -> !NO_DATA.matcher(nameOf(entry)).matches())
-          .sorted(Comparator.comparing(PartFolder::nameOf))
-          .toList();
-    } catch (IOException error) {
-      throw DataFile.unreadable(folder.toString(), error);
-    }
+    return DataFile.list(folder).stream()
+        .filter(entry -> !NO_DATA.matcher(nameOf(entry)).matches())
+        .sorted(Comparator.comparing(PartFolder::nameOf))
+        .toList();
   }
 
   /** Puts part.2 before part.10, as Dask does, if the names of the files differ only in numbers. */
@@ -175,7 +170,7 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
     List<Part> filled = new ArrayList<>();
     List<String> empty = new ArrayList<>();
     for (Part part : parts) {
-      if (isEmpty(part)) {
+      if (DataFile.head(part.path(), 1).length == 0) {
         empty.add(path.relativize(part.path()).toString());
       } else {
         filled.add(part);
@@ -215,14 +210,6 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
         && names.stream().anyMatch(HELD_OUT.asMatchPredicate())) {
       throw refused(
           "has both training and held-out files; name them apart, with --data and --test");
-    }
-  }
-
-  private static boolean isEmpty(Part part) {
-    try (InputStream in = DataFile.open(part.path())) {
-      return in.read() < 0;
-    } catch (IOException error) {
-      throw DataFile.unreadable(part.path().toString(), error);
     }
   }
 
