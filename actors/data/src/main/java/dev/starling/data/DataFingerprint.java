@@ -25,8 +25,8 @@ public final class DataFingerprint {
       hash = mixed(hash, data.train());
       samples += data.train().size();
     }
-    if (!data.sites().names().isEmpty()) {
-      hash = Fnv.add(hash, data.sites().fingerprint());
+    if (!data.clients().names().isEmpty()) {
+      hash = Fnv.add(hash, data.clients().fingerprint());
     }
     List<String> classes = data.schema().target().classes();
     for (String name : classes) {

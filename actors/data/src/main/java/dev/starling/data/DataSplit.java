@@ -9,7 +9,8 @@ import java.util.Objects;
  *
  * @param schema the meaning of the features and targets
  * @param notes what was inferred about the data and how they were preprocessed, one line each
- * @param sites the site of each training and test sample; without names if the data have no sites
+ * @param clients the client of each training and test sample; without names if the data have no
+ *     clients
  */
 public record DataSplit(
     DataSet train,
@@ -17,7 +18,7 @@ public record DataSplit(
     DataSet test,
     DataSchema schema,
     List<String> notes,
-    Sites sites) {
+    Clients clients) {
   public DataSplit {
     notes = List.copyOf(notes);
     Objects.requireNonNull(schema, "schema");
@@ -29,10 +30,10 @@ public record DataSplit(
     }
   }
 
-  /** Creates a split without sites. */
+  /** Creates a split without clients. */
   public DataSplit(
       DataSet train, DataSet validation, DataSet test, DataSchema schema, List<String> notes) {
-    this(train, validation, test, schema, notes, Sites.NONE);
+    this(train, validation, test, schema, notes, Clients.NONE);
   }
 
   /** Creates a split without notes. */
@@ -51,11 +52,11 @@ public record DataSplit(
   }
 
   public DataSplit withNotes(List<String> newNotes) {
-    return new DataSplit(train, validation, test, schema, newNotes, sites);
+    return new DataSplit(train, validation, test, schema, newNotes, clients);
   }
 
   public DataSplit withTrain(DataSet newTrain) {
-    return new DataSplit(newTrain, validation, test, schema, notes, sites);
+    return new DataSplit(newTrain, validation, test, schema, notes, clients);
   }
 
   private static void requireAlike(DataSet train, DataSet part) {

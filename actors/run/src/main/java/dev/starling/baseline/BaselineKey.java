@@ -54,7 +54,7 @@ public record BaselineKey(String hex) {
     parts.add("method " + METHOD).add("cpu " + System.getProperty("os.arch"));
     parts.add("data " + ofData(assembly)).add("split " + assembly.partitions().fingerprint());
     if (!assembly.partitions().clientNames().isEmpty()) {
-      parts.add("sites " + assembly.data().sites().fingerprint());
+      parts.add("sites " + assembly.data().clients().fingerprint());
     }
     parts.add("seed " + run.seed()).add("learners " + run.learners());
     parts.add("model " + run.model()).add("common init " + run.commonInit());

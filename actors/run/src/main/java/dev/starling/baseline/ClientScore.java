@@ -20,7 +20,7 @@ public record ClientScore(Evaluation test, double rocAuc) {
   /** Evaluates θ on the test samples of {@code client}. */
   public static ClientScore of(
       Workspace workspace, ParameterVector theta, DataSplit data, int client) {
-    int[] rows = data.sites().testRows(client);
+    int[] rows = data.clients().testRows(client);
     if (rows.length == 0) {
       return NONE;
     }

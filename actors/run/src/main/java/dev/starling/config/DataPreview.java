@@ -106,7 +106,7 @@ final class DataPreview {
 
   /** Returns the number of clients with training samples; empty if there are none. */
   Optional<Integer> clients() {
-    return data().map(split -> split.sites().names().size()).filter(count -> count > 0);
+    return data().map(split -> split.clients().names().size()).filter(count -> count > 0);
   }
 
   /** Returns the size of the training set; empty if the data are unreadable. */

@@ -1,9 +1,9 @@
 package dev.starling.data.partition;
 
+import dev.starling.data.Clients;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
-import dev.starling.data.Sites;
 import dev.starling.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,7 +40,7 @@ public record Partitioner(String spec, Strategy strategy, int copies) {
    * @throws DataException if there are more learners than samples, or not one learner per client
    */
   public Partitions partition(DataSplit data, int learners, long seed) {
-    Sites clients = data.sites();
+    Clients clients = data.clients();
     if (!Partitioners.isByClient(spec) || clients.names().isEmpty()) {
       return partition(data.train(), learners, seed);
     }

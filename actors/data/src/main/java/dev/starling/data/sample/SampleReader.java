@@ -72,27 +72,39 @@ public final class SampleReader {
   /** Splits the samples at random into training, validation and test sets, without scaling. */
   public static DataSplit split(SampleFile file, long seed, List<String> notes) {
     return split(
-        file, HoldOut.parts(file.name(), file.size(), seed, true, true), false, null, null, notes);
+        file,
+        HoldOut.parts(file.name(), file.size(), seed, true, true),
+        null,
+        false,
+        null,
+        null,
+        notes);
   }
 
   /**
    * Splits the samples when the validation or test set may come from a separate file.
    *
    * @param partOf the set of each sample; see {@link StratifiedHoldOut}
+   * @param known the preprocessing to apply; null to fit one
    * @param isScaled whether to standardize with the training set's statistics
    * @param validation null if the set is part of {@code file}; likewise {@code test}
    */
   public static DataSplit split(
       SampleFile file,
       byte[] partOf,
+      DataSchema known,
       boolean isScaled,
       OtherPart validation,
       OtherPart test,
       List<String> notes) {
-
     SampleReader reader = new SampleReader(file, partOf, 3, 0);
-    return reader.parts(
-        reader.fitAndFill(isScaled, UnaryOperator.identity()), validation, test, notes);
+    DataSchema schema = reader.read(known, isScaled);
+    return new DataSplit(
+        reader.weighted(reader.part(0, " train", schema)),
+        validation == null ? reader.part(1, " validation", schema) : validation.read(schema),
+        test == null ? reader.part(2, " test", schema) : test.read(schema),
+        schema,
+        withScalingNotes(notes, schema));
   }
 
   /**
@@ -105,14 +117,13 @@ public final class SampleReader {
     return new SampleReader(sample, new byte[sample.size()], 1, ALL).fitAndFill(isScaled, exact);
   }
 
-  private DataSplit parts(
-      DataSchema schema, OtherPart validation, OtherPart test, List<String> notes) {
-    return new DataSplit(
-        weighted(part(0, " train", schema)),
-        validation == null ? part(1, " validation", schema) : validation.read(schema),
-        test == null ? part(2, " test", schema) : test.read(schema),
-        schema,
-        withScalingNotes(notes, schema));
+  /** Stores the rows, and returns their schema: {@code known}, or a fitted one if that is null. */
+  private DataSchema read(DataSchema known, boolean isScaled) {
+    if (known == null) {
+      return fitAndFill(isScaled, UnaryOperator.identity());
+    }
+    fill(known);
+    return known;
   }
 
   private static List<String> withScalingNotes(List<String> notes, DataSchema schema) {
@@ -134,17 +145,6 @@ public final class SampleReader {
   }
 
   /**
-   * Splits the samples as {@link #split} does, but encodes them with the existing {@code schema}.
-   */
-  public static DataSplit splitLike(
-      SampleFile file, byte[] partOf, DataSchema schema, OtherPart validation, OtherPart test) {
-
-    return new SampleReader(file, partOf, 3, ALL)
-        .fill(schema)
-        .parts(schema, validation, test, List.of());
-  }
-
-  /**
    * Splits evaluation-only samples into validation and test sets.
    *
    * @param known the preprocessing to apply; null to fit one on all samples
@@ -153,11 +153,7 @@ public final class SampleReader {
       SampleFile file, long seed, DataSchema known, boolean isScaled, List<String> notes) {
     SampleReader reader =
         new SampleReader(file, HoldOut.evaluationParts(file.name(), file.size(), seed), 2, ALL);
-    DataSchema schema =
-        known == null ? reader.fitAndFill(isScaled, UnaryOperator.identity()) : known;
-    if (known != null) {
-      reader.fill(known);
-    }
+    DataSchema schema = reader.read(known, isScaled);
     DataSet validation = reader.part(0, " validation", schema);
     List<String> all = known == null ? withScalingNotes(notes, schema) : List.of();
     return new DataSplit(validation, validation, reader.part(1, " test", schema), schema, all);

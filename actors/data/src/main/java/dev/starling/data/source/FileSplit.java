@@ -1,12 +1,12 @@
 package dev.starling.data.source;
 
 import dev.starling.change.Change;
+import dev.starling.data.Clients;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
-import dev.starling.data.Sites;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.sample.SampleFile;
@@ -93,15 +93,14 @@ final class FileSplit {
     SampleReader.OtherPart validation = other("validation");
     SampleReader.OtherPart test = other("test");
     testClients = select(clients, parts, StratifiedHoldOut.TEST);
-    DataSplit data =
-        known == null
-            ? SampleReader.split(file, parts, FileSamples.isScaled(source), validation, test, notes)
-            : SampleReader.splitLike(file, parts, known, validation, test);
+    boolean isScaled = known == null && FileSamples.isScaled(source);
+    DataSplit data = SampleReader.split(file, parts, known, isScaled, validation, test, notes);
     if (validation == null && weighsValidation()) {
       DataSet weighted = SampleWeights.ofValidation(data.validation(), file, parts);
       data = new DataSplit(data.train(), weighted, data.test(), data.schema(), data.notes());
     }
-    return annotated(data, Sites.of(select(clients, parts, StratifiedHoldOut.TRAIN), testClients));
+    return annotated(
+        data, Clients.of(select(clients, parts, StratifiedHoldOut.TRAIN), testClients));
   }
 
   /** Returns the column of clients; "" if there is none. */
@@ -229,7 +228,7 @@ final class FileSplit {
   }
 
   /** Adds the clients, and warnings about the split. */
-  private DataSplit annotated(DataSplit data, Sites clients) {
+  private DataSplit annotated(DataSplit data, Clients clients) {
     List<String> all = new ArrayList<>(known == null ? data.notes() : files.warnings());
     all.addAll(heldOutWarnings);
     Set<String> trained = new HashSet<>(clients.names());

@@ -49,7 +49,7 @@ class ClientDataTest {
 
   private static List<Integer> sizes(DataSplit data) {
     Partitions partitions =
-        Partitioners.parse("sites").partition(data, data.sites().names().size(), SEED);
+        Partitioners.parse("sites").partition(data, data.clients().names().size(), SEED);
     return IntStream.range(0, partitions.learners()).mapToObj(partitions::size).toList();
   }
 
@@ -75,9 +75,9 @@ class ClientDataTest {
 
     DataSplit data = DataSources.open(file + "?by=site", SEED);
 
-    assertThat(data.sites().names()).containsExactly("east", "north", "west");
+    assertThat(data.clients().names()).containsExactly("east", "north", "west");
     assertThat(sizes(data)).containsExactly(42, 105, 21);
-    assertThat(data.sites().testRows(0)).hasSize(12);
+    assertThat(data.clients().testRows(0)).hasSize(12);
     assertThat(columns(data)).containsExactly("age");
     assertThat(
             Partitioners.parse("by:site")
@@ -96,8 +96,9 @@ class ClientDataTest {
 
     assertThat(sizes(DataSources.open(folder.toString(), SEED))).containsExactly(42, 21, 7);
     DataSplit data = DataSources.open(folder + "/clinic-*.csv?scale=none", SEED);
-    assertThat(data.sites().names()).containsExactly("clinic-a", "clinic-b");
-    assertThat(firstFeature(data.train().subset(data.sites().trainRows(1)))).containsExactly(2.5f);
+    assertThat(data.clients().names()).containsExactly("clinic-a", "clinic-b");
+    assertThat(firstFeature(data.train().subset(data.clients().trainRows(1))))
+        .containsExactly(2.5f);
   }
 
   @Test
@@ -123,8 +124,8 @@ class ClientDataTest {
     DataSplit data = DataSources.open(folder.toString(), SEED);
 
     assertThat(sizes(data)).containsExactly(36, 18);
-    assertThat(data.sites().testRows(0)).hasSize(5);
-    assertThat(data.sites().testRows(1)).hasSize(9);
+    assertThat(data.clients().testRows(0)).hasSize(5);
+    assertThat(data.clients().testRows(1)).hasSize(9);
     assertThat(
             DataFingerprint.of(
                 DataSources.open(DataSource.parse(folder.toString()), SEED, data.schema()), true))
@@ -138,8 +139,8 @@ class ClientDataTest {
 
     DataSplit data = DataSources.open(train + "?by=site&test=" + test, SEED);
 
-    assertThat(data.sites().testRows(0)).isEmpty();
-    assertThat(data.sites().testRows(1)).containsExactly(0, 1, 2, 3);
+    assertThat(data.clients().testRows(0)).isEmpty();
+    assertThat(data.clients().testRows(1)).containsExactly(0, 1, 2, 3);
     assertThat(data.notes()).contains("clients with test rows only, which get no learner: 1");
   }
 
@@ -160,7 +161,7 @@ class ClientDataTest {
 
     DataSplit data = DataSources.open(file.toString(), SEED);
 
-    assertThat(data.sites().names()).containsExactly("u0", "u1");
+    assertThat(data.clients().names()).containsExactly("u0", "u1");
     assertThat(sizes(data)).containsExactly(7, 7);
     assertThat(data.train().features()).isEqualTo(2);
     Files.writeString(file, "{\"user_data\": {\"u0\": {\"x\": [\"to be\"], \"y\": [\"o\"]}}}");
@@ -195,7 +196,7 @@ class ClientDataTest {
       assertThat(IntStream.range(0, test.size()).filter(row -> test.target(row) == 0))
           .as("seed %d", seed)
           .hasSize(2);
-      assertThat(DataSources.open(tiny + "?by=site", seed).sites().names())
+      assertThat(DataSources.open(tiny + "?by=site", seed).clients().names())
           .as("seed %d", seed)
           .hasSize(13);
     }

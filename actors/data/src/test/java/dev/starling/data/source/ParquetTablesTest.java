@@ -119,7 +119,7 @@ class ParquetTablesTest {
     Path file = write("north/train.parquet");
     HeldOutData run =
         HeldOutData.open(DataSource.parse(write("south/train.parquet").toString()), 1, null);
-    assertThat(DataSources.open(folder.toString(), 1).sites().names())
+    assertThat(DataSources.open(folder.toString(), 1).clients().names())
         .containsExactly("north", "south");
     assertThat(SiteTables.in(file.getParent(), SiteMapping.of(Map.of())).columns())
         .containsExactly("size", "colour", "kind");

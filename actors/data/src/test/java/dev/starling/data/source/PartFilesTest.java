@@ -68,7 +68,7 @@ class PartFilesTest {
             OwnData.read(folder, HeldOutData.open(DataSource.parse(whole.toString()), 1, null))
                 .size())
         .isEqualTo(60);
-    assertThat(open("?parts=clients").sites().names()).hasSize(3);
+    assertThat(open("?parts=clients").clients().names()).hasSize(3);
   }
 
   @Test
@@ -101,16 +101,16 @@ class PartFilesTest {
     assertThat(open("").schema().columns())
         .extracting(FeatureColumn::name)
         .containsExactly("size", "colour", "day");
-    assertThat(open("?parts=clients").sites().names()).containsExactly("day=0", "day=1", "day=2");
+    assertThat(open("?parts=clients").clients().names()).containsExactly("day=0", "day=1", "day=2");
   }
 
   @Test
   void shouldKeepClientsWithoutAMarkerAndInStoredRuns() throws IOException {
     parts("clinic#.csv", HEADER, ROWS);
-    assertThat(open("").sites().names()).hasSize(3);
+    assertThat(open("").clients().names()).hasSize(3);
     Files.createFile(folder.resolve("_SUCCESS"));
-    assertThat(open("").sites().names()).isEmpty();
-    assertThat(open("?reading=4").sites().names()).hasSize(3);
+    assertThat(open("").clients().names()).isEmpty();
+    assertThat(open("?reading=4").clients().names()).hasSize(3);
   }
 
   @Test
@@ -199,7 +199,7 @@ class PartFilesTest {
   @Test
   void shouldKeepPyarrowsTextPartsAsClientsAndSaySo() throws IOException {
     parts("part-#.csv", HEADER, ROWS);
-    assertThat(open("").sites().names()).hasSize(3);
+    assertThat(open("").clients().names()).hasSize(3);
     assertThat(open("").notes()).anyMatch(note -> note.contains("add an empty file _SUCCESS"));
   }
 

@@ -48,7 +48,8 @@ class TableTest {
       parts[0] = 1;
       parts[1] = 2;
 
-      assertThat(SampleReader.split(fitted, parts, true, null, null, List.of()).train().size())
+      assertThat(
+              SampleReader.split(fitted, parts, null, true, null, null, List.of()).train().size())
           .isEqualTo(38);
     }
     assertThat(openings).isEqualTo(2);

@@ -66,7 +66,7 @@ final class ClientEvaluator {
         names.get(client),
         client,
         assembly.partitions().size(client),
-        assembly.data().sites().testRows(client).length,
+        assembly.data().clients().testRows(client).length,
         ClientSummary.Scores.of(scores[client], testSet),
         baselines == null
             ? null

@@ -25,7 +25,6 @@ import java.util.TreeSet;
  * @param sampleWeights name or number of the column of sample weights, which is also among {@code
  *     without}; "" for none
  * @param hasRobustScaling whether columns with outliers or heavy tails are compressed
- * @param encoding a charset name such as {@code windows-1251}; "" to detect it
  * @param reading the version of the rules for parsing and preprocessing
  */
 public record TableOptions(
@@ -42,7 +41,6 @@ public record TableOptions(
     Decimal decimal,
     Missing missing,
     Totals totals,
-    String encoding,
     ReadingVersion reading) {
   private static final int MAX_CATEGORIES = 1000;
   private static final int MAX_EMBEDDED_CATEGORIES = 100_000;
@@ -141,7 +139,6 @@ public record TableOptions(
         spec.choice("decimal", Decimal.AUTO),
         spec.choice("missing", Missing.FILL),
         spec.choice("totals", Totals.DROP),
-        spec.option("encoding"),
         ReadingVersion.of(spec));
   }
 
