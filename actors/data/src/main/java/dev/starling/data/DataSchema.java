@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -96,17 +97,19 @@ public record DataSchema(List<FeatureColumn> columns, Target target, Map<String,
   }
 
   /**
-   * Returns a copy in which the first feature of some columns, given by their index, has another
-   * scale.
+   * Returns a copy in which the first feature of each column of numbers or times has another scale.
+   *
+   * @param ofColumn gives the scale for a column's index
+   * @param ofTarget is ignored for classification
    */
-  public DataSchema rescaled(Map<Integer, Scale> ofColumns, Scale ofTarget) {
+  public DataSchema rescaled(IntFunction<Scale> ofColumn, Scale ofTarget) {
     List<FeatureColumn> scaled = new ArrayList<>(columns);
-    ofColumns.forEach(
-        (index, scale) -> {
-          List<Scale> scales = new ArrayList<>(scaled.get(index).scales());
-          scales.set(0, scale);
-          scaled.set(index, scaled.get(index).withScales(scales));
-        });
-    return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget), units);
+    for (int index : numericColumns()) {
+      List<Scale> scales = new ArrayList<>(columns.get(index).scales());
+      scales.set(0, ofColumn.apply(index));
+      scaled.set(index, columns.get(index).withScales(scales));
+    }
+    return new DataSchema(
+        scaled, target.isNumber() ? Target.ofNumber(target.name(), ofTarget) : target, units);
   }
 }

@@ -6,7 +6,11 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.agrona.collections.Object2IntHashMap;
 
 /**
@@ -41,6 +45,11 @@ public final class CategoryIndex {
   /** Counts an occurrence of a category in {@code line}. */
   public void add(String category, long line) {
     increase(intern(category, line), 1, 0);
+  }
+
+  /** Counts {@code rows} occurrences of a category, in unknown lines. */
+  public void addRows(String category, long rows) {
+    increase(intern(category, 0), rows, 0);
   }
 
   /**
@@ -107,6 +116,39 @@ public final class CategoryIndex {
   /** Returns the number of occurrences of a category. */
   public long count(int index) {
     return counts[index];
+  }
+
+  /** Returns the number of occurrences of some categories, of which any may be absent. */
+  public long count(List<String> some) {
+    return some.stream()
+        .mapToInt(this::find)
+        .filter(index -> index != NOWHERE)
+        .mapToLong(this::count)
+        .sum();
+  }
+
+  /** Returns the number of occurrences of each category. */
+  public SortedMap<String, Long> counts() {
+    SortedMap<String, Long> all = new TreeMap<>();
+    categories.forEach(category -> all.put(category, counts[find(category)]));
+    return all;
+  }
+
+  /**
+   * Returns, sorted by name, the {@code max} most frequent of the categories with at least {@code
+   * minRows} occurrences. The name also breaks ties.
+   */
+  public List<String> mostFrequent(long minRows, int max) {
+    return IntStream.range(0, size())
+        .filter(index -> counts[index] >= minRows)
+        .boxed()
+        .sorted(
+            Comparator.comparingLong((Integer index) -> -counts[index])
+                .thenComparing(this::category))
+        .limit(max)
+        .map(this::category)
+        .sorted()
+        .toList();
   }
 
   /** Returns the line of a category's first occurrence. */

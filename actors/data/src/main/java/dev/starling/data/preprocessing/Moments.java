@@ -67,6 +67,10 @@ public final class Moments {
     squares = local.squares;
   }
 
+  public long count() {
+    return count;
+  }
+
   public double mean() {
     return mean;
   }

@@ -72,7 +72,9 @@ public final class RobustScaling {
         scales.put(candidate.column, candidate.scale());
       }
     }
-    return standardized.rescaled(scales, standardized.target().scale());
+    return standardized.rescaled(
+        i -> scales.getOrDefault(i, standardized.columns().get(i).scales().get(0)),
+        standardized.target().scale());
   }
 
   /** Returns a line that names the columns with a transform, or no line if there are none. */

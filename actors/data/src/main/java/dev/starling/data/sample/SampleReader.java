@@ -16,9 +16,9 @@ import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.preprocessing.RobustScaling;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.table.survey.ColumnSummary;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -210,19 +210,18 @@ public final class SampleReader {
    */
   private DataSchema standardized(DataSchema plain) {
     int[] numeric = plain.numericColumns();
-    List<Moments> moments = Stream.generate(Moments::new).limit(numeric.length).toList();
+    List<ColumnSummary> columns =
+        Stream.generate(ColumnSummary::new).limit(numeric.length).toList();
     Moments ofTargets = new Moments();
     forEachFitted(
         row -> true,
         block -> {
-          Parallel.forEach(numeric.length, i -> moments.get(i).add(block.column(numeric[i])));
+          Parallel.forEach(
+              numeric.length, i -> columns.get(i).addNumbers(block.column(numeric[i])));
           Arrays.stream(block.targets()).forEach(ofTargets::add);
         });
-    Map<Integer, Scale> scales = new HashMap<>();
-    for (int i = 0; i < numeric.length; i++) {
-      scales.put(numeric[i], moments.get(i).scale());
-    }
-    return plain.rescaled(scales, plain.target().isNumber() ? ofTargets.scale() : Scale.NONE);
+    return plain.rescaled(
+        i -> columns.get(Arrays.binarySearch(numeric, i)).moments().scale(), ofTargets.scale());
   }
 
   /** Fits the scales, stores the scaled rows, and then fits the medians on those. */

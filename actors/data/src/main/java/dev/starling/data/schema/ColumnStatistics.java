@@ -2,6 +2,7 @@ package dev.starling.data.schema;
 
 import dev.starling.data.TimeFeatures;
 import dev.starling.data.preprocessing.Moments;
+import dev.starling.data.table.survey.ColumnSummary;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -70,8 +71,12 @@ public record ColumnStatistics(
     return count >= 0 && count <= MAX_ROWS;
   }
 
-  /** Returns the moments; those of no value if they are withheld. */
-  Moments moments() {
-    return mean == null ? new Moments() : new Moments(count, mean, squaredDeviations);
+  /** Returns the released statistics for merging; withheld moments are those of no value. */
+  ColumnSummary summary() {
+    return new ColumnSummary(
+        count,
+        missing,
+        mean == null ? new Moments() : new Moments(count, mean, squaredDeviations),
+        categories);
   }
 }

@@ -1,29 +1,30 @@
 package dev.starling.data.schema;
 
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.Moments;
+import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.schema.ColumnStatistics.ColumnType;
 import dev.starling.data.table.MappedTable;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.TableSurvey;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The values of one column of a site's table. They stay at the site. Used by one thread. */
+/**
+ * The summary and the sorted numbers of one column of a site's table. They stay at the site. Used
+ * by one thread.
+ */
 final class ColumnValues implements MappedTable.ColumnSink {
 
   private final FeatureColumn column;
-  private final Map<String, Long> categories = new HashMap<>();
-  private final Moments moments = new Moments();
+  private final ColumnSummary summary = new ColumnSummary();
   private double[] numbers = new double[0];
   private int size;
-  private long count;
-  private long missing;
 
   private ColumnValues(FeatureColumn column) {
     this.column = column;
@@ -40,64 +41,39 @@ final class ColumnValues implements MappedTable.ColumnSink {
 
   @Override
   public void add(Column cells, double[] values) {
-    int[] rows = cells.rowsOfEntries();
-    for (int entry = 0; entry < rows.length; entry++) {
-      if (Double.isNaN(values[entry])) {
-        missing += rows[entry];
-        continue;
-      }
-      count += rows[entry];
-      // Categories that are first seen after so many others count as rare.
-      if (column.isCategorical()
-          && (categories.size() < TableSurvey.MAX_COUNTED
-              || categories.containsKey(cells.text(entry)))) {
-        categories.merge(cells.text(entry), (long) rows[entry], Long::sum);
-      }
+    if (column.isCategorical()) {
+      summary.addCategories(cells, entry -> Double.isNaN(values[entry]));
+      return;
+    }
+    summary.addNumbers(new SampleBlock.Values(cells.codes(), values));
+    if (summary.count() > numbers.length) {
+      numbers = Arrays.copyOf(numbers, Math.toIntExact(summary.count() + size / 2));
     }
     for (char entry : cells.codes()) {
-      if (!column.isCategorical() && !Double.isNaN(values[entry])) {
-        addNumber(values[entry]);
+      if (!Double.isNaN(values[entry])) {
+        // Adding 0 turns −0 into 0.
+        numbers[size++] = values[entry] + 0.0;
       }
     }
-  }
-
-  private void addNumber(double value) {
-    if (size == numbers.length) {
-      numbers = Arrays.copyOf(numbers, 16 + size + size / 2);
-    }
-    // Adding 0 turns −0 into 0.
-    numbers[size++] = value + 0.0;
-    moments.add(value);
   }
 
   FeatureColumn column() {
     return column;
   }
 
-  /** Returns the number of values that are not missing. */
-  long count() {
-    return count;
+  ColumnSummary summary() {
+    return summary;
   }
 
-  long missingCount() {
-    return missing;
-  }
-
-  Map<String, Long> categories() {
-    return categories;
-  }
-
-  double deviation() {
-    return moments.scale().deviation();
-  }
-
-  /** Returns the number with {@code rank} smaller ones; the rank is below {@link #count}. */
+  /** Returns the number with {@code rank} smaller ones; the rank is below the count of values. */
   double ranked(long rank) {
     return numbers[(int) rank];
   }
 
   boolean isConstant() {
-    return column.isCategorical() ? categories.size() == 1 : size > 0 && commonest() == size;
+    return column.isCategorical()
+        ? summary.categories().size() == 1
+        : size > 0 && commonest() == size;
   }
 
   long countOutside(double low, double high) {
@@ -125,25 +101,23 @@ final class ColumnValues implements MappedTable.ColumnSink {
     // If only a few rows differ from a constant, the moments give those rows' values away.
     int differing = size - commonest();
     boolean hasMoments = size >= minRows && (differing == 0 || differing >= minRows);
-    Map<String, Long> counts = isTarget && !column.isCategorical() ? integerCounts() : categories;
+    CategoryIndex counts = isTarget ? labels() : summary.categories();
     Map<String, Long> frequent = new TreeMap<>();
-    counts.entrySet().stream()
-        .filter(entry -> entry.getValue() >= minRows)
-        .sorted(byFrequency())
-        .limit(ColumnStatistics.MAX_CATEGORIES)
-        .forEach(entry -> frequent.put(entry.getKey(), entry.getValue()));
+    counts
+        .mostFrequent(minRows, ColumnStatistics.MAX_CATEGORIES)
+        .forEach(category -> frequent.put(category, counts.count(counts.find(category))));
     Moments released = releasedMoments(frequent, minRows);
     return new ColumnStatistics(
         column.name(),
         column.isCategorical()
             ? ColumnType.CATEGORICAL
             : column.isTime() ? ColumnType.TIME : ColumnType.NUMERIC,
-        count,
-        missing,
+        summary.count(),
+        summary.missing(),
         hasMoments ? released.mean() : null,
         hasMoments ? released.squaredDeviations() : null,
         frequent,
-        column.isCategorical() || (!counts.isEmpty() && 2L * counts.size() <= count),
+        column.isCategorical() || (counts.size() > 0 && 2L * counts.size() <= size),
         column.time());
   }
 
@@ -156,7 +130,7 @@ final class ColumnValues implements MappedTable.ColumnSink {
   private Moments releasedMoments(Map<String, Long> frequent, int minRows) {
     long rare = size - frequent.values().stream().mapToLong(Long::longValue).sum();
     if (frequent.isEmpty() || rare <= 0 || rare >= minRows) {
-      return moments;
+      return summary.moments();
     }
     Moments ofFrequent = new Moments();
     Arrays.stream(numbers, 0, size)
@@ -165,22 +139,18 @@ final class ColumnValues implements MappedTable.ColumnSink {
     return ofFrequent;
   }
 
-  /** Orders categories from the most frequent, and ties by name. */
-  static Comparator<Map.Entry<String, Long>> byFrequency() {
-    return Map.Entry.<String, Long>comparingByValue()
-        .reversed()
-        .thenComparing(Map.Entry.comparingByKey());
-  }
-
-  /** Returns the count of each number if all are among a few integers, and otherwise nothing. */
-  Map<String, Long> integerCounts() {
-    Map<String, Long> counts = new HashMap<>();
+  /**
+   * Counts the possible class labels: the categories, or the numbers if all are among a few
+   * integers.
+   */
+  CategoryIndex labels() {
+    CategoryIndex integers = new CategoryIndex(TableSurvey.GUESSED_CLASSES_MAX);
     for (int i = 0; i < size; i++) {
-      counts.merge(Labels.nameOf(numbers[i]), 1L, Long::sum);
-      if (numbers[i] != Math.rint(numbers[i]) || counts.size() > TableSurvey.GUESSED_CLASSES_MAX) {
-        return Map.of();
+      integers.addRows(Labels.nameOf(numbers[i]), 1);
+      if (numbers[i] != Math.rint(numbers[i]) || integers.hasOverflowed()) {
+        return new CategoryIndex(0);
       }
     }
-    return counts;
+    return column.isCategorical() ? summary.categories() : integers;
   }
 }

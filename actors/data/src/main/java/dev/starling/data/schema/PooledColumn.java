@@ -1,11 +1,11 @@
 package dev.starling.data.schema;
 
 import dev.starling.data.preprocessing.Moments;
+import dev.starling.data.table.survey.ColumnSummary;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,23 +48,17 @@ public record PooledColumn(
   }
 
   private static PooledColumn merged(List<ColumnStatistics> parts, boolean isTarget) {
-    Moments moments = new Moments();
-    SortedMap<String, Long> categories = new TreeMap<>();
-    for (ColumnStatistics part : parts) {
-      moments.add(part.moments());
-      part.categories().forEach((category, rows) -> categories.merge(category, rows, Long::sum));
-    }
-    long measured =
-        parts.stream().filter(part -> part.mean() != null).mapToLong(ColumnStatistics::count).sum();
+    ColumnSummary all = ColumnSummary.merged(parts.stream().map(ColumnStatistics::summary));
+    Moments moments = all.moments();
     return new PooledColumn(
         parts.get(0).name(),
         parts.get(0).type(),
         isTarget,
         parts.size(),
-        parts.stream().mapToLong(ColumnStatistics::count).sum(),
-        parts.stream().mapToLong(ColumnStatistics::missing).sum(),
-        measured == 0 ? Double.NaN : moments.mean(),
-        measured == 0 ? Double.NaN : Math.sqrt(moments.squaredDeviations() / measured),
-        categories);
+        all.count(),
+        all.missing(),
+        moments.count() == 0 ? Double.NaN : moments.mean(),
+        Math.sqrt(moments.squaredDeviations() / moments.count()),
+        all.categories().counts());
   }
 }

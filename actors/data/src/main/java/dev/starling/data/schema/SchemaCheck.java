@@ -2,10 +2,11 @@ package dev.starling.data.schema;
 
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
+import dev.starling.data.preprocessing.CategoryIndex;
+import dev.starling.data.table.survey.ColumnSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -51,23 +52,26 @@ final class SchemaCheck {
           "has categories that differ from the schema's in upper and lower case, and count as"
               + " unknown; map them in site.conf");
     }
-    if (2 * unknown(values) > values.count()) {
+    ColumnSummary summary = values.summary();
+    long known = summary.categories().count(values.column().categories());
+    if (values.column().isCategorical() && 2 * known < summary.count()) {
       return Optional.of("has mostly unknown categories; map other spellings in site.conf");
     }
-    if (values.missingCount() > values.count()) {
+    if (summary.missing() > summary.count()) {
       return Optional.of("has mostly missing values");
     }
     if (values.isConstant()) {
       return Optional.of("is constant");
     }
-    if (values.column().isCategorical() || values.count() == 0) {
+    if (values.column().isCategorical() || summary.count() == 0) {
       return Optional.empty();
     }
     String advice = values.column().isTime() ? "" : "; if its unit differs, map it in site.conf";
-    if (2 * outside(values, range) > values.count()) {
+    if (2 * outside(values, range) > summary.count()) {
       return Optional.of("is mostly outside the schema's range" + advice);
     }
-    if (range != null && values.deviation() < LEAST_SPREAD * (range.high() - range.low())) {
+    if (range != null
+        && summary.moments().scale().deviation() < LEAST_SPREAD * (range.high() - range.low())) {
       return Optional.of("varies far less than the schema's range" + advice);
     }
     return Optional.empty();
@@ -83,27 +87,16 @@ final class SchemaCheck {
         : values.countOutside(scale.undo(-DEVIATIONS), scale.undo(DEVIATIONS));
   }
 
-  private static long unknown(ColumnValues values) {
-    if (!values.column().isCategorical()) {
-      return 0;
-    }
-    Map<String, Long> counts = values.categories();
-    return values.count()
-        - values.column().categories().stream()
-            .mapToLong(each -> counts.getOrDefault(each, 0L))
-            .sum();
-  }
-
   /** Returns whether at least {@code minRows} cells are unknown only because of their case. */
   static boolean hasOtherCase(ColumnValues values, int minRows) {
     FeatureColumn column = values.column();
     Set<String> known = Set.copyOf(column.categories());
     Set<String> folded = known.stream().map(SchemaCheck::folded).collect(Collectors.toSet());
-    return values.categories().entrySet().stream()
-            .filter(
-                each -> !known.contains(each.getKey()) && folded.contains(folded(each.getKey())))
-            .mapToLong(Map.Entry::getValue)
-            .sum()
+    CategoryIndex counted = values.summary().categories();
+    return counted.count(
+            counted.categories().stream()
+                .filter(each -> !known.contains(each) && folded.contains(folded(each)))
+                .toList())
         >= minRows;
   }
 

@@ -98,10 +98,7 @@ public record SchemaDraft(AgreedSchema schema, List<String> notes) {
 
   private static void noteRare(
       ColumnValues values, List<String> listed, String consequence, List<String> notes) {
-    Map<String, Long> counts =
-        values.column().isCategorical() ? values.categories() : values.integerCounts();
-    long covered = listed.stream().mapToLong(each -> counts.getOrDefault(each, 0L)).sum();
-    if (covered < values.count()) {
+    if (values.labels().count(listed) < values.summary().count()) {
       notes.add(
           "column '%s' has rare values that the schema does not list; %s"
               .formatted(values.column().name(), consequence));
@@ -109,7 +106,7 @@ public record SchemaDraft(AgreedSchema schema, List<String> notes) {
   }
 
   private static Range range(ColumnValues values, int minRows, List<String> notes) {
-    long count = values.count();
+    long count = values.summary().count();
     for (long tail : new long[] {Math.max(minRows - 1, count / VALUES_PER_TAIL), minRows - 1}) {
       if (count >= 2L * minRows && values.ranked(tail) < values.ranked(count - 1 - tail)) {
         return Range.around(values.ranked(tail), values.ranked(count - 1 - tail));

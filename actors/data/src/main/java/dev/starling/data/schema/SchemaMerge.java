@@ -8,8 +8,10 @@ import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import dev.starling.data.TimeFeatures;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.schema.ColumnStatistics.ColumnType;
+import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -167,19 +169,14 @@ public final class SchemaMerge {
     Map<Spellings, Long> conflicts = new HashMap<>();
     all.forEach(own -> conflicts.put(own, all.stream().filter(own::conflictsWith).count()));
     List<Spellings> accepted = new ArrayList<>();
-    Map<String, Long> rows = new HashMap<>();
+    CategoryIndex rows = new CategoryIndex(Integer.MAX_VALUE);
     for (Spellings own : all.stream().sorted(Comparator.comparing(conflicts::get)).toList()) {
       if (accepted.stream().noneMatch(own::conflictsWith)) {
         accepted.add(own);
-        own.rows().forEach((category, count) -> rows.merge(category, count, Long::sum));
+        own.rows().forEach(rows::addRows);
       }
     }
-    return rows.entrySet().stream()
-        .sorted(ColumnValues.byFrequency())
-        .limit(ColumnStatistics.MAX_CATEGORIES)
-        .map(Map.Entry::getKey)
-        .sorted()
-        .toList();
+    return rows.mostFrequent(0, ColumnStatistics.MAX_CATEGORIES);
   }
 
   /** One site's categories with their counts, and the same in lower case. */
@@ -223,12 +220,12 @@ public final class SchemaMerge {
 
   /** Returns the scale of all sites' values, and warns the sites that are far from the others. */
   private Scale pooled(Map<String, ColumnStatistics> bySite) {
-    Moments all = new Moments();
+    Moments all =
+        ColumnSummary.merged(bySite.values().stream().map(ColumnStatistics::summary)).moments();
     Map<String, Scale> varying = new TreeMap<>();
     bySite.forEach(
         (site, column) -> {
-          all.add(column.moments());
-          Scale own = column.moments().scale();
+          Scale own = column.summary().moments().scale();
           if (own.deviation() > 0 && column.type() == ColumnType.NUMERIC) {
             varying.put(site, own);
           }

@@ -3,12 +3,10 @@ package dev.starling.data.table;
 import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.Parallel;
-import dev.starling.data.Scale;
+import dev.starling.data.FeatureColumn;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.preprocessing.RobustScaling;
-import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.sample.RowLottery;
 import dev.starling.data.sample.SampleReader;
@@ -21,10 +19,10 @@ import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.encoding.ColumnEncoder;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.ColumnSurvey;
 import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.table.survey.TotalRows;
-import dev.starling.data.text.NumberText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -34,14 +32,12 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * The mergeable result of reading chunks of a table: the evidence for the column types, the moments
@@ -56,7 +52,6 @@ public final class ScanSurvey {
   /** Null under a known schema. */
   private final TableSurvey cells;
 
-  private final Moments[] moments;
   private final Moments trainingWeights = new Moments();
   private final long[] rowsOfSets = new long[RowLottery.SETS];
 
@@ -107,8 +102,7 @@ public final class ScanSurvey {
         infers
             ? new TableSurvey(table.name(), table.format, TableOptions.of(features), table.target)
             : null;
-    moments =
-        Stream.generate(Moments::new).limit(infers ? table.columns() : 0).toArray(Moments[]::new);
+
     samplesOfClasses = new long[infers ? 0 : table.known.target().classes().size()];
   }
 
@@ -168,8 +162,8 @@ public final class ScanSurvey {
 
   private void addCells(ColumnBlock block, byte[] sets) {
     cells.add(block, addRows(block, sets, table.hasTarget(block)));
-    int[] training = ColumnBlock.indices(sets.length, row -> sets[row] == StratifiedHoldOut.TRAIN);
-    Parallel.forEach(moments.length, i -> moments[i].add(numbers(block.column(i), training)));
+    cells.addMoments(
+        block, ColumnBlock.indices(sets.length, row -> sets[row] == StratifiedHoldOut.TRAIN));
   }
 
   /** Returns 1 for each training sample, and 0 for other rows. */
@@ -189,10 +183,10 @@ public final class ScanSurvey {
       samplesOfSets[sets[row]] += hasTarget.test(row) ? 1 : 0;
     }
     if (table.weights >= 0) {
-      trainingWeights.add(
-          numbers(
-              block.column(table.weights),
-              ColumnBlock.indices(sets.length, row -> isTraining[row] == 1)));
+      Column weights = block.column(table.weights);
+      for (int row : ColumnBlock.indices(sets.length, i -> isTraining[i] == 1)) {
+        trainingWeights.add(weights.numberOrBoolean(weights.codes()[row]));
+      }
     }
     ColumnBlock sampled =
         block.select(row -> scan.lottery().isSampled(block.lines()[row], sets[row]));
@@ -206,21 +200,6 @@ public final class ScanSurvey {
     return isTraining;
   }
 
-  private static SampleBlock.Values numbers(Column column, int[] rows) {
-    char[] all = column.codes();
-    char[] codes = new char[rows.length];
-    for (int i = 0; i < rows.length; i++) {
-      codes[i] = all[rows[i]];
-    }
-    return new SampleBlock.Values(
-        codes,
-        column.perEntry(
-            entry ->
-                column.isText(entry) && Double.isNaN(column.number(entry))
-                    ? NumberText.parseBoolean(column.text(entry))
-                    : column.number(entry)));
-  }
-
   private List<long[]> counters() {
     return List.of(rowsOfSets, samplesOfSets, samplesOfClasses);
   }
@@ -231,9 +210,7 @@ public final class ScanSurvey {
       if (cells != null) {
         cells.requireWholeRows().write(out);
       }
-      for (Moments column : moments) {
-        column.write(out);
-      }
+
       trainingWeights.write(out);
       for (long[] counter : counters()) {
         for (long rows : counter) {
@@ -256,9 +233,7 @@ public final class ScanSurvey {
       if (cells != null) {
         cells.merge(in);
       }
-      for (Moments column : moments) {
-        column.merge(in);
-      }
+
       trainingWeights.merge(in);
       for (long[] counter : counters()) {
         for (int i = 0; i < counter.length; i++) {
@@ -342,16 +317,21 @@ public final class ScanSurvey {
     boolean countsBySet = table.options.reading().has(Change.SHARDED_HOLD_OUT);
     List<String> notes = new ArrayList<>();
     TableSamples ofAll = TableFile.infer(training, cells, features, notes);
+    List<ColumnSummary> summaries =
+        ofAll.encoders().stream()
+            .map(encoder -> cells.column(encoder.column()).training())
+            .toList();
     TableSamples samples =
         countsBySet
-            ? ofAll.withCategories(columns -> columns.forEach(column -> column.add(cells)), notes)
+            ? ofAll.withCategories(
+                columns -> columns.forEach((i, own) -> own.add(summaries.get(i))), notes)
             : ofAll;
+    ColumnSurvey targets = cells.column(table.target);
     DataSchema schema =
         SampleReader.fit(
             samples,
             Scaling.isEnabled(features, true),
-            fitted -> standardized(fitted, samples.encoders(), table.target));
-    ColumnSurvey targets = cells.column(table.target);
+            fitted -> standardized(fitted, summaries, targets.training()));
     long[] ofClasses = samples.labels().counts(targets.texts()::count);
     long kept =
         schema.target().isNumber()
@@ -374,25 +354,29 @@ public final class ScanSurvey {
         notes,
         Arrays.stream(ofSets).map(rows -> Math.round((double) rows * kept / counted)),
         ofClasses,
-        rowsOfFeatures(samples.encoders()));
+        rowsOfFeatures(samples.encoders(), summaries));
   }
 
   /**
    * Returns for each one-hot feature the training samples in which it is 1, and 0 for other
    * features.
    */
-  private int[] rowsOfFeatures(List<ColumnEncoder> encoders) {
-    return encoders.stream()
-        .map(this::rowsOfFeatures)
+  private int[] rowsOfFeatures(List<ColumnEncoder> encoders, List<ColumnSummary> summaries) {
+    return IntStream.range(0, encoders.size())
+        .mapToObj(i -> rowsOfFeatures(encoders.get(i), summaries.get(i)))
         .flatMapToLong(Arrays::stream)
         .mapToInt(rows -> (int) Math.min(Integer.MAX_VALUE, rows))
         .toArray();
   }
 
-  private long[] rowsOfFeatures(ColumnEncoder encoder) {
+  private long[] rowsOfFeatures(ColumnEncoder encoder, ColumnSummary training) {
     long[] rows = new long[encoder.features()];
     for (int i = 0; encoder.categories() != null && i < encoder.categories().size(); i++) {
-      rows[i] = cells.column(encoder.column()).trainingRows(encoder.categories().category(i));
+      String category = encoder.categories().category(i);
+      rows[i] =
+          category.equals(FeatureColumn.MISSING)
+              ? training.missing()
+              : training.categories().count(List.of(category));
     }
     if (encoder.isPooled()) {
       rows[rows.length - 1] = samplesOfSets[StratifiedHoldOut.TRAIN] - Arrays.stream(rows).sum();
@@ -404,14 +388,13 @@ public final class ScanSurvey {
    * Returns {@code schema} with the mean and deviation of all training rows for each numeric
    * column.
    */
-  private DataSchema standardized(DataSchema schema, List<ColumnEncoder> encoders, int target) {
-    Map<Integer, Scale> scales = new HashMap<>();
-    for (int index : schema.numericColumns()) {
-      if (encoders.get(index).time() == null) {
-        scales.put(index, moments[encoders.get(index).column()].scale());
-      }
-    }
+  private static DataSchema standardized(
+      DataSchema schema, List<ColumnSummary> columns, ColumnSummary target) {
     return schema.rescaled(
-        scales, schema.target().isNumber() ? moments[target].scale() : Scale.NONE);
+        i ->
+            schema.columns().get(i).isTime()
+                ? schema.columns().get(i).scales().get(0)
+                : columns.get(i).moments().scale(),
+        target.moments().scale());
   }
 }

@@ -11,13 +11,14 @@ import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.encoding.ColumnEncoder;
+import dev.starling.data.table.encoding.FrequentCategories;
 import dev.starling.data.table.encoding.Labels;
 import dev.starling.data.table.encoding.TableColumns;
-import dev.starling.data.table.encoding.TrainingCategories;
 import dev.starling.data.table.encoding.UnknownCategories;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableLimits;
 import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.ColumnSummary;
 import java.nio.DoubleBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -135,31 +136,40 @@ record TableSamples(
         columns ->
             forEachOfSamples(
                 isTraining,
-                block -> Parallel.forEach(columns.size(), i -> columns.get(i).add(block))),
+                block ->
+                    Parallel.forEach(
+                        encoders.size(),
+                        i -> {
+                          if (columns.containsKey(i)) {
+                            Column cells = block.column(encoders.get(i).column());
+                            columns
+                                .get(i)
+                                .addCategories(
+                                    cells, entry -> encoders.get(i).isMissing(cells, entry));
+                          }
+                        })),
         notes);
   }
 
   /**
-   * @param counting adds the training rows to the categorical columns
+   * @param counting adds the training rows to the summary of each categorical column, by its index
+   *     among the encoders
    */
-  TableSamples withCategories(Consumer<List<TrainingCategories>> counting, List<String> notes) {
-    Map<Integer, TrainingCategories> counts = new HashMap<>();
-    encoders.stream()
-        .filter(encoder -> encoder.categories() != null)
-        .forEach(encoder -> counts.put(encoder.column(), new TrainingCategories(encoder)));
+  TableSamples withCategories(Consumer<Map<Integer, ColumnSummary>> counting, List<String> notes) {
+    Map<Integer, ColumnSummary> counts = new HashMap<>();
+    for (int i : ColumnBlock.indices(encoders.size(), i -> encoders.get(i).categories() != null)) {
+      counts.put(i, FrequentCategories.beforeTrainingRows(encoders.get(i)));
+    }
     if (counts.isEmpty()) {
       return this;
     }
-    counting.accept(List.copyOf(counts.values()));
-    List<ColumnEncoder> fitted =
-        encoders.stream()
-            .map(
-                all ->
-                    all.categories() == null
-                        ? all
-                        : counts.get(all.column()).encoder(table.options()))
-            .toList();
-    TableColumns.recountCategories(table.format(), table.options(), fitted, notes);
+    counting.accept(counts);
+    List<ColumnEncoder> fitted = new ArrayList<>(encoders);
+    counts.forEach(
+        (i, training) ->
+            fitted.set(
+                i, FrequentCategories.ofTrainingRows(encoders.get(i), training, table.options())));
+    TableColumns.recountCategories(table.format(), table.options(), encoders, fitted, notes);
     DataSchema own = unscaled(table.format(), fitted, schema.target());
     int fewer = schema.features() - own.features();
     if (fewer > 0) {

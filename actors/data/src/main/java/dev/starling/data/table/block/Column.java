@@ -88,6 +88,13 @@ public final class Column {
     return isText(entry) ? Double.longBitsToDouble(values[entry]) : type.number(values[entry]);
   }
 
+  /** Returns a finite number, 0 or 1 for a boolean, or NaN. */
+  public double numberOrBoolean(int entry) {
+    return isText(entry) && Double.isNaN(number(entry))
+        ? NumberText.parseBoolean(text(entry))
+        : number(entry);
+  }
+
   public String text(int entry) {
     return isText(entry) ? texts[entry] : type.text(values[entry]);
   }

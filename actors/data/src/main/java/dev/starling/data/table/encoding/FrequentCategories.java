@@ -1,11 +1,13 @@
 package dev.starling.data.table.encoding;
 
+import dev.starling.data.FeatureColumn;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.text.NumberText;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,7 +16,7 @@ import java.util.stream.Stream;
  * Selects the categories that get a feature of their own; the others are pooled, as by {@code
  * min_frequency} and {@code max_categories} of scikit-learn's {@code OneHotEncoder}. Stateless.
  */
-final class FrequentCategories {
+public final class FrequentCategories {
 
   private FrequentCategories() {}
 
@@ -27,18 +29,43 @@ final class FrequentCategories {
     int max = options.maxCategories();
     boolean areFew = counted.size() <= Math.min(max, TableSurvey.FEW_CATEGORIES);
     Stream<String> frequent =
-        IntStream.range(0, counted.size())
-            .filter(index -> areFew || counted.count(index) >= options.minCategoryRows())
-            .boxed()
-            .sorted(
-                Comparator.comparingLong((Integer index) -> -counted.count(index))
-                    .thenComparing(counted::category))
-            .limit(max)
-            .map(counted::category);
+        counted.mostFrequent(areFew ? 0 : options.minCategoryRows(), max).stream();
     return Stream.concat(frequent, counted.categories().stream().filter(NumberText::isMissing))
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /**
+   * Returns the summary to which the training rows of a column are added. A category such as NA
+   * stays even if only held-out rows have it, or else those would be missing.
+   *
+   * @param ofAllRows has the categories of all rows
+   */
+  public static ColumnSummary beforeTrainingRows(ColumnEncoder ofAllRows) {
+    ColumnSummary kept = new ColumnSummary();
+    ofAllRows.categories().categories().stream()
+        .filter(category -> !category.isEmpty() && NumberText.isMissing(category))
+        .forEach(category -> kept.categories().addRows(category, 1));
+    return kept;
+  }
+
+  /**
+   * Returns an encoder with the categories of the training rows alone. A category that only
+   * held-out rows have would otherwise get a feature with untrained weights.
+   */
+  public static ColumnEncoder ofTrainingRows(
+      ColumnEncoder ofAllRows, ColumnSummary training, TableOptions options) {
+    List<String> categories =
+        new ArrayList<>(
+            ofAllRows.isPooled()
+                ? of(training.categories(), options)
+                : training.categories().categories().stream().sorted().toList());
+    // An encoder needs a category, even if the training rows repeat none.
+    if (training.missing() > 0 || categories.isEmpty()) {
+      categories.add(FeatureColumn.MISSING);
+    }
+    return ofAllRows.with(categories, ofAllRows.isPooled());
   }
 
   /**

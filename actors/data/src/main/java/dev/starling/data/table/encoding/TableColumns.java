@@ -4,7 +4,6 @@ import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.parquet.ParquetFile;
-import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableOptions;
@@ -15,6 +14,7 @@ import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextCell;
 import dev.starling.data.text.TimeText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +30,6 @@ public final class TableColumns {
 
   /** Maximum number of columns listed in a message. */
   private static final int MAX_LISTED = 10;
-
-  private static final String CATEGORIES_NOTE = "categorical columns are ";
 
   private final String file;
   private final TableFormat format;
@@ -195,8 +193,7 @@ public final class TableColumns {
   }
 
   private static double pooledPercent(ColumnSurvey cells, List<String> kept) {
-    CategoryIndex texts = cells.texts();
-    long rows = kept.stream().mapToLong(each -> texts.count(texts.find(each))).sum();
+    long rows = cells.texts().count(kept);
     return 100.0 * (cells.rows() - cells.emptyCells() - rows) / cells.rows();
   }
 
@@ -281,11 +278,18 @@ public final class TableColumns {
     encoders.add(ColumnEncoder.ofNumbers(column, name, null, numbers()).with(categories, isPooled));
   }
 
-  /** Replaces the counts of categories in {@code notes} by those of {@code encoders}. */
+  /** Replaces the note on the categories of {@code before} by that on those of {@code after}. */
   public static void recountCategories(
-      TableFormat format, TableOptions options, List<ColumnEncoder> encoders, List<String> notes) {
-    categoriesNote(format, options, encoders)
-        .ifPresent(own -> notes.replaceAll(note -> note.startsWith(CATEGORIES_NOTE) ? own : note));
+      TableFormat format,
+      TableOptions options,
+      List<ColumnEncoder> before,
+      List<ColumnEncoder> after,
+      List<String> notes) {
+    categoriesNote(format, options, before)
+        .ifPresent(
+            outdated ->
+                Collections.replaceAll(
+                    notes, outdated, categoriesNote(format, options, after).orElseThrow()));
   }
 
   private static Optional<String> categoriesNote(
@@ -295,7 +299,7 @@ public final class TableColumns {
     return oneHot.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            CATEGORIES_NOTE
+            "categorical columns are "
                 + (options.embeds() ? "embedded" : "one-hot encoded")
                 + "; categories: "
                 + counted(format, oneHot, ColumnEncoder::categoriesInFile));

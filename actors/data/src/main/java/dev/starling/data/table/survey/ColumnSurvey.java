@@ -4,11 +4,16 @@ import dev.starling.change.Change;
 import dev.starling.data.BinaryText;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.preprocessing.CategoryIndex;
+import dev.starling.data.preprocessing.Moments;
+import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.table.block.Column;
+import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.text.NumberText;
 import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Statistics of one column for type inference, collected in the first pass over a table. */
 public final class ColumnSurvey {
@@ -32,9 +37,11 @@ public final class ColumnSurvey {
   private final TimeColumnGuess times;
   private final CategoryIndex texts;
   private final int maxFew;
+  private final Moments trainingMoments = new Moments();
   private boolean countsAll;
   private long rows;
   private long missingValues;
+  private long valuesInTraining;
   private long missingInTraining;
   private long missingNumbers;
   private long wordsForMissing;
@@ -192,6 +199,7 @@ public final class ColumnSurvey {
 
   private void count(Kind kind, int cells, int inTraining) {
     rows += cells;
+    valuesInTraining += kind == Kind.MISSING ? 0 : inTraining;
     missingInTraining += kind == Kind.MISSING ? inTraining : 0;
 
     switch (kind) {
@@ -214,12 +222,23 @@ public final class ColumnSurvey {
     return index;
   }
 
-  /**
-   * Returns the counted training rows that have a category, which may be that of missing values.
-   */
-  public long trainingRows(String category) {
-    int index = texts.find(category);
-    return category.isEmpty() ? missingInTraining : index < 0 ? 0 : texts.trainingCount(index);
+  /** Adds some rows of a block to the moments, with booleans as 0 and 1. */
+  void addMoments(Column column, int[] trainingRows) {
+    char[] all = column.codes();
+    char[] codes = new char[trainingRows.length];
+    for (int i = 0; i < codes.length; i++) {
+      codes[i] = all[trainingRows[i]];
+    }
+    trainingMoments.add(new SampleBlock.Values(codes, column.perEntry(column::numberOrBoolean)));
+  }
+
+  /** Returns the summary of the training rows, with the categories that were counted. */
+  public ColumnSummary training() {
+    Map<String, Long> categories = new HashMap<>();
+    for (int index : ColumnBlock.indices(texts.size(), i -> texts.trainingCount(i) > 0)) {
+      categories.put(texts.category(index), texts.trainingCount(index));
+    }
+    return new ColumnSummary(valuesInTraining, missingInTraining, trainingMoments, categories);
   }
 
   /** Returns false once the column has many values, unless they may become categories. */
@@ -244,6 +263,7 @@ public final class ColumnSurvey {
   ColumnSurvey restarted() {
     ColumnSurvey empty = new ColumnSurvey(maxFew, texts.maxSize(), hasMarkers, reading);
     empty.countsAll = true;
+    empty.trainingMoments.add(trainingMoments);
     return empty;
   }
 
@@ -352,6 +372,7 @@ public final class ColumnSurvey {
     out.writeBoolean(counting);
     out.writeBoolean(whole);
     out.writeLong(missingValues);
+    out.writeLong(valuesInTraining);
     out.writeLong(missingInTraining);
     out.writeLong(missingNumbers);
     out.writeLong(wordsForMissing);
@@ -363,6 +384,7 @@ public final class ColumnSurvey {
     out.writeLong(firstTextLine);
     texts.write(out);
     times.write(out);
+    trainingMoments.write(out);
   }
 
   /** Adds the statistics of later rows, as {@link #write} has written them. */
@@ -374,6 +396,7 @@ public final class ColumnSurvey {
     rows += added;
     whole &= in.readBoolean();
     missingValues += in.readLong();
+    valuesInTraining += in.readLong();
     missingInTraining += in.readLong();
     missingNumbers += in.readLong();
     wordsForMissing += in.readLong();
@@ -390,5 +413,6 @@ public final class ColumnSurvey {
     }
     texts.merge(in);
     times.merge(in);
+    trainingMoments.merge(in);
   }
 }

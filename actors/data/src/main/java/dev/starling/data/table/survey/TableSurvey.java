@@ -108,6 +108,14 @@ public final class TableSurvey {
   }
 
   /**
+   * Adds some rows of a block to the moments of all columns. Only a sharded table needs that, since
+   * it has no pass over its training rows after the types are known.
+   */
+  public void addMoments(ColumnBlock block, int[] trainingRows) {
+    Parallel.forEach(columns.size(), i -> column(i).addMoments(block.column(i), trainingRows));
+  }
+
+  /**
    * Empties the columns whose many values proved to be categories too late to be counted. Counting
    * every number in advance would slow all other tables.
    *
