@@ -94,6 +94,29 @@ class ModelDiagnosisEndToEndTest {
   }
 
   @Test
+  void shouldNameTheOptimizerThatTheLearningRateAndNotTheMomentumReplaced() throws IOException {
+    Path dense = table("x,y", 200, x -> x + "," + (x > 0));
+    Path sparse =
+        table(
+            "1 5000:1",
+            200,
+            x -> (x > 0 ? "1 1:1 " : "0 2:1 ") + (3 + random.nextInt(4000)) + ":1");
+
+    assertThat(train("a", dense, "--updates 5 --lr 0.1 --model logistic").notes())
+        .singleElement()
+        .asString()
+        .contains("--optimizer adam");
+    assertThat(train("b", sparse, "--updates 5 --lr 0.1 --model logistic").notes())
+        .singleElement()
+        .asString()
+        .contains("--optimizer momentum");
+    assertThat(
+            train("c", dense, "--updates 5 --lr 0.1 --model logistic --set steps.momentum=0")
+                .notes())
+        .isNull();
+  }
+
+  @Test
   void shouldNotNoteSgdUnderDpSgdWhoseDefaultItIs() throws IOException {
     Path data = table("x,y", 1000, x -> x + "," + (x > 0));
     Path schema =

@@ -28,7 +28,7 @@ public final class AlgorithmKeys {
 
   private final AlgorithmSpec spec;
   private final AlgorithmSettings values;
-  private final List<String> warnings = new ArrayList<>();
+  private final List<IdleKey> warnings = new ArrayList<>();
 
   /**
    * Reads and checks the block.
@@ -75,7 +75,7 @@ public final class AlgorithmKeys {
   }
 
   /** Returns one line for each setting that is tolerated but has no effect. */
-  List<String> warnings() {
+  List<IdleKey> warnings() {
     return List.copyOf(warnings);
   }
 

@@ -61,8 +61,8 @@ final class IdleKeys {
   private IdleKeys() {}
 
   /** Returns one line for each key that is set but has no effect in a simulation. */
-  static List<String> warningsInVirtualTime(Settings settings) {
-    List<String> lines = new ArrayList<>();
+  static List<IdleKey> warningsInVirtualTime(Settings settings) {
+    List<IdleKey> lines = new ArrayList<>();
     for (String key : REAL_TIME_ONLY) {
       String like =
           key.equals(CHECKPOINTS)
@@ -100,9 +100,9 @@ final class IdleKeys {
   }
 
   /** Returns one line for each key that is set but has an effect only in a simulation. */
-  static List<String> warningsInRealTime(Settings settings) {
+  static List<IdleKey> warningsInRealTime(Settings settings) {
     // In real time, only the machine determines the speed of a free-running learner.
-    Stream<String> speeds = new Rule("clock.speeds", "clock.kind", "paced").warning(settings);
+    Stream<IdleKey> speeds = new Rule("clock.speeds", "clock.kind", "paced").warning(settings);
     return Stream.concat(
             speeds,
             Keys.all().stream()
@@ -112,9 +112,9 @@ final class IdleKeys {
   }
 
   /** Returns one line for each key that is set but disabled by another key. */
-  static List<String> warnings(Settings settings) {
+  static List<IdleKey> warnings(Settings settings) {
     boolean isOpportunistic = !List.of("law", "fixed").contains(settings.text("gossip.capacity"));
-    List<String> lines = new ArrayList<>();
+    List<IdleKey> lines = new ArrayList<>();
     Stream.concat(RULES.stream(), Stream.of(TARGET_BESIDE_RATE).filter(rule -> isOpportunistic))
         .flatMap(rule -> rule.warning(settings))
         .forEach(lines::add);
@@ -158,7 +158,7 @@ final class IdleKeys {
       this(key, ruler, List.of(wanted));
     }
 
-    Stream<String> warning(Settings settings) {
+    Stream<IdleKey> warning(Settings settings) {
       String ruling = settings.text(ruler);
       if (!isSet(key, settings) || wanted.contains(ruling)) {
         return Stream.empty();

@@ -309,6 +309,7 @@ public final class RunConfig {
   /** Returns one line for each key that is set but disabled by another key. */
   public List<String> warnings() {
     return Stream.concat(IdleKeys.warnings(settings).stream(), algorithm.warnings().stream())
+        .map(IdleKey::warning)
         .toList();
   }
 
@@ -345,12 +346,22 @@ public final class RunConfig {
 
   /** Returns one line for each key that is set but has an effect only in a simulation. */
   public List<String> warningsInRealTime() {
-    return IdleKeys.warningsInRealTime(settings);
+    return IdleKeys.warningsInRealTime(settings).stream().map(IdleKey::warning).toList();
   }
 
   /** Returns one line for each key that is set but has no effect in a simulation. */
   public List<String> warningsInVirtualTime() {
-    return IdleKeys.warningsInVirtualTime(settings);
+    return IdleKeys.warningsInVirtualTime(settings).stream().map(IdleKey::warning).toList();
+  }
+
+  /** Returns the keys of {@link #warnings} and of {@link #warningsInVirtualTime}. */
+  public List<IdleKey> idleInVirtualTime() {
+    return Stream.of(
+            IdleKeys.warnings(settings),
+            algorithm.warnings(),
+            IdleKeys.warningsInVirtualTime(settings))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /**

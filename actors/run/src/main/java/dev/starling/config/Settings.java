@@ -196,8 +196,9 @@ final class Settings {
   }
 
   /** Formats the warning for a key that is set but has no effect. */
-  String idle(String key, String cause) {
-    return "%s%s = %s has no effect: %s".formatted(place(key), key, shown(key), cause);
+  IdleKey idle(String key, String cause) {
+    return new IdleKey(
+        key, "%s%s = %s has no effect: %s".formatted(place(key), key, shown(key), cause));
   }
 
   RunConfigException refused(String key, String right) {

@@ -4,7 +4,6 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
-import dev.starling.config.RunConfigException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +48,6 @@ final class GroupSweep implements SweepEngine {
   }
 
   @Override
-  public List<SweepCheck> checks() {
-    return List.of();
-  }
-
-  @Override
   public Trial trial(
       Map<String, ConfigValue> settings,
       long seed,
@@ -68,9 +62,7 @@ final class GroupSweep implements SweepEngine {
       trial.plan(seed);
       return trial;
     } catch (IllegalArgumentException e) {
-      ConfigValue value = settings.get(e.getMessage().split("[ :]", 2)[0]);
-      throw new RunConfigException(
-          place.apply(value == null ? null : value.origin()) + e.getMessage(), e);
+      throw new PointSettings(settings, place).placed(e);
     }
   }
 

@@ -9,7 +9,6 @@ import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.change.Change;
 import dev.starling.config.AlgorithmKeys;
-import dev.starling.config.RunConfigException;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ final class LearnerReader {
   private static final String OPTIONAL_COMPRESSION = "algorithm.compression?=";
 
   private final Map<String, ConfigValue> settings;
-  private final Function<ConfigOrigin, String> place;
+  private final PointSettings point;
   private final int learners;
   private final double lambda;
 
@@ -47,7 +46,7 @@ final class LearnerReader {
    */
   LearnerReader(Map<String, ConfigValue> settings, Function<ConfigOrigin, String> place) {
     this.settings = settings;
-    this.place = place;
+    point = new PointSettings(settings, place);
     learners = (int) number("run.learners", 0, Double.NaN);
     lambda = number("gossip.rate", learners, Double.NaN);
   }
@@ -83,7 +82,7 @@ final class LearnerReader {
       trial.check(seed);
       return trial;
     } catch (IllegalArgumentException e) {
-      throw placed(e);
+      throw point.placed(e);
     }
   }
 
@@ -108,7 +107,7 @@ final class LearnerReader {
           String key = "algorithm." + setting.name();
           String alias = "algorithm." + setting.alias().orElse("");
           if (texts.containsKey(key) && texts.containsKey(alias)) {
-            throw refused(
+            throw point.refused(
                 alias,
                 new IllegalArgumentException("is an alias of " + key + ", which is set too"));
           }
@@ -149,12 +148,9 @@ final class LearnerReader {
   }
 
   private TrialMethod method() {
-    ConfigValue value = settings.get(LearnerSweep.METHOD);
-    try {
-      return value == null ? TrialMethod.GOSSIP : TrialMethod.named(ExperimentText.text(value));
-    } catch (IllegalArgumentException e) {
-      throw refused(LearnerSweep.METHOD, e);
-    }
+    return settings.containsKey(LearnerSweep.METHOD)
+        ? point.read(LearnerSweep.METHOD, TrialMethod::named)
+        : TrialMethod.GOSSIP;
   }
 
   private String text(String key, ConfigValue value) {
@@ -181,38 +177,12 @@ final class LearnerReader {
   }
 
   private double number(String key, int n, double rate, double fallback) {
-    return settings.containsKey(key) ? number(key, n, rate) : fallback;
+    return settings.containsKey(key)
+        ? point.read(key, text -> RateFormula.value(text, n, rate))
+        : fallback;
   }
 
   private double number(String key, int n, double rate) {
-    ConfigValue value = settings.get(key);
-    if (value == null) {
-      return Double.NaN;
-    }
-    try {
-      return RateFormula.value(ExperimentText.text(value), n, rate);
-    } catch (IllegalArgumentException e) {
-      throw refused(key, e);
-    }
-  }
-
-  private RunConfigException refused(String key, IllegalArgumentException e) {
-    ConfigValue value = settings.get(key);
-    return new RunConfigException(
-        place.apply(value.origin())
-            + key
-            + " = "
-            + ExperimentText.text(value)
-            + ": "
-            + e.getMessage(),
-        e);
-  }
-
-  /** Prefixes a validation error with the location of the key that its message begins with. */
-  private RunConfigException placed(IllegalArgumentException e) {
-    String key = e.getMessage().split("[ :]", 2)[0];
-    ConfigValue value = settings.get(key);
-    return new RunConfigException(
-        place.apply(value == null ? null : value.origin()) + e.getMessage(), e);
+    return number(key, n, rate, Double.NaN);
   }
 }

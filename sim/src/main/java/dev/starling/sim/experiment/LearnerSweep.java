@@ -118,11 +118,6 @@ final class LearnerSweep implements SweepEngine {
   }
 
   @Override
-  public List<SweepCheck> checks() {
-    return List.of();
-  }
-
-  @Override
   public Trial trial(
       Map<String, ConfigValue> settings,
       long seed,

@@ -4,7 +4,7 @@ import dev.starling.baseline.BaselineProgress;
 import dev.starling.baseline.CentralisedSgd;
 import dev.starling.baseline.LocalOnlyBaseline;
 import dev.starling.baseline.ProgressListener;
-import dev.starling.config.RunConfig;
+import dev.starling.config.IdleKey;
 import dev.starling.model.Evaluation;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -117,16 +117,20 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
   }
 
   @Override
-  public List<String> warnings() {
-    RunConfig config = plan.config(0);
-    List<String> lines = new ArrayList<>(config.warnings());
-    lines.addAll(config.warningsInVirtualTime());
-    lines.replaceAll(line -> isAboutCondition(line) ? condition() + ": " + line : line);
+  public List<IdleKey> warnings() {
+    List<IdleKey> lines = new ArrayList<>(plan.config(0).idleInVirtualTime());
+    lines.replaceAll(
+        idle ->
+            isSetByCondition(idle.key())
+                ? new IdleKey(LearnerSweep.CONDITION, condition() + ": " + idle.warning())
+                : idle);
     if (plan.targetAccuracy() > 0
         && plan.figures().stream().noneMatch(LearnerFigure::needsTarget)) {
       lines.add(
-          "%s = %s has no effect: measure has neither target-seconds nor target-megabytes"
-              .formatted(LearnerSweep.TARGET_ACCURACY, plan.targetAccuracy()));
+          new IdleKey(
+              LearnerSweep.TARGET_ACCURACY,
+              "%s = %s has no effect: measure has neither target-seconds nor target-megabytes"
+                  .formatted(LearnerSweep.TARGET_ACCURACY, plan.targetAccuracy())));
     }
     return lines;
   }
@@ -135,10 +139,10 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     return LearnerSweep.CONDITION + " = " + settings.get(LearnerSweep.CONDITION);
   }
 
-  private boolean isAboutCondition(String warning) {
+  private boolean isSetByCondition(String key) {
     return plan.condition() != null
         && plan.condition().stream()
-            .anyMatch(override -> warning.contains(override.split("=", 2)[0].strip() + " = "));
+            .anyMatch(override -> override.split("=", 2)[0].strip().equals(key));
   }
 
   @Override

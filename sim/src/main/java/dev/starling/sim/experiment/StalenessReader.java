@@ -1,121 +1,85 @@
 package dev.starling.sim.experiment;
 
-import com.typesafe.config.ConfigOrigin;
-import com.typesafe.config.ConfigValue;
-import dev.starling.config.RunConfigException;
 import dev.starling.run.NamedTopology;
 import dev.starling.sim.staleness.MeasuringWindow;
 import dev.starling.sim.staleness.RateProfile;
 import dev.starling.sim.staleness.RenewalLaw;
 import dev.starling.sim.staleness.Scheme;
 import dev.starling.sim.staleness.StalenessExperiment;
-import java.util.Map;
 import java.util.function.Function;
 
 /**
  * Builds a {@link StalenessTrial} from the settings of an experiment file. Errors name the value's
- * location and key; an invalid combination is attributed to the value that its message mentions.
- * Not thread-safe.
+ * location and key; an invalid combination is attributed to the value that is read last. Not
+ * thread-safe.
  */
 final class StalenessReader {
-  private final Map<String, ConfigValue> settings;
+  private final PointSettings settings;
   private final long seed;
   private final boolean ages;
-  private final Function<ConfigOrigin, String> place;
 
   /**
-   * @param settings the values of all keys
    * @param ages whether to measure the age of information
-   * @param place formats a value's location
    */
-  StalenessReader(
-      Map<String, ConfigValue> settings,
-      long seed,
-      boolean ages,
-      Function<ConfigOrigin, String> place) {
+  StalenessReader(PointSettings settings, long seed, boolean ages) {
     this.settings = settings;
     this.seed = seed;
     this.ages = ages;
-    this.place = place;
   }
 
+  /** Adds one value at a time to a valid experiment, so that an error belongs to that value. */
   StalenessTrial trial() {
     int n = read(StalenessKey.LEARNERS, text -> whole(text, "learners"));
     RateProfile gossip = read(StalenessKey.GOSSIP_RATE, text -> rate(text, n));
     double lambda = gossip.isEqual() ? gossip.first() : Double.NaN;
     Function<String, Double> time = text -> time(text, n, lambda);
     Scheme scheme = read(StalenessKey.SCHEME, Scheme::parse);
-    String topology = read(StalenessKey.TOPOLOGY, text -> topology(text, n));
-    RateProfile updates = read(StalenessKey.UPDATE_RATE, text -> rate(text, n));
-    double updateShift = read(StalenessKey.UPDATE_SHIFT, time);
-    double gossipShift = read(StalenessKey.GOSSIP_SHIFT, time);
-    double hopDelay = read(StalenessKey.HOP_DELAY, time);
+    RateProfile rates = read(StalenessKey.UPDATE_RATE, text -> rate(text, n));
+    RenewalLaw updates =
+        read(StalenessKey.UPDATE_SHIFT, time.andThen(shift -> new RenewalLaw(rates, shift)));
     int tracked = read(StalenessKey.TRACKED_ORIGINS, text -> whole(text, "tracked origins"));
-    double burnIn = read(StalenessKey.BURN_IN, text -> derivable(text, n, lambda));
-    double duration = read(StalenessKey.DURATION, time);
-    double interval = read(StalenessKey.INTERVAL, text -> derivable(text, n, lambda));
-    try {
-      return new StalenessTrial(
-          new StalenessExperiment(
-              n,
-              tracked,
-              topology,
-              scheme,
-              new RenewalLaw(updates, updateShift),
-              new RenewalLaw(gossip, gossipShift),
-              hopDelay,
-              new MeasuringWindow(burnIn, duration, interval),
-              ages,
-              seed));
-    } catch (IllegalArgumentException e) {
-      throw refused(about(e.getMessage()), e);
-    }
+    MeasuringWindow window = window(time, text -> derivable(text, n, lambda));
+    StalenessExperiment plain =
+        read(
+            StalenessKey.LEARNERS,
+            any ->
+                new StalenessExperiment(
+                    n,
+                    tracked,
+                    "complete",
+                    scheme,
+                    updates,
+                    new RenewalLaw(gossip, 0),
+                    0,
+                    window,
+                    ages,
+                    seed));
+    StalenessExperiment shifted =
+        read(
+            StalenessKey.GOSSIP_SHIFT,
+            time.andThen(shift -> plain.withGossip(new RenewalLaw(gossip, shift))));
+    StalenessExperiment delayed = read(StalenessKey.HOP_DELAY, time.andThen(shifted::withHopDelay));
+    return new StalenessTrial(
+        read(StalenessKey.TOPOLOGY, text -> delayed.withTopology(topology(text, n))));
+  }
+
+  private MeasuringWindow window(
+      Function<String, Double> time, Function<String, Double> derivable) {
+    double duration =
+        read(StalenessKey.DURATION, time.andThen(MeasuringWindow::ofDuration)).duration();
+    double burnIn =
+        read(
+                StalenessKey.BURN_IN,
+                derivable.andThen(
+                    value -> new MeasuringWindow(value, duration, MeasuringWindow.DERIVED)))
+            .burnIn();
+    return read(
+        StalenessKey.INTERVAL,
+        derivable.andThen(value -> new MeasuringWindow(burnIn, duration, value)));
   }
 
   private <T> T read(StalenessKey key, Function<String, T> reader) {
-    try {
-      return reader.apply(ExperimentText.text(settings.get(key.key())));
-    } catch (IllegalArgumentException e) {
-      throw refused(key, e);
-    }
-  }
-
-  private RunConfigException refused(StalenessKey key, IllegalArgumentException e) {
-    ConfigValue value = settings.get(key.key());
-    return new RunConfigException(
-        place.apply(value.origin())
-            + key.key()
-            + " = "
-            + ExperimentText.text(value)
-            + ": "
-            + e.getMessage(),
-        e);
-  }
-
-  /** Returns the key to which the error message of an invalid combination refers. */
-  private static StalenessKey about(String message) {
-    if (message.contains("hop delay")) {
-      return StalenessKey.HOP_DELAY;
-    }
-    if (message.contains("per-learner clocks")) {
-      return StalenessKey.GOSSIP_SHIFT;
-    }
-    if (message.contains("shift")) {
-      return StalenessKey.UPDATE_SHIFT;
-    }
-    if (message.contains("topology") || message.contains("complete graph")) {
-      return StalenessKey.TOPOLOGY;
-    }
-    if (message.contains("tracked")) {
-      return StalenessKey.TRACKED_ORIGINS;
-    }
-    if (message.startsWith("burn-in")) {
-      return StalenessKey.BURN_IN;
-    }
-    if (message.startsWith("duration")) {
-      return StalenessKey.DURATION;
-    }
-    return message.contains("interval") ? StalenessKey.INTERVAL : StalenessKey.LEARNERS;
+    return settings.read(key.key(), reader);
   }
 
   private static RateProfile rate(String text, int n) {

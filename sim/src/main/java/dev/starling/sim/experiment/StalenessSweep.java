@@ -66,6 +66,6 @@ final class StalenessSweep implements SweepEngine {
     boolean ages =
         Stream.of(StalenessFigure.values())
             .anyMatch(figure -> figure.needsAges() && wanted.contains(figure));
-    return new StalenessReader(settings, seed, ages, place).trial();
+    return new StalenessReader(new PointSettings(settings, place), seed, ages).trial();
   }
 }

@@ -36,7 +36,9 @@ public interface SweepEngine {
   List<SweptFigure> figures();
 
   /** Returns the diagnostic columns that a row has in addition to its metrics. */
-  List<SweepCheck> checks();
+  default List<SweepCheck> checks() {
+    return List.of();
+  }
 
   /**
    * Builds the trial of one sweep point.

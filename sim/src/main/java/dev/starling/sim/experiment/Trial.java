@@ -1,5 +1,6 @@
 package dev.starling.sim.experiment;
 
+import dev.starling.config.IdleKey;
 import java.util.List;
 
 /** The run that a sweep point executes once per seed. Immutable. */
@@ -25,7 +26,7 @@ public interface Trial {
   }
 
   /** Returns a line "KEY = VALUE has no effect: CAUSE" for each key that the run would ignore. */
-  default List<String> warnings() {
+  default List<IdleKey> warnings() {
     return List.of();
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.sim.sweep;
 
+import dev.starling.config.IdleKey;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
@@ -10,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -19,7 +18,6 @@ import java.util.stream.Collectors;
  * configuration, and afterwards from identical results, which needs no rule. Stateless.
  */
 public final class IneffectiveKeys {
-  private static final Pattern WARNED_KEY = Pattern.compile("([\\w.-]+) = ");
 
   private IneffectiveKeys() {}
 
@@ -28,7 +26,7 @@ public final class IneffectiveKeys {
    * wherever it is set. A fixed key that only some arms ignore is normal in a comparison.
    */
   public static List<String> beforeRuns(Experiment experiment) {
-    Map<SweepPoint, List<String>> warnings = new LinkedHashMap<>();
+    Map<SweepPoint, List<IdleKey>> warnings = new LinkedHashMap<>();
     experiment.points().forEach(point -> warnings.put(point, point.trial().warnings()));
     Set<String> lines = new LinkedHashSet<>();
     for (SweepKey key : experiment.keys()) {
@@ -105,13 +103,10 @@ public final class IneffectiveKeys {
     return "In the arm '" + arm + "', ";
   }
 
-  private static List<String> about(SweepKey key, List<String> warnings) {
+  private static List<String> about(SweepKey key, List<IdleKey> warnings) {
     return warnings.stream()
-        .filter(
-            line -> {
-              Matcher first = WARNED_KEY.matcher(line);
-              return first.find() && first.group(1).equals(key.key());
-            })
+        .filter(idle -> idle.key().equals(key.key()))
+        .map(IdleKey::warning)
         .toList();
   }
 

@@ -28,6 +28,21 @@ public record SweepResult(
     double theory,
     StalenessTheory.Kind kind) {
 
+  /** The outcome of the comparison with theory. */
+  public enum Verdict {
+    CLOSED_FORM,
+    NO_THEORY,
+    ESTIMATE,
+    MET,
+    TOO_COARSE,
+    NOT_MET;
+
+    /** Returns the name that {@code summary.csv} stores. */
+    public String label() {
+      return name().replace('_', ' ');
+    }
+  }
+
   /** Returns all results of a finished sweep, point by point. */
   public static List<SweepResult> all(Experiment experiment, SweepRows rows) {
     List<SweepResult> results = new ArrayList<>();
@@ -119,22 +134,23 @@ public record SweepResult(
     return (measured.mean() - theory) / figure.scale(theory);
   }
 
-  /** Returns the outcome of the comparison with theory, as {@code summary.csv} stores it. */
-  public String verdict() {
+  public Verdict verdict() {
     if (measured.runs() == 0) {
-      return "CLOSED FORM";
+      return Verdict.CLOSED_FORM;
     }
     if (!hasPrediction()) {
-      return "NO THEORY";
+      return Verdict.NO_THEORY;
     }
     if (kind == StalenessTheory.Kind.ESTIMATE) {
-      return "ESTIMATE";
+      return Verdict.ESTIMATE;
     }
     return switch (measured.agreementWith(theory, figure.scale(theory))) {
-      case MET -> "MET";
-      case TOO_COARSE -> "TOO COARSE";
+      case MET -> Verdict.MET;
+      case TOO_COARSE -> Verdict.TOO_COARSE;
       case NOT_MET ->
-          kind == StalenessTheory.Kind.UPPER_BOUND && measured.mean() < theory ? "MET" : "NOT MET";
+          kind == StalenessTheory.Kind.UPPER_BOUND && measured.mean() < theory
+              ? Verdict.MET
+              : Verdict.NOT_MET;
     };
   }
 }

@@ -76,7 +76,7 @@ public final class SweepSummary {
     cells.add(SweepRow.cell(result.theory()));
     cells.add(SweepRow.kindName(result.kind()));
     cells.add(SweepRow.cell(result.deviation()));
-    cells.add(result.verdict());
+    cells.add(result.verdict().label());
     return cells;
   }
 }

@@ -15,12 +15,14 @@ public final class SweepTable {
 
   private static final String MEASURED_ONLY = "MEASURED ONLY";
 
+  private final List<SweepResult> results;
   private final List<SweepKey> varied;
   private final boolean hasPredictions;
   private final List<String> notes = new ArrayList<>();
   private final List<List<String>> cells = new ArrayList<>();
 
   public SweepTable(Experiment experiment, List<SweepResult> results) {
+    this.results = results;
     varied = settings(experiment, results);
     hasPredictions = results.stream().anyMatch(SweepResult::hasPrediction);
     if (!hasPredictions) {
@@ -71,6 +73,14 @@ public final class SweepTable {
   /** Returns whether the table has the prediction columns, the last of which is the verdict. */
   public boolean hasPredictions() {
     return hasPredictions;
+  }
+
+  /**
+   * Returns whether the result in a row below the header, from 0, fails to confirm its prediction.
+   */
+  public boolean isUnconfirmed(int row) {
+    SweepResult.Verdict verdict = results.get(row).verdict();
+    return verdict == SweepResult.Verdict.NOT_MET || verdict == SweepResult.Verdict.TOO_COARSE;
   }
 
   /** Returns the sentences to print below the table; empty if the table needs no explanation. */
@@ -147,7 +157,7 @@ public final class SweepTable {
     row.add(SweepRow.kindName(result.kind()).replace('_', ' '));
     double off = result.deviation();
     row.add(Double.isNaN(off) ? ABSENT : String.format(Locale.ROOT, "%+.1f %%", 100 * off));
-    row.add(isMeasuredOnly(result) ? MEASURED_ONLY : result.verdict());
+    row.add(isMeasuredOnly(result) ? MEASURED_ONLY : result.verdict().label());
     return row;
   }
 

@@ -47,6 +47,10 @@ class ExperimentFileTest {
         "sweep { topology = mesh } | :4: topology = mesh:",
         "sweep { topology = ring, hop-delay = 1 } | :4: topology = ring: on topology ring burn-in",
         "sweep { scheme = freshest, hop-delay = 1 } | :4: hop-delay = 1: scheme freshest",
+        "sweep { scheme = freshest, gossip-shift = 1 } | :4: gossip-shift = 1: scheme freshest",
+        "sweep { scheme = own-model, topology = ring } | :4: topology = ring: scheme own-model",
+        "sweep { burn-in = 2e9 } | :4: burn-in = 2",
+        "sweep { interval = 0 } | :4: interval = 0: interval must be above 0",
         "sweep { gossip-shift = -1 } | :4: gossip-shift = -1: must be at least 0",
       })
   void shouldNameFileLineAndKeyOfWhatIsWrong(String line, String part) throws IOException {

@@ -48,7 +48,8 @@ class SweepResultTest {
 
   @Test
   void shouldKeepTheVerdictThatSummaryCsvStores() {
-    assertThat(result(LearnerFigure.WORST_ACCURACY, 50, 1, 2).verdict()).isEqualTo("NO THEORY");
+    assertThat(result(LearnerFigure.WORST_ACCURACY, 50, 1, 2).verdict().label())
+        .isEqualTo("NO THEORY");
   }
 
   private static SweepResult result(LearnerFigure metric, double mean, double error, int runs) {

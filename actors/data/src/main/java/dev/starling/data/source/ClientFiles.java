@@ -8,6 +8,7 @@ import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.format.DeadFiles;
 import dev.starling.data.table.format.LeafJson;
+import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
@@ -70,8 +71,8 @@ final class ClientFiles {
 
   /** Makes a client of each key=value folder, or else of each part. */
   private static List<ClientFile> ofParts(Path path, JoinedTable table) {
-    List<String> notes =
-        new ArrayList<>(List.of("the part files are read as clients, not as one table"));
+    List<Note> notes =
+        new ArrayList<>(List.of(Note.of("the part files are read as clients, not as one table")));
     List<PartFolder.Part> parts = PartFolder.of(path).checkedParts(notes);
     notes.forEach(table::note);
     return parts.stream().map(part -> new ClientFile(part.path(), clientOf(part), false)).toList();
@@ -225,14 +226,16 @@ final class ClientFiles {
     List<ClientFile> files = isParts ? ofParts(source.path(), table) : of(source.path());
     if (!isParts && find(source.path(), ClientFiles::isTable).size() > files.size()) {
       table.note(
-          "the Parquet files beside the clients' text tables are not read; give all clients one format");
+          Note.of(
+              "the Parquet files beside the clients' text tables are not read; give all clients one format"));
     }
     DeadFiles.check(
             source.path(), files.stream().map(ClientFile::path).toList(), ReadingVersion.of(source))
         .ifPresent(table::note);
     if (!isParts && PartFolder.of(source.path()).isTable()) {
       table.note(
-          "the files are read as clients; if they are the parts of one table, add an empty file _SUCCESS to the folder");
+          Note.of(
+              "the files are read as clients; if they are the parts of one table, add an empty file _SUCCESS to the folder"));
     }
     List<ClientFile> tables = files.stream().filter(file -> !LeafJson.isLeaf(file.path())).toList();
     List<TableInput> inputs =

@@ -131,7 +131,7 @@ public final class DataSources {
         schema,
         files -> {
           DataSet all = SampleReader.all(files.samples(), schema);
-          files.warnings().forEach(note -> warnings.accept(note.replaceFirst("warning: ", "")));
+          files.warnings().forEach(note -> warnings.accept(note.text()));
           return all;
         });
   }

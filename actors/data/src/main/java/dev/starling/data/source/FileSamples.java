@@ -15,9 +15,9 @@ import dev.starling.data.sample.SampleReader;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.TableFile;
+import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.table.format.PartTable;
-import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ final class FileSamples {
 
   private final TableInput input;
 
-  private final List<String> notesOnParts = new ArrayList<>();
+  private final List<Note> notesOnParts = new ArrayList<>();
   private final TableFile table;
 
   private FileSamples(DataSource data, DataSchema known) {
@@ -149,7 +149,7 @@ final class FileSamples {
       spec = spec.excluding(column);
     }
     if (!isTable(source)) {
-      notes.addAll(notesOnParts);
+      notes.addAll(Note.lines(notesOnParts));
       text.warning().ifPresent(notes::add);
       return known == null
           ? LibsvmSamples.of(text, spec)
@@ -158,19 +158,19 @@ final class FileSamples {
     SampleFile samples = known == null ? table.open(spec, notes) : table.like(spec, known);
     notes.replaceAll(input::withOwnRows);
     if (input instanceof JoinedTable joined) {
-      notes.addAll(0, joined.notes());
+      notes.addAll(0, Note.lines(joined.notes()));
     }
     return samples;
   }
 
   /** Returns the warnings on the files, after {@link #samples}, which apply under any schema. */
-  List<String> warnings() {
+  List<Note> warnings() {
     return Stream.of(
             notesOnParts,
             table.notes(),
-            input instanceof JoinedTable joined ? joined.notes() : List.<String>of())
+            input instanceof JoinedTable joined ? joined.notes() : List.<Note>of())
         .flatMap(List::stream)
-        .filter(TableFormat::isWarning)
+        .filter(Note::isWarning)
         .toList();
   }
 

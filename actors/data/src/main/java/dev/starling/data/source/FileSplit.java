@@ -15,6 +15,7 @@ import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.sample.SplitWarnings;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.table.JoinedTable;
+import dev.starling.data.table.format.Note;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -211,7 +212,7 @@ final class FileSplit {
             otherFiles -> {
               FileSplit other = new FileSplit(beside, otherFiles, seed, schema);
               other.open("");
-              heldOutWarnings.addAll(otherFiles.warnings());
+              heldOutWarnings.addAll(Note.lines(otherFiles.warnings()));
               if (part.equals("test") && other.file.hasColumn(other.clientColumn())) {
                 testClients = other.file.cells(other.clientColumn());
               }
@@ -229,7 +230,7 @@ final class FileSplit {
 
   /** Adds the clients, and warnings about the split. */
   private DataSplit annotated(DataSplit data, Clients clients) {
-    List<String> all = new ArrayList<>(known == null ? data.notes() : files.warnings());
+    List<String> all = new ArrayList<>(known == null ? data.notes() : Note.lines(files.warnings()));
     all.addAll(heldOutWarnings);
     Set<String> trained = new HashSet<>(clients.names());
     long untrained =

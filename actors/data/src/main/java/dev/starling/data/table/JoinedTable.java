@@ -16,6 +16,7 @@ import dev.starling.data.table.encoding.TableColumns;
 import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.CommonTypes;
 import dev.starling.data.table.format.LeafJson;
+import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableOptions;
@@ -69,7 +70,7 @@ public final class JoinedTable extends TableInput {
    */
   private final NavigableMap<Long, Origin> origins = new TreeMap<>();
 
-  private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<Note> notes = new LinkedHashSet<>();
 
   private final Set<Integer> categorical = new HashSet<>();
   private final Set<Integer> indices = new HashSet<>();
@@ -209,7 +210,9 @@ public final class JoinedTable extends TableInput {
     TableOptions options = TableOptions.of(source);
     try (Table table =
         Table.parse(own.file, own.format, options, used::get, block -> {}, rows -> rows)) {
-      table.notes().forEach(note -> notes.add(own.path + ": " + note));
+      table
+          .notes()
+          .forEach(note -> notes.add(new Note(own.path + ": " + note.text(), note.isWarning())));
       table.forEachBlock(
           block -> {
             requireWholeRows(own.path, own.format, block);
@@ -365,15 +368,16 @@ public final class JoinedTable extends TableInput {
   }
 
   /** Adds a note on the choice of files. */
-  public void note(String note) {
+  public void note(Note note) {
     notes.add(note);
   }
 
   /** Returns the first notes on how the files were read, such as the rows that were dropped. */
-  public List<String> notes() {
-    List<String> first = new ArrayList<>(notes.stream().limit(MAX_NOTES).toList());
+  public List<Note> notes() {
+    List<Note> first = new ArrayList<>(notes.stream().limit(MAX_NOTES).toList());
     if (notes.size() > MAX_NOTES) {
-      first.add("and %,d more notes on the clients' files".formatted(notes.size() - MAX_NOTES));
+      first.add(
+          Note.of("and %,d more notes on the clients' files".formatted(notes.size() - MAX_NOTES)));
     }
     return first;
   }

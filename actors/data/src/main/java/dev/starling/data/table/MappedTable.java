@@ -17,6 +17,7 @@ import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.encoding.ColumnEncoder;
 import dev.starling.data.table.format.ColumnNames;
+import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableLimits;
@@ -142,7 +143,7 @@ public final class MappedTable implements AutoCloseable {
 
   /** Returns notes on how the table was read. The notes may quote cells. */
   public List<String> notes() {
-    return table.notes();
+    return Note.lines(table.notes());
   }
 
   /**

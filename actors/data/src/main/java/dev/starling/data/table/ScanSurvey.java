@@ -17,7 +17,7 @@ import dev.starling.data.table.block.BlockStore;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.encoding.ColumnEncoder;
-import dev.starling.data.table.format.TableFormat;
+import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.ColumnSurvey;
@@ -253,7 +253,7 @@ public final class ScanSurvey {
     if (cells == null) {
       return result(
           table.known,
-          table.format.warnings().stream().filter(TableFormat::isWarning).toList(),
+          Note.lines(Note.warnings(table.format.notes())),
           Arrays.stream(samplesOfSets),
           samplesOfClasses,
           new int[0]);
@@ -266,7 +266,7 @@ public final class ScanSurvey {
             table.input,
             table.format,
             table.options,
-            table.format.warnings(),
+            table.format.notes(),
             null,
             new BlockStore(Long.MAX_VALUE),
             Set.of(),

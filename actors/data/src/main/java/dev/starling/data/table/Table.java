@@ -5,6 +5,7 @@ import dev.starling.data.LoadProgress;
 import dev.starling.data.table.block.BlockStore;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.block.Selection;
+import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableLimits;
@@ -21,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A table that was decoded once, and whose blocks can then be passed over cheaply. If they cannot
@@ -34,7 +36,7 @@ record Table(
     TableInput file,
     TableFormat format,
     TableOptions options,
-    List<String> notes,
+    List<Note> notes,
     Selection selection,
     BlockStore store,
     Set<Long> totals,
@@ -84,9 +86,11 @@ record Table(
       store.close();
       throw refused;
     }
-    List<String> notes = new ArrayList<>(format.warnings());
-    return new Table(
-        file, format, options, notes, selection, store, totals.lines(notes), block -> block);
+    List<String> onTotals = new ArrayList<>();
+    Set<Long> lines = totals.lines(onTotals);
+    List<Note> notes =
+        Stream.concat(format.notes().stream(), onTotals.stream().map(Note::of)).toList();
+    return new Table(file, format, options, notes, selection, store, lines, block -> block);
   }
 
   /** Returns a view with other column names and translated rows. */

@@ -13,6 +13,7 @@ import dev.starling.data.table.encoding.ColumnMatch;
 import dev.starling.data.table.encoding.LabelGuess;
 import dev.starling.data.table.encoding.Labels;
 import dev.starling.data.table.encoding.TableColumns;
+import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableOptions;
@@ -73,7 +74,7 @@ public final class TableFile implements AutoCloseable {
     TableFormat format = table.format();
     TableOptions options = TableOptions.of(spec);
     int target = TableColumns.target(format, options, file.name());
-    notes.addAll(table.notes());
+    notes.addAll(Note.lines(table.notes()));
     if (options.target().isEmpty()) {
       notes.add(
           "%s is the target (choose another with --target)".formatted(format.describe(target)));
@@ -228,7 +229,7 @@ public final class TableFile implements AutoCloseable {
   }
 
   /** Returns the notes on the format; none before the samples are opened. */
-  public List<String> notes() {
+  public List<Note> notes() {
     return table == null ? List.of() : table.notes();
   }
 

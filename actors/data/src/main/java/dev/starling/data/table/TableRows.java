@@ -15,6 +15,7 @@ import dev.starling.data.table.encoding.ColumnEncoder;
 import dev.starling.data.table.encoding.ColumnMatch;
 import dev.starling.data.table.encoding.Labels;
 import dev.starling.data.table.encoding.UnknownCategories;
+import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableOptions;
@@ -58,7 +59,7 @@ public final class TableRows implements PredictionInput {
 
   @Override
   public List<String> notes() {
-    return format.warnings();
+    return Note.lines(format.notes());
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.files.DataCache;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.membership.OnSplit;
+import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.site.Credentials;
@@ -21,6 +22,7 @@ import dev.starling.ops.launch.LogLevels;
 import dev.starling.ops.launch.ParentWatch;
 import dev.starling.ops.launch.Signals;
 import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.local.LocalJvm;
 import dev.starling.ops.nodes.JitWarmUp;
 import dev.starling.ops.nodes.JoinList;
 import dev.starling.ops.nodes.LaneCount;
@@ -313,7 +315,9 @@ public final class NodeCommand implements Callable<Integer> {
 
   private int run(NodeSettings settings, Timeline lanes) throws InterruptedException {
     if (web.address().isEmpty()) {
-      return new LongRunningNode(settings, console, interruption, lanes, node -> {}).run().number();
+      return new LongRunningNode(settings, console, interruption, lanes, this::tellParent)
+          .run()
+          .number();
     }
     try (ClusterPage page = ClusterPage.open(web.address().get(), settings.cluster())) {
       settings.tls().ifPresent(page::exportExpiryOf);
@@ -326,6 +330,13 @@ public final class NodeCommand implements Callable<Integer> {
               node -> page.follow(node::status, node::endRun))
           .run()
           .number();
+    }
+  }
+
+  private void tellParent(ClusterNode node) {
+    if (endsWithInput) {
+      console.result().println(LocalJvm.READY + node.address());
+      console.result().flush();
     }
   }
 

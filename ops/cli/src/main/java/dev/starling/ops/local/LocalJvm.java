@@ -15,15 +15,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A child JVM that runs one node, and its log file. Used by one thread. */
 public final class LocalJvm {
   private static final long MAX_START_SECONDS = 90;
 
-  /** Matches the output line in which a ready node announces its address. */
-  private static final Pattern READY = Pattern.compile(".*: control (\\S+)/tcp.*");
+  /** Begins the line, not meant for people, in which a ready child gives its control address. */
+  public static final String READY = "starling-ready ";
 
   private final String name;
   private final Process process;
@@ -68,10 +66,10 @@ public final class LocalJvm {
     try (into;
         BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        into.println(line);
-        Matcher matcher = READY.matcher(line);
-        if (matcher.matches()) {
-          ready.complete(HostPort.parse(matcher.group(1), 0));
+        if (line.startsWith(READY)) {
+          ready.complete(HostPort.parse(line.substring(READY.length()), 0));
+        } else {
+          into.println(line);
         }
       }
     } catch (IOException broken) {

@@ -1,5 +1,6 @@
 package dev.starling.ops.results;
 
+import dev.starling.config.RunConfig;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.NumberedColumns;
@@ -11,7 +12,6 @@ import dev.starling.model.ModelTraits;
 import dev.starling.model.Models;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
-import dev.starling.summary.Notice;
 import dev.starling.summary.ValidationSummary;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +27,10 @@ final class ModelNotes {
 
   private final RunDescription run;
   private final boolean isContinued;
+
+  /** Whether the run is one whose default optimizer is momentum rather than Adam. */
+  private final boolean isNewSparseLinear;
+
   private final List<String> ofData;
   private Optional<String> ofUnits = Optional.empty();
 
@@ -34,6 +38,10 @@ final class ModelNotes {
   ModelNotes(RunAssembly assembly) {
     run = assembly.description();
     isContinued = assembly.start().isPresent();
+    isNewSparseLinear =
+        run.from().isEmpty()
+            && assembly.data().train().isSparse()
+            && ModelTraits.of(run.model()) == ModelTraits.LINEAR;
     if (run.data().placement().isLocal() || !isTable(assembly.data())) {
       ofData = List.of();
     } else if (assembly.start().isPresent()) {
@@ -77,22 +85,16 @@ final class ModelNotes {
   /**
    * Returns all notes; null if there are none.
    *
-   * @param notices null if there are none
    * @param validation null if the validation loss has decided nothing
    */
-  List<String> all(List<Notice> notices, ValidationSummary validation) {
+  List<String> all(RunConfig config, ValidationSummary validation) {
     List<String> notes = new ArrayList<>();
     ofUnits.ifPresent(notes::add);
     // SGD is the default of DP-SGD anyway, although a stored run's notice may name Adam.
-    if (!run.privacy().isEnabled()
-        && notices != null
-        && notices.stream().anyMatch(ModelNotes::isSgdByLearningRate)) {
+    if (!run.privacy().isEnabled() && isSgdByLearningRate(config)) {
       notes.add(
           "--lr selected plain SGD in place of the default optimizer; add --optimizer %s to keep that optimizer. Adam's larger batches on a large table also need --batch-size"
-              .formatted(
-                  notices.stream().anyMatch(each -> each.reason().contains("in place of momentum"))
-                      ? "momentum"
-                      : "adam"));
+              .formatted(isNewSparseLinear ? "momentum" : "adam"));
     }
     keptInitialModel(isContinued, validation).ifPresent(notes::add);
     notes.addAll(ofData);
@@ -107,10 +109,11 @@ final class ModelNotes {
         : Optional.empty();
   }
 
-  /** The reason's text is all that a resumed run still knows of the choice. */
-  private static boolean isSgdByLearningRate(Notice notice) {
-    return notice.key().equals(Keys.OPTIMIZER.name())
-        && notice.value().equals("sgd")
-        && notice.reason().contains(Keys.STEP_SIZE.name());
+  /** Only a stated learning rate or a stated momentum selects the optimizer. */
+  private static boolean isSgdByLearningRate(RunConfig config) {
+    return config.announced().stream()
+            .anyMatch(
+                each -> each.key().equals(Keys.OPTIMIZER.name()) && each.value().equals("sgd"))
+        && config.derived().stream().anyMatch(each -> each.key().equals(Keys.MOMENTUM.name()));
   }
 }

@@ -1,6 +1,7 @@
 package dev.starling.ops.results;
 
 import dev.starling.baseline.Baselines;
+import dev.starling.config.RunConfig;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
@@ -160,14 +161,18 @@ public final class RunEvaluator {
 
   /** Returns the summary with the sections that need the test set, and with its problems. */
   RunSummary complete(
-      RunSummary measured, Outcome outcome, List<MetricsRow> rows, Baselines baselines) {
+      RunSummary measured,
+      RunConfig config,
+      Outcome outcome,
+      List<MetricsRow> rows,
+      Baselines baselines) {
     String target = evaluationSet.target().name();
     RunSummaryBuilder builder =
         measured.toBuilder()
             .metrics(metrics)
             .fit(fit)
             .weighted(weighted)
-            .notes(notes.all(measured.notices(), measured.validation()))
+            .notes(notes.all(config, measured.validation()))
             .updates(measured.updates().withEpochs(assembly.epochsPerUpdate()))
             .privacy(PrivacySummary.of(assembly, outcome.measured().host().isRealTime()))
             .sites(clients.summaries(baselines))

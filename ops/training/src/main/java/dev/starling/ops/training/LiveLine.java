@@ -20,8 +20,6 @@ import java.util.Locale;
  */
 final class LiveLine implements ProgressLine {
   private static final String GAP = "  ";
-  private static final String STALEST = "stalest ";
-  private static final String SLOWEST = "slowest ";
 
   /** Abbreviations, in the order in which they are applied: least information lost first. */
   private static final String[][] SHORTER = {
@@ -55,9 +53,12 @@ final class LiveLine implements ProgressLine {
     noteBytes(now);
     List<String> parts = parts(now);
     String line = String.join(GAP, parts);
-    if (line.length() > width) {
-      parts.removeIf(part -> part.startsWith(STALEST) || part.startsWith(SLOWEST));
-      line = String.join(GAP, parts);
+    if (learners > 1) {
+      lastLearners(now, parts);
+    }
+    String whole = String.join(GAP, parts);
+    if (whole.length() <= width) {
+      return whole;
     }
     for (int i = 0; line.length() > width && i < SHORTER.length; i++) {
       line = line.replace(SHORTER[i][0], SHORTER[i][1]);
@@ -81,7 +82,6 @@ final class LiveLine implements ProgressLine {
       parts.add(gossipRate(now));
       parts.add(NumberFormats.megabytes(bytesPerSecond) + " MB/s");
       parts.add(NumberFormats.count(now.totals().droppedFrames()) + " dropped");
-      lastLearners(now, parts);
     }
     return parts;
   }
@@ -138,14 +138,14 @@ final class LiveLine implements ProgressLine {
     LearnerDiagnosis slowest = now.slowest();
     if (stalest.isKnown()) {
       parts.add(
-          STALEST
+          "stalest "
               + stalest.learner()
               + ": "
               + NumberFormats.fixed(stalest.staleness(), 1)
               + cause(stalest));
     }
     if (slowest.isKnown() && slowest.symptom() != Symptom.NONE) {
-      parts.add(SLOWEST + slowest.learner() + ":" + cause(slowest));
+      parts.add("slowest " + slowest.learner() + ":" + cause(slowest));
     }
   }
 

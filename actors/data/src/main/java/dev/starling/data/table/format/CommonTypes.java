@@ -93,7 +93,7 @@ public final class CommonTypes {
         .filter(column -> mixed.contains(column.name()) && needsStoredCells(column))
         .forEach(column -> mixed.remove(column.name()));
     Map<String, String> common = new HashMap<>();
-    List<String> notes = new ArrayList<>();
+    List<Note> notes = new ArrayList<>();
     stored.forEach(
         (name, types) -> {
           String type = Collections.max(types, Comparator.comparingInt(DataSchema.UNITS::indexOf));
@@ -101,8 +101,9 @@ public final class CommonTypes {
             if (features.stream().anyMatch(column -> column.name().equals(name))
                 && !known.units().containsKey(name)) {
               notes.add(
-                  "warning: column '%s' holds durations in %s, and the model records no unit; check that it was trained on the same"
-                      .formatted(name, type));
+                  Note.warning(
+                      "column '%s' holds durations in %s, and the model records no unit; check that it was trained on the same"
+                          .formatted(name, type)));
             }
             type = known.units().getOrDefault(name, type);
           }
@@ -117,10 +118,9 @@ public final class CommonTypes {
     return formats.stream()
         .map(
             own ->
-                TableFormatBuilder.builder(own)
+                TableFormatBuilder.builder(own.withNotes(notes))
                     .storage(common)
                     .conversions(conversions(own, stored, common, mixed, options.numbers(own)))
-                    .warnings(Stream.concat(own.warnings().stream(), notes.stream()).toList())
                     .build())
         .toList();
   }
@@ -130,7 +130,7 @@ public final class CommonTypes {
    *
    * @param known null without a model
    */
-  static Stream<String> assumedUnits(TableFormat file, DataSchema known) {
+  static Stream<Note> assumedUnits(TableFormat file, DataSchema known) {
     Map<String, String> units = known == null ? Map.of() : known.units();
     return file.names().stream()
         .filter(
@@ -139,8 +139,9 @@ public final class CommonTypes {
                     && !DataSchema.UNITS.contains(file.storage().getOrDefault(name, "")))
         .map(
             name ->
-                "warning: column '%s' has no unit, and is read as durations in %s, as in training"
-                    .formatted(name, units.get(name)));
+                Note.warning(
+                    "column '%s' has no unit, and is read as durations in %s, as in training"
+                        .formatted(name, units.get(name))));
   }
 
   /** Returns whether a model tells 7 from 7.0, or has fractions, which match only if typed. */

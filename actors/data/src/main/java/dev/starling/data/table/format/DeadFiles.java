@@ -74,7 +74,7 @@ public final class DeadFiles {
    *
    * @throws DataException if they do, unless a stored run has read them so
    */
-  public static Optional<String> check(Path source, List<Path> files, ReadingVersion reading) {
+  public static Optional<Note> check(Path source, List<Path> files, ReadingVersion reading) {
     Map<Path, List<Path>> below = new TreeMap<>();
     for (Path file : files) {
       Path real = real(file);
@@ -117,7 +117,7 @@ public final class DeadFiles {
       throw ShareableText.attach(
           new DataException(source + reason.orElseThrow()), "the folder" + reason.orElseThrow());
     }
-    return reason.map(text -> "warning: " + source + text);
+    return reason.map(text -> Note.warning(source + text));
   }
 
   private static Evidence read(Log log, Path root, List<Path> files) {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class ParquetInput extends TableInput {
   private final ParquetFile plain;
   private ParquetFile file;
-  private List<String> notesOnVectors = List.of();
+  private List<Note> notesOnVectors = List.of();
 
   ParquetInput(ParquetFile file) {
     plain = file;
@@ -42,7 +42,7 @@ final class ParquetInput extends TableInput {
     List<ParquetFile> files = inputs.stream().map(input -> input.plain).toList();
     List<FeatureColumn> features = known == null || files.isEmpty() ? List.of() : known.columns();
     Map<String, Integer> lengths = new LinkedHashMap<>();
-    List<String> notes = new ArrayList<>();
+    List<Note> notes = new ArrayList<>();
     for (String vector :
         files.stream().flatMap(each -> each.vectors().stream()).distinct().toList()) {
       int needed = lengthIn(features, vector);
@@ -68,10 +68,12 @@ final class ParquetInput extends TableInput {
           if (length > needed) {
             notes.add(
                 needed == 0
-                    ? "the vector '%1$s' is read as the columns %1$s.0 to %1$s.%2$d"
-                        .formatted(vector, length - 1)
-                    : "warning: the vector '%s' has %d elements, of which the model reads only the first %d"
-                        .formatted(vector, length, needed));
+                    ? Note.of(
+                        "the vector '%1$s' is read as the columns %1$s.0 to %1$s.%2$d"
+                            .formatted(vector, length - 1))
+                    : Note.warning(
+                        "the vector '%s' has %d elements, of which the model reads only the first %d"
+                            .formatted(vector, length, needed)));
           }
         }
       }
@@ -139,7 +141,7 @@ final class ParquetInput extends TableInput {
 
   @Override
   public TableFormat ownFormat(TableOptions options, DataSchema known) {
-    List<String> notes = new ArrayList<>(notesOnVectors);
+    List<String> notes = new ArrayList<>();
     String unread = "lists and maps are not read: " + ColumnNames.listed(file.repeated());
     if (!file.repeated().isEmpty()) {
       notes.add(known == null ? unread + " (" + TableFormat.LIST_ADVICE + ")" : unread);
@@ -172,7 +174,8 @@ final class ParquetInput extends TableInput {
         .indices(
             Stream.concat(file.indices().stream(), fields.stream()).collect(Collectors.toSet()))
         .storage(storage)
-        .build();
+        .build()
+        .withNotes(notesOnVectors);
   }
 
   @Override

@@ -165,7 +165,7 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
    * @param notes receives notes on what is left out
    * @throws DataException if the files are not one complete table
    */
-  public List<Part> checkedParts(List<String> notes) {
+  public List<Part> checkedParts(List<Note> notes) {
     requirePlainFolder();
     List<Part> filled = new ArrayList<>();
     List<String> empty = new ArrayList<>();
@@ -182,13 +182,16 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
     requireAlike();
     requireLineEnds(filled, notes);
     if (!empty.isEmpty()) {
-      notes.add("empty part files: " + ColumnNames.listed(empty));
+      notes.add(Note.of("empty part files: " + ColumnNames.listed(empty)));
     }
     if (!skipped.isEmpty()) {
       notes.add(
-          "subfolders that are not named key=value are not read: "
-              + ColumnNames.listed(
-                  skipped.stream().map(folder -> path.relativize(folder).toString()).toList()));
+          Note.of(
+              "subfolders that are not named key=value are not read: "
+                  + ColumnNames.listed(
+                      skipped.stream()
+                          .map(folder -> path.relativize(folder).toString())
+                          .toList())));
     }
     return filled;
   }
@@ -233,7 +236,7 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
   }
 
   /** A text that was cut within its last cell has no other sign of damage. */
-  private void requireLineEnds(List<Part> filled, List<String> notes) {
+  private void requireLineEnds(List<Part> filled, List<Note> notes) {
     List<Part> plain =
         filled.stream()
             .filter(
@@ -248,8 +251,9 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
     }
     if (!open.isEmpty() && !ParquetFile.isParquet(open.get(0).path())) {
       notes.add(
-          "warning: %s ends within a line, and may be truncated"
-              .formatted(path.relativize(open.get(0).path())));
+          Note.warning(
+              "%s ends within a line, and may be truncated"
+                  .formatted(path.relativize(open.get(0).path()))));
     }
   }
 

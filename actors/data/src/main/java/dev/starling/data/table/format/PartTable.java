@@ -53,7 +53,7 @@ public final class PartTable extends TableInput {
   private final PartFolder folder;
   private final List<PartFolder.Part> parts;
   private final Function<Path, TextFile> asText;
-  private final List<String> notes = new ArrayList<>();
+  private final List<Note> notes = new ArrayList<>();
   private final Map<PartFolder.Part, TableInput> inputs = new LinkedHashMap<>();
   private final Map<PartFolder.Part, TableFormat> formats = new HashMap<>();
 
@@ -81,7 +81,9 @@ public final class PartTable extends TableInput {
   public PartTable(PartFolder folder, Function<Path, TextFile> asText) {
     this.folder = folder;
     this.asText = asText;
-    notes.add("the folder is read as one table; part files: %,d".formatted(folder.parts().size()));
+    notes.add(
+        Note.of(
+            "the folder is read as one table; part files: %,d".formatted(folder.parts().size())));
     for (PartFolder.Part part : folder.checkedParts(notes)) {
       inputs.put(
           part,
@@ -104,10 +106,10 @@ public final class PartTable extends TableInput {
 
   @Override
   public TableFormat format(TableOptions options, DataSchema known) {
-    List<String> warnings = new ArrayList<>(notes);
+    List<Note> allNotes = new ArrayList<>(notes);
     DeadFiles.check(
             folder.path(), parts.stream().map(PartFolder.Part::path).toList(), options.reading())
-        .ifPresent(warnings::add);
+        .ifPresent(allNotes::add);
     TableFormat text =
         inputs.get(largest) instanceof ParquetInput
             ? null
@@ -120,13 +122,13 @@ public final class PartTable extends TableInput {
             i -> folder.reading(parts.get(i), () -> formatOf(parts.get(i), text, options, known)));
     IntStream.range(0, all.size()).forEach(i -> formats.put(parts.get(i), all.get(i)));
     TableFormat model = text == null ? formats.get(largest) : text;
-    warnings.addAll(model.warnings());
+    allNotes.addAll(model.notes());
     columns =
         new ArrayList<>(
             model.hasHeader()
                 ? model.names()
                 : IntStream.range(0, model.columns()).mapToObj(model::nameOf).toList());
-    int last = model.hasHeader() ? addColumnsOfAllParts(model, warnings) : model.lastColumn();
+    int last = model.hasHeader() ? addColumnsOfAllParts(model, allNotes) : model.lastColumn();
     keys = largest.partition().keySet().stream().filter(key -> !columns.contains(key)).toList();
     boolean hasTypes = options.reading().has(Change.STORED_TYPES);
     mixedKeys =
@@ -147,7 +149,7 @@ public final class PartTable extends TableInput {
         .lastColumn(last)
         .names(model.hasHeader() || !keys.isEmpty() ? names : List.of())
         .headerLine(0)
-        .warnings(warnings)
+        .notes(allNotes)
         .categorical(declared(declaring, TableFormat::categorical))
         .indices(declared(declaring, TableFormat::indices))
         .conversions(Map.of())
@@ -208,7 +210,7 @@ public final class PartTable extends TableInput {
    * have all columns, or else some were renamed. Spark's JSON omits the keys of nulls, and is
    * exempt.
    */
-  private int addColumnsOfAllParts(TableFormat model, List<String> warnings) {
+  private int addColumnsOfAllParts(TableFormat model, List<Note> allNotes) {
     boolean isJson = model.syntax() instanceof JsonLines;
     PartFolder.Part widest =
         Collections.max(
@@ -226,10 +228,11 @@ public final class PartTable extends TableInput {
       inAll.retainAll(Set.copyOf(names));
     }
     if (inAll.size() < inAny.size()) {
-      warnings.add(
-          "warning: some parts lack columns, which are missing values there: "
-              + ColumnNames.listed(
-                  columns.stream().filter(name -> !inAll.contains(name)).toList()));
+      allNotes.add(
+          Note.warning(
+              "some parts lack columns, which are missing values there: "
+                  + ColumnNames.listed(
+                      columns.stream().filter(name -> !inAll.contains(name)).toList())));
     }
     return IntStream.rangeClosed(0, model.lastColumn())
         .filter(i -> isJson || inAll.contains(columns.get(i)))
@@ -397,12 +400,12 @@ public final class PartTable extends TableInput {
    *
    * @param allNotes receives notes on how the folder is read
    */
-  public TextFile lines(List<String> allNotes, ReadingVersion reading) {
+  public TextFile lines(List<Note> allNotes, ReadingVersion reading) {
     DeadFiles.check(folder.path(), parts.stream().map(PartFolder.Part::path).toList(), reading)
         .ifPresent(allNotes::add);
     allNotes.addAll(notes);
     if (!largest.partition().isEmpty()) {
-      allNotes.add("key=value folders give no feature in LIBSVM format");
+      allNotes.add(Note.of("key=value folders give no feature in LIBSVM format"));
     }
     long lines = 0;
     for (PartFolder.Part part : inputs.keySet()) {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param lastColumn zero-based index of the last non-empty column
  * @param names column names from the header, "" for an unnamed column; empty without a header
  * @param headerLine the line of the header; 0 if the names do not come from one row
- * @param warnings notes on uncertain inferences, each with the option that overrides it
+ * @param notes on uncertain inferences, each with the option that overrides it
  * @param categorical zero-based columns that the file itself declares categorical
  * @param indices zero-based columns that the file itself declares a row index, or the type or size
  *     of a vector
@@ -47,7 +47,7 @@ public record TableFormat(
     int lastColumn,
     List<String> names,
     long headerLine,
-    List<String> warnings,
+    List<Note> notes,
     NonSamples nonSamples,
     Set<Integer> categorical,
     Set<Integer> indices,
@@ -61,7 +61,7 @@ public record TableFormat(
 
   public TableFormat {
     names = List.copyOf(names);
-    warnings = List.copyOf(warnings);
+    notes = List.copyOf(notes);
   }
 
   /** Returns the format of a file that declares its columns, and whose syntax yields a header. */
@@ -70,7 +70,7 @@ public record TableFormat(
       List<String> names,
       Set<Integer> categorical,
       boolean hasOwnMissingMark,
-      List<String> warnings) {
+      List<String> notes) {
     int columns = names.size();
     return new TableFormat(
         syntax,
@@ -80,7 +80,7 @@ public record TableFormat(
         columns - 1,
         names,
         0,
-        warnings,
+        notes.stream().map(Note::of).toList(),
         NonSamples.NONE,
         categorical,
         Set.of(),
@@ -186,9 +186,11 @@ public record TableFormat(
     return hasLists() ? "; " + LIST_ADVICE : "";
   }
 
-  /** Returns whether a note says that the rows may be wrong, rather than how they were read. */
-  public static boolean isWarning(String note) {
-    return note.contains("warning: ");
+  /** Returns this format with further notes. */
+  TableFormat withNotes(List<Note> more) {
+    return TableFormatBuilder.builder(this)
+        .notes(Stream.concat(notes.stream(), more.stream()).toList())
+        .build();
   }
 
   public boolean hasLists() {

@@ -137,7 +137,7 @@ public final class TableFormatGuess {
             ? ColumnNames.unique(names, warnings)
             : names,
         guess.rows().get(titles).line() + separatorLines,
-        warnings,
+        warnings.stream().map(Note::of).toList(),
         nonSamples,
         Set.of(),
         Set.of(),

@@ -19,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The stored rows of a table, as text or in another form. Used by one thread. */
 public abstract class TableInput {
@@ -184,11 +183,7 @@ public abstract class TableInput {
     @Override
     public TableFormat format(TableOptions options, DataSchema known) {
       TableFormat format = TableFormatGuess.of(head, options, known);
-      return TableFormatBuilder.builder(format)
-          .warnings(
-              Stream.concat(format.warnings().stream(), CommonTypes.assumedUnits(format, known))
-                  .toList())
-          .build();
+      return format.withNotes(CommonTypes.assumedUnits(format, known).toList());
     }
 
     @Override

@@ -112,13 +112,13 @@ final class ResultsSection {
           .formatted(ABSENT, result.runsText(), result.hasPrediction() ? " / " + theory : "");
     }
     return switch (result.verdict()) {
-      case "NO THEORY" ->
+      case NO_THEORY ->
           result.isClipped()
               ? measured + " (" + number(result.low()) + " … " + number(result.high()) + ")"
               : measured + " ± " + number(result.halfWidth());
-      case "ESTIMATE" -> measured + " / ≈ " + theory;
-      case "TOO COARSE" -> measured + " / " + theory + " (too coarse)";
-      case "NOT MET" -> measured + " / " + theory + " (not met)";
+      case ESTIMATE -> measured + " / ≈ " + theory;
+      case TOO_COARSE -> measured + " / " + theory + " (too coarse)";
+      case NOT_MET -> measured + " / " + theory + " (not met)";
       default -> measured + " / " + theory;
     };
   }

@@ -5,7 +5,9 @@ import dev.starling.ops.report.PageHead;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.sweep.SweepTable;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The HTML report of an experiment. The file is self-contained, with inline styles and plots and no
@@ -50,7 +52,7 @@ final class SweepPage {
               + " %; TOO COARSE: fewer seeds or a larger error, so the result is inconclusive. ESTIMATE: the prediction is approximate, so the deviation is reported but not tested.");
     }
     table.notes().forEach(each -> page.element("p", each));
-    table(page, table.cells());
+    table(page, table);
     if (!curves.plots().isEmpty()) {
       page.close("section").open("section").element("h2", "Learning curves");
       page.element(
@@ -78,28 +80,26 @@ final class SweepPage {
 
   private static String verdicts(SweepTable table) {
     List<List<String>> rows = table.cells().subList(1, table.cells().size());
-    StringBuilder words = new StringBuilder();
-    rows.stream()
-        .map(row -> row.get(row.size() - 1))
-        .distinct()
-        .forEach(
-            verdict ->
-                words
-                    .append(words.isEmpty() ? "" : " · ")
-                    .append(verdict)
-                    .append(' ')
-                    .append(rows.stream().filter(row -> row.contains(verdict)).count()));
-    return words.toString();
+    return rows.stream()
+        .collect(
+            Collectors.groupingBy(
+                row -> row.get(row.size() - 1), LinkedHashMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .map(each -> each.getKey() + " " + each.getValue())
+        .collect(Collectors.joining(" · "));
   }
 
-  private static void table(Markup page, List<List<String>> cells) {
+  private static void table(Markup page, SweepTable table) {
+    List<List<String>> cells = table.cells();
     page.open("div", "class", "wide");
     page.openTable("sweep", cells.get(0).toArray(String[]::new));
-    for (List<String> row : cells.subList(1, cells.size())) {
+    for (int row = 1; row < cells.size(); row++) {
       page.open("tr");
-      for (String cell : row) {
-        boolean bad = cell.equals("NOT MET") || cell.equals("TOO COARSE");
-        page.element("td", cell, bad ? new String[] {"class", "bad"} : new String[0]);
+      for (int column = 0; column < cells.get(row).size(); column++) {
+        boolean bad = column == cells.get(row).size() - 1 && table.isUnconfirmed(row - 1);
+        page.element(
+            "td", cells.get(row).get(column), bad ? new String[] {"class", "bad"} : new String[0]);
       }
       page.close("tr").line();
     }
