@@ -57,10 +57,6 @@ public final class CheckpointFiles {
     return new CheckpointFiles(directory.resolve(id), run);
   }
 
-  public Path directory() {
-    return directory;
-  }
-
   /**
    * Saves {@code image} and returns once it is durable.
    *

@@ -1,30 +1,21 @@
 package dev.starling.recording;
 
 import dev.starling.learning.message.FrameKind;
-import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.ReusedFrame;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import java.io.DataInputStream;
 import java.io.IOException;
 
 /** A frame read from a recording. Reused for successive frames; used by one thread. */
-final class RecordedFrame implements FrameView, AutoCloseable {
+final class RecordedFrame extends ReusedFrame implements AutoCloseable {
   private static final FrameKind[] KINDS = FrameKind.values();
 
   private final ParameterVector payload;
   private final ParameterView parameters = new ParameterView();
   private final long[] versions;
 
-  private FrameKind kind;
-  private int session;
-  private int source;
-  private int target;
-  private long pushSequence;
-  private long sourceVersion;
-  private double capacityIntegral;
   private long value;
-  private int offset;
-  private int length;
 
   /**
    * @param columns maximum number of versions in a frame
@@ -67,56 +58,6 @@ final class RecordedFrame implements FrameView, AutoCloseable {
     }
     parameters.wrap(payload, 0, kind.payload() == FrameKind.Payload.PARAMETERS ? length : 0);
     return this;
-  }
-
-  @Override
-  public FrameKind kind() {
-    return kind;
-  }
-
-  @Override
-  public int session() {
-    return session;
-  }
-
-  @Override
-  public int source() {
-    return source;
-  }
-
-  @Override
-  public int target() {
-    return target;
-  }
-
-  @Override
-  public long pushSequence() {
-    return pushSequence;
-  }
-
-  @Override
-  public long sourceVersion() {
-    return sourceVersion;
-  }
-
-  @Override
-  public double capacityIntegral() {
-    return capacityIntegral;
-  }
-
-  @Override
-  public boolean carriesVersions() {
-    return kind.payload() == FrameKind.Payload.VERSIONS;
-  }
-
-  @Override
-  public int offset() {
-    return offset;
-  }
-
-  @Override
-  public int length() {
-    return length;
   }
 
   @Override

@@ -2,9 +2,8 @@ package dev.starling.wire;
 
 import static dev.starling.wire.FrameLayout.ORDER;
 
-import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameKind.Payload;
-import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.ReusedFrame;
 import dev.starling.params.ParameterView;
 import org.agrona.DirectBuffer;
 
@@ -17,7 +16,7 @@ import org.agrona.DirectBuffer;
  * callback has returned. The learner, not this class, validates the values of versions and
  * parameters. Used by one thread.
  */
-public final class FrameFlyweight implements FrameView {
+public final class FrameFlyweight extends ReusedFrame {
   /** Version of the frame layout, which must be the same on all nodes of a cluster. */
   public static final int LAYOUT_VERSION = FrameLayout.PROTOCOL >>> 24;
 
@@ -25,15 +24,6 @@ public final class FrameFlyweight implements FrameView {
 
   private DirectBuffer buffer;
   private int payloadOffset;
-  private int session;
-  private int source;
-  private int target;
-  private long pushSequence;
-  private long sourceVersion;
-  private double capacityIntegral;
-  private FrameKind kind;
-  private int offset;
-  private int length;
 
   /**
    * Wraps the frame that occupies {@code frameBytes} bytes of {@code buffer} at {@code
@@ -122,56 +112,6 @@ public final class FrameFlyweight implements FrameView {
   /** Releases the frame; accessing its payload afterwards throws. */
   public void release() {
     buffer = null;
-  }
-
-  @Override
-  public FrameKind kind() {
-    return kind;
-  }
-
-  @Override
-  public int session() {
-    return session;
-  }
-
-  @Override
-  public int source() {
-    return source;
-  }
-
-  @Override
-  public int target() {
-    return target;
-  }
-
-  @Override
-  public long pushSequence() {
-    return pushSequence;
-  }
-
-  @Override
-  public long sourceVersion() {
-    return sourceVersion;
-  }
-
-  @Override
-  public double capacityIntegral() {
-    return capacityIntegral;
-  }
-
-  @Override
-  public boolean carriesVersions() {
-    return kind.payload() == Payload.VERSIONS;
-  }
-
-  @Override
-  public int offset() {
-    return offset;
-  }
-
-  @Override
-  public int length() {
-    return length;
   }
 
   @Override

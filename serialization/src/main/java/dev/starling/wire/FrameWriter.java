@@ -104,12 +104,6 @@ public final class FrameWriter {
     return this;
   }
 
-  /** Writes a {@link FrameKind#PUSH_VERSIONS} frame; see the overload that takes a kind. */
-  public int encodeVersions(
-      MutableDirectBuffer buffer, int frameOffset, long[] versions, int column, int count) {
-    return encodeVersions(buffer, frameOffset, FrameKind.PUSH_VERSIONS, versions, column, count);
-  }
-
   /**
    * Writes a frame of {@code versions[column]} to {@code versions[column + count − 1]}.
    *
@@ -134,17 +128,6 @@ public final class FrameWriter {
       buffer.putLong(payloadOffset + i * Long.BYTES, versions[column + i], ORDER);
     }
     return bytes;
-  }
-
-  /** Writes a {@link FrameKind#PUSH_PARAMETERS} frame; see the overload that takes a kind. */
-  public int encodeParameters(
-      MutableDirectBuffer buffer,
-      int frameOffset,
-      ParameterVector theta,
-      int parameterOffset,
-      int count) {
-    return encodeParameters(
-        buffer, frameOffset, FrameKind.PUSH_PARAMETERS, theta, parameterOffset, count);
   }
 
   /**

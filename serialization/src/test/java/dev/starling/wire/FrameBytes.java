@@ -33,7 +33,7 @@ final class FrameBytes {
     versions[7] = 258;
     versions[9] = 1L << 40;
     UnsafeBuffer buffer = buffer(FrameWriter.versionFrameBytes(3));
-    writer().encodeVersions(buffer, 0, versions, 7, 3);
+    writer().encodeVersions(buffer, 0, FrameKind.PUSH_VERSIONS, versions, 7, 3);
     return buffer;
   }
 
@@ -44,7 +44,7 @@ final class FrameBytes {
       theta.set(5, -2);
       theta.set(6, 0.1f);
       UnsafeBuffer buffer = buffer(FrameWriter.parameterFrameBytes(3));
-      writer().encodeParameters(buffer, 0, theta, 4, 3);
+      writer().encodeParameters(buffer, 0, FrameKind.PUSH_PARAMETERS, theta, 4, 3);
       return buffer;
     }
   }

@@ -193,9 +193,9 @@ class FrameFlyweightTest {
   private void exchange(
       FrameWriter writer, UnsafeBuffer buffer, ParameterVector theta, long[] versions, int rounds) {
     for (int round = 0; round < rounds; round++) {
-      int bytes = writer.encodeParameters(buffer, 0, theta, 0, 100);
+      int bytes = writer.encodeParameters(buffer, 0, FrameKind.PUSH_PARAMETERS, theta, 0, 100);
       requireNoFault(frame.wrap(buffer, 0, bytes, 1, FrameBytes.RUN));
-      bytes = writer.encodeVersions(buffer, 0, versions, 0, 50);
+      bytes = writer.encodeVersions(buffer, 0, FrameKind.PUSH_VERSIONS, versions, 0, 50);
       requireNoFault(frame.wrap(buffer, 0, bytes, 1, FrameBytes.RUN));
     }
   }

@@ -3,6 +3,7 @@ package dev.starling.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.learning.message.FrameKind;
 import dev.starling.params.ParameterVector;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -46,7 +47,8 @@ class FrameWriterTest {
     UnsafeBuffer buffer = FrameBytes.buffer(bytes + 16);
     buffer.setMemory(0, buffer.capacity(), (byte) 0x5A);
 
-    assertThat(writer.encodeParameters(buffer, 8, theta, 90, 10)).isEqualTo(bytes);
+    assertThat(writer.encodeParameters(buffer, 8, FrameKind.PUSH_PARAMETERS, theta, 90, 10))
+        .isEqualTo(bytes);
 
     assertThat(buffer.getLong(0)).isEqualTo(0x5A5A5A5A5A5A5A5AL);
     assertThat(buffer.getLong(bytes + 8)).isEqualTo(0x5A5A5A5A5A5A5A5AL);
@@ -57,9 +59,15 @@ class FrameWriterTest {
     UnsafeBuffer buffer = FrameBytes.buffer(FrameWriter.parameterFrameBytes(10));
 
     for (int frameOffset : new int[] {-1, 1, Integer.MAX_VALUE}) {
-      assertThatThrownBy(() -> writer.encodeParameters(buffer, frameOffset, theta, 0, 10))
+      assertThatThrownBy(
+              () ->
+                  writer.encodeParameters(
+                      buffer, frameOffset, FrameKind.PUSH_PARAMETERS, theta, 0, 10))
           .isInstanceOf(IndexOutOfBoundsException.class);
-      assertThatThrownBy(() -> writer.encodeVersions(buffer, frameOffset, new long[5], 0, 5))
+      assertThatThrownBy(
+              () ->
+                  writer.encodeVersions(
+                      buffer, frameOffset, FrameKind.PUSH_VERSIONS, new long[5], 0, 5))
           .isInstanceOf(IndexOutOfBoundsException.class);
     }
     assertThat(FrameBytes.hex(buffer)).matches("0*");
@@ -71,10 +79,16 @@ class FrameWriterTest {
     int[][] slices = {{-1, 1}, {0, 0}, {0, -1}, {100, 1}, {91, 10}, {1, Integer.MAX_VALUE}};
 
     for (int[] slice : slices) {
-      assertThatThrownBy(() -> writer.encodeParameters(buffer, 0, theta, slice[0], slice[1]))
+      assertThatThrownBy(
+              () ->
+                  writer.encodeParameters(
+                      buffer, 0, FrameKind.PUSH_PARAMETERS, theta, slice[0], slice[1]))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("among 100");
-      assertThatThrownBy(() -> writer.encodeVersions(buffer, 0, new long[100], slice[0], slice[1]))
+      assertThatThrownBy(
+              () ->
+                  writer.encodeVersions(
+                      buffer, 0, FrameKind.PUSH_VERSIONS, new long[100], slice[0], slice[1]))
           .isInstanceOf(IllegalArgumentException.class);
     }
   }
@@ -83,7 +97,8 @@ class FrameWriterTest {
   void shouldRefuseMemoryOnTheHeap() {
     UnsafeBuffer heap = new UnsafeBuffer(new byte[4096]);
 
-    assertThatThrownBy(() -> writer.encodeParameters(heap, 0, theta, 0, 10))
+    assertThatThrownBy(
+            () -> writer.encodeParameters(heap, 0, FrameKind.PUSH_PARAMETERS, theta, 0, 10))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("outside the heap");
   }
@@ -93,7 +108,8 @@ class FrameWriterTest {
     UnsafeBuffer buffer = FrameBytes.buffer(4096);
     theta.close();
 
-    assertThatThrownBy(() -> writer.encodeParameters(buffer, 0, theta, 0, 10))
+    assertThatThrownBy(
+            () -> writer.encodeParameters(buffer, 0, FrameKind.PUSH_PARAMETERS, theta, 0, 10))
         .isInstanceOf(IllegalStateException.class);
   }
 

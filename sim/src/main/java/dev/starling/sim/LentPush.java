@@ -2,7 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
-import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.ReusedFrame;
 import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
 
@@ -11,75 +11,23 @@ import dev.starling.version.VersionVector;
  * attached, both in the source's memory. A receiver that finds them valid consumes the push in a
  * single input. Reused for each push; used by one thread.
  */
-final class LentPush implements FrameView {
+final class LentPush extends ReusedFrame {
   private final ParameterView parameters = new ParameterView();
 
   private VersionVector versions;
-  private int source;
-  private int target;
-  private long sequence;
-  private long sourceVersion;
-  private double capacityIntegral;
 
   /** Wraps the push that {@code learner} has just requested. */
   void aim(Learner learner, int to) {
     versions = learner.versions();
+    session = VirtualFrame.SESSION;
+    kind = FrameKind.PUSH_VERSIONS;
+    length = versions.count();
     source = learner.id();
     target = to;
-    sequence = learner.pushSequence();
+    pushSequence = learner.pushSequence();
     sourceVersion = versions.own();
     capacityIntegral = learner.capacityIntegral();
     parameters.wrap(learner.parameters(), 0, learner.parameters().length());
-  }
-
-  @Override
-  public int session() {
-    return VirtualFrame.SESSION;
-  }
-
-  @Override
-  public FrameKind kind() {
-    return FrameKind.PUSH_VERSIONS;
-  }
-
-  @Override
-  public int source() {
-    return source;
-  }
-
-  @Override
-  public int target() {
-    return target;
-  }
-
-  @Override
-  public long pushSequence() {
-    return sequence;
-  }
-
-  @Override
-  public long sourceVersion() {
-    return sourceVersion;
-  }
-
-  @Override
-  public double capacityIntegral() {
-    return capacityIntegral;
-  }
-
-  @Override
-  public boolean carriesVersions() {
-    return true;
-  }
-
-  @Override
-  public int offset() {
-    return 0;
-  }
-
-  @Override
-  public int length() {
-    return versions.count();
   }
 
   @Override

@@ -44,7 +44,7 @@ class ExchangedObjectiveTest {
             .count(machines)
             .cores(onFirst)
             .latencySeconds(0.02)
-            .control(ControlSettings.ofExchange(true, Double.POSITIVE_INFINITY))
+            .control(ControlSettings.ofExchange(true, 1, Double.POSITIVE_INFINITY))
             .build();
     try (BowlCluster bowls =
         new BowlCluster(

@@ -112,7 +112,7 @@ class MachineExchangesTest {
     assertThat(Configured.worstAccuracy(exchanged))
         .isGreaterThan(ACCURATE)
         .isGreaterThan(Configured.worstAccuracy(pushed) + 0.1);
-    ControlSummary control = ControlSummary.of(exchanged.measured().totals(), 1);
+    ControlSummary control = ControlSummary.of(exchanged.measured().totals(), 1, 0);
     assertThat(control.bottleneck()).isEqualTo("bandwidth");
     assertThat(control.bits()).isLessThan(9);
     assertThat(exchanged.measured().totals().get(LaneCounter.LINK_BYTES) / 4.0 / SECONDS)
@@ -130,7 +130,7 @@ class MachineExchangesTest {
     VirtualOutcome outcome = run(FOUR + CHEAP + "virtual.step-time=10ms run.seconds=20 " + cluster);
 
     assertThat(outcome.measured().staleness().meanVersions()).isBetween(0.6, 1.3);
-    assertThat(ControlSummary.of(outcome.measured().totals(), 1).bottleneck()).isEqualTo("none");
+    assertThat(ControlSummary.of(outcome.measured().totals(), 1, 0).bottleneck()).isEqualTo("none");
   }
 
   @ParameterizedTest

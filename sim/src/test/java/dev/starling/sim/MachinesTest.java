@@ -117,7 +117,7 @@ class MachinesTest {
     VirtualOutcome outcome =
         Configured.run(THREE + "virtual.step-time=0.1ms machines.bandwidth=[2.5e6]");
 
-    ControlSummary control = ControlSummary.of(outcome.measured().totals(), 1);
+    ControlSummary control = ControlSummary.of(outcome.measured().totals(), 1, 0);
     assertThat(control.bottleneck()).isEqualTo("bandwidth");
     assertThat(control.linkBudget()).isCloseTo(2.5e6, within(0.25 * 2.5e6));
   }
@@ -151,7 +151,7 @@ class MachinesTest {
     VirtualOutcome outcome =
         Configured.run(THREE + "machines.bandwidth=[1e6] steps.tau=2 algorithm.compression=none");
 
-    ControlSummary control = ControlSummary.of(outcome.measured().totals(), 2);
+    ControlSummary control = ControlSummary.of(outcome.measured().totals(), 2, 0);
     assertThat(control.bits()).isEqualTo(32);
     assertThat(control.stepsPerUpdate()).isEqualTo(2);
     assertThat(control.slowedShare()).isGreaterThan(0.9);
@@ -166,7 +166,7 @@ class MachinesTest {
                 + "run.learners=80 machines.count=80 machines.bandwidth=[1e6] run.updates=500"
                 + " algorithm.compression=adaptive");
 
-    assertThat(ControlSummary.of(outcome.measured().totals(), 1).bits()).isLessThan(9);
+    assertThat(ControlSummary.of(outcome.measured().totals(), 1, 0).bits()).isLessThan(9);
     assertThat(outcome.measured().staleness().mean()).isLessThan(1.3);
   }
 
@@ -183,7 +183,7 @@ class MachinesTest {
 
     double perMachine = outcome.measured().totals().get(LaneCounter.LINK_BYTES) / 3.0 / 20;
     assertThat(perMachine).isBetween(0.6e6, 1.05e6);
-    assertThat(ControlSummary.of(outcome.measured().totals(), 1)).isNull();
+    assertThat(ControlSummary.of(outcome.measured().totals(), 1, 0)).isNull();
   }
 
   @ParameterizedTest
@@ -267,7 +267,8 @@ class MachinesTest {
         Configured.run(THREE + "virtual.step-time=2ms run.updates=3000 " + link)
             .measured()
             .totals(),
-        1);
+        1,
+        0);
   }
 
   private static long steps(VirtualOutcome outcome) {

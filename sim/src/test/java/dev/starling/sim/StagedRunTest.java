@@ -126,7 +126,8 @@ class StagedRunTest {
             new RunDescription.Steps(
                 1,
                 16,
-                new OptimizerSettings(StepSchedule.cosine(0.3, UPDATES, 0), 0, 0),
+                new OptimizerSettings(
+                    new StepSchedule(StepSchedule.Shape.COSINE, 0.3, UPDATES, 0), 0, 0),
                 false,
                 true),
             new RunDescription.Clock("natural", UpdatePace.poisson(10), List.of(1.0), 2, false),

@@ -45,7 +45,8 @@ class VrlSgdTest {
   /** The learners step at random times, so each has another sum of rates in a period. */
   @Test
   void shouldReachThePooledOptimumUnderAScheduleByTime() {
-    StepSchedule cosine = StepSchedule.cosine(0.05, 0, SECONDS * BowlCluster.SECOND);
+    StepSchedule cosine =
+        new StepSchedule(StepSchedule.Shape.COSINE, 0.05, 0, SECONDS * BowlCluster.SECOND);
 
     assertAllAt(0.9, new OptimizerSettings(cosine, 0, 0), ChurnOptions.NONE);
   }

@@ -73,16 +73,11 @@ public final class DriftCorrection implements AutoCloseable {
   }
 
   /**
-   * Learns from the move of the parameters from {@code offset} on.
+   * Learns from {@code scale} times the move of the parameters from {@code offset} on.
    *
    * @param moveRate 1/T, in (0, 1]
    * @param learningRate γ
    */
-  public void onMove(int offset, ParameterView move, double moveRate, double learningRate) {
-    onMove(offset, move, 1, moveRate, learningRate);
-  }
-
-  /** Learns from {@code scale} times the move, like the method above. */
   public void onMove(
       int offset, ParameterView move, double scale, double moveRate, double learningRate) {
     if (correction == null) {

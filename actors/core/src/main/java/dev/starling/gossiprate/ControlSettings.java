@@ -1,6 +1,7 @@
 package dev.starling.gossiprate;
 
 import dev.starling.change.Behaviour;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * The choices that a run leaves to its {@link NodeController}s.
@@ -21,6 +22,7 @@ import dev.starling.change.Behaviour;
  *     their models fresh; see "Shared lanes" at {@link ExchangeController}
  * @param behaviour the version of that controller's rules
  */
+@RecordBuilder
 public record ControlSettings(
     boolean isOn,
     boolean choosesBits,
@@ -69,11 +71,6 @@ public record ControlSettings(
         Behaviour.LATEST);
   }
 
-  /** Returns the settings of an {@link ExchangeController}. */
-  public static ControlSettings ofExchange(boolean choosesBits, double maxStaleness) {
-    return ofExchange(choosesBits, 1, maxStaleness);
-  }
-
   /** Returns the settings of an {@link ExchangeController} that may lengthen updates freely. */
   public static ControlSettings ofExchange(
       boolean choosesBits, int maxUpdateLength, double maxStaleness) {
@@ -91,25 +88,11 @@ public record ControlSettings(
   }
 
   public ControlSettings relievingLanes() {
-    return withRules(true, behaviour);
+    return ControlSettingsBuilder.builder(this).relievesLanes(true).build();
   }
 
   public ControlSettings withBehaviour(Behaviour version) {
-    return withRules(relievesLanes, version);
-  }
-
-  private ControlSettings withRules(boolean relieves, Behaviour version) {
-    return new ControlSettings(
-        isOn,
-        choosesBits,
-        maxUpdateLength,
-        choosesPace,
-        choosesLead,
-        isIid,
-        exchanges,
-        maxStaleness,
-        relieves,
-        version);
+    return ControlSettingsBuilder.builder(this).behaviour(version).build();
   }
 
   /**

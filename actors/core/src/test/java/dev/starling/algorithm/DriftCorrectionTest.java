@@ -40,9 +40,9 @@ class DriftCorrectionTest {
       double moveRate = 1.0 / (1 + random.nextInt(200));
       double learningRate = RATE * random.nextDouble();
       move.fill((float) random.nextGaussian());
-      one.onMove(offset, slice, moveRate, learningRate);
+      one.onMove(offset, slice, 1, moveRate, learningRate);
       Kernels.scale(-1, move);
-      other.onMove(offset, slice, moveRate, learningRate);
+      other.onMove(offset, slice, 1, moveRate, learningRate);
     }
 
     one.apply(x, 1);
@@ -60,7 +60,7 @@ class DriftCorrectionTest {
       x.fill(uncorrected);
       one.apply(x, RATE * stepsPerMove);
       Kernels.multiple(-1, x, move, 0, LENGTH);
-      one.onMove(0, slice(LENGTH), 1.0 / stepsPerMove, RATE);
+      one.onMove(0, slice(LENGTH), 1, 1.0 / stepsPerMove, RATE);
     }
 
     assertThat(x.get(0) / uncorrected).isBetween(-0.01f, 0.25f);
@@ -71,7 +71,7 @@ class DriftCorrectionTest {
   void shouldCorrectOnlyTheParametersThatMovedAndNoStatistic() {
     move.fill(1);
 
-    one.onMove(STATISTIC - 1, slice(3), 0.01, RATE);
+    one.onMove(STATISTIC - 1, slice(3), 1, 0.01, RATE);
 
     assertThat(one.apply(x, RATE)).isTrue();
     for (int i = 0; i < LENGTH; i++) {
@@ -82,7 +82,7 @@ class DriftCorrectionTest {
   @Test
   void shouldStayFiniteWhenTheLearningRateHasFallenToZero() {
     move.fill(1);
-    one.onMove(0, slice(LENGTH), 1, 0);
+    one.onMove(0, slice(LENGTH), 1, 1, 0);
     one.apply(x, RATE);
     assertThat(x.get(0)).isFinite().isPositive();
   }
@@ -92,13 +92,13 @@ class DriftCorrectionTest {
     one.reset();
     assertThat(one.apply(x, RATE)).isFalse();
     move.fill(1);
-    one.onMove(0, slice(LENGTH), 0.01, RATE);
+    one.onMove(0, slice(LENGTH), 1, 0.01, RATE);
 
     one.reset();
 
     assertThat(one.apply(x, RATE)).isFalse();
     move.fill(0);
-    one.onMove(0, slice(1), 0.01, RATE);
+    one.onMove(0, slice(1), 1, 0.01, RATE);
     one.apply(x, RATE);
     assertThat(x.toArray()).containsOnly(0);
   }

@@ -18,7 +18,7 @@ class ExchangeControllerTest {
   private static final int UPDATES_PER_SECOND = 1000;
   private static final int PARAMETERS = 100_000;
   private static final double UNBOUNDED = Double.POSITIVE_INFINITY;
-  private static final ControlSettings DEFAULT = ControlSettings.ofExchange(true, UNBOUNDED);
+  private static final ControlSettings DEFAULT = ControlSettings.ofExchange(true, 1, UNBOUNDED);
 
   private final NodeMeasurements measured = new NodeMeasurements();
 
@@ -81,7 +81,7 @@ class ExchangeControllerTest {
 
   @Test
   void shouldGiveMovesFourBitsUnlessTheRunIsStoredOrModelsAreExact() {
-    ControlSettings exact = ControlSettings.ofExchange(false, UNBOUNDED);
+    ControlSettings exact = ControlSettings.ofExchange(false, 1, UNBOUNDED);
 
     assertThat(settle(placed(DEFAULT), 1, 100).moveBits()).isEqualTo(4);
     assertThat(settle(placed(DEFAULT.withBehaviour(new Behaviour(5))), 1, 100).moveBits())
@@ -97,7 +97,7 @@ class ExchangeControllerTest {
 
   @Test
   void shouldQuantizeNeitherATinyModelNorAgainstTheSettings() {
-    ControlSettings exact = ControlSettings.ofExchange(false, UNBOUNDED);
+    ControlSettings exact = ControlSettings.ofExchange(false, 1, UNBOUNDED);
 
     assertThat(settle(placed(exact), 1, 100).bits()).isEqualTo(Float.SIZE);
     assertThat(settle(placed(DEFAULT, 10, 4, 1), 1, 100).bits()).isEqualTo(Float.SIZE);
@@ -105,7 +105,7 @@ class ExchangeControllerTest {
 
   @Test
   void shouldSlowDownByTheFactorByWhichTheStalenessExceedsItsBound() {
-    ControlSettings bounded = ControlSettings.ofExchange(true, 20);
+    ControlSettings bounded = ControlSettings.ofExchange(true, 1, 20);
 
     NodeChoice exceeded = settle(placed(bounded), 1, 100);
 
@@ -118,7 +118,7 @@ class ExchangeControllerTest {
   @ParameterizedTest
   @CsvSource({"2.5, 400", "6, 250", "40, 100"})
   void shouldRelieveASharedLaneByAtMostHalfUnlessTheBoundAsksForMore(double staleness, int rate) {
-    ControlSettings relieving = ControlSettings.ofExchange(true, 8).relievingLanes();
+    ControlSettings relieving = ControlSettings.ofExchange(true, 1, 8).relievingLanes();
     // Six of seven peers are on other machines, and local pushes add one update.
     double remote = (staleness - 1) * 7 / 6;
 
@@ -129,7 +129,7 @@ class ExchangeControllerTest {
 
   @Test
   void shouldKeepUpCostlyGossipOnALaneThatWaitsForFresherModels() {
-    ControlSettings bounded = ControlSettings.ofExchange(true, 8);
+    ControlSettings bounded = ControlSettings.ofExchange(true, 1, 8);
 
     assertThat(lengthUnderCostlyGossip(bounded)).isEqualTo(5);
     assertThat(lengthUnderCostlyGossip(bounded.relievingLanes())).isEqualTo(1);
@@ -144,7 +144,7 @@ class ExchangeControllerTest {
 
   @Test
   void shouldNotRelieveALaneWithOneLearner() {
-    ControlSettings bounded = ControlSettings.ofExchange(true, 8);
+    ControlSettings bounded = ControlSettings.ofExchange(true, 1, 8);
 
     assertThat(settle(placed(bounded.relievingLanes()), 1, 6).plan().maxRate())
         .isEqualTo(settle(placed(bounded), 1, 6).plan().maxRate())
@@ -153,7 +153,7 @@ class ExchangeControllerTest {
 
   @Test
   void shouldKeepTrainingUnderABoundIfNoModelEverArrives() {
-    ExchangeController controller = placed(ControlSettings.ofExchange(true, 20));
+    ExchangeController controller = placed(ControlSettings.ofExchange(true, 1, 20));
     for (int period = 0; period < 100; period++) {
       measured.addWork(20, SECOND, 0, SECOND);
       controller.decide(measured, SECOND);

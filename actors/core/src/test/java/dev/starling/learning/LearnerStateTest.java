@@ -217,7 +217,7 @@ class LearnerStateTest {
   @Test
   void shouldStepAsFinelyAsThoseWhoWentOn() {
     LearnerSettings settings = settings(Shape.NATURAL);
-    StepSchedule untilUpdate600 = StepSchedule.cosine(0.1, 600, 0);
+    StepSchedule untilUpdate600 = new StepSchedule(StepSchedule.Shape.COSINE, 0.1, 600, 0);
     settings = settings.withOptimizer(new OptimizerSettings(untilUpdate600, 0, 0));
     learner = new Learner(1, settings, task, TOPOLOGY, SEED, 1);
     learner.awaitModel(100, 0, 5, effects);
@@ -304,7 +304,7 @@ class LearnerStateTest {
                     shape == Shape.ADAM
                         ? OptimizerSettings.Rule.ADAM
                         : OptimizerSettings.Rule.MOMENTUM,
-                    StepSchedule.cosine(0.1, 600, 10_000 * SECOND),
+                    new StepSchedule(StepSchedule.Shape.COSINE, 0.1, 600, 10_000 * SECOND),
                     0.9,
                     0.01))
             .withCapacity(CapacitySettings.Law.closedLoop(1));

@@ -24,7 +24,7 @@ class LearningRulesTest {
 
   @Test
   void shouldRaiseTheRateLinearlyOverAHundredUpdatesBeforeFollowingTheCosine() {
-    StepSchedule cosine = StepSchedule.cosine(0.4, 0, 1000);
+    StepSchedule cosine = new StepSchedule(StepSchedule.Shape.COSINE, 0.4, 0, 1000);
     StepSchedule warmed = new StepSchedule(StepSchedule.Shape.WARMUP_COSINE, 0.4, 0, 1000);
 
     assertThat(warmed.rateAt(0, 0)).isEqualTo(0.004);
@@ -35,7 +35,7 @@ class LearningRulesTest {
 
   @Test
   void shouldDecayTheStepSizeAsHalfACosine() {
-    StepSchedule schedule = StepSchedule.cosine(0.4, 100, 0);
+    StepSchedule schedule = new StepSchedule(StepSchedule.Shape.COSINE, 0.4, 100, 0);
     assertThat(schedule.rateAt(0, 0)).isEqualTo(0.4);
     assertThat(schedule.rateAt(50, 0)).isCloseTo(0.2, within(1e-12));
     assertThat(schedule.rateAt(25, 0)).isCloseTo(0.2 * (1 + Math.sqrt(0.5)), within(1e-12));
@@ -45,7 +45,7 @@ class LearningRulesTest {
 
   @Test
   void shouldDecayByWhicheverLimitIsNearer() {
-    StepSchedule schedule = StepSchedule.cosine(0.4, 100, 1000);
+    StepSchedule schedule = new StepSchedule(StepSchedule.Shape.COSINE, 0.4, 100, 1000);
     assertThat(schedule.rateAt(10, 500)).isCloseTo(0.2, within(1e-12));
     assertThat(schedule.rateAt(50, 100)).isCloseTo(0.2, within(1e-12));
     assertThat(StepSchedule.constant(0.3).rateAt(10, 10)).isEqualTo(0.3);
@@ -53,7 +53,7 @@ class LearningRulesTest {
 
   @Test
   void shouldExpectTheUpdatesOfTheNearerLimit() {
-    StepSchedule schedule = StepSchedule.cosine(0.4, 100, 1000);
+    StepSchedule schedule = new StepSchedule(StepSchedule.Shape.COSINE, 0.4, 100, 1000);
     assertThat(schedule.expectedUpdates(10, 500)).isEqualTo(20);
     assertThat(schedule.expectedUpdates(50, 100)).isEqualTo(100);
     assertThat(schedule.expectedUpdates(0, 0)).isZero();
@@ -62,7 +62,7 @@ class LearningRulesTest {
 
   @Test
   void shouldAskForAHorizonOfACosine() {
-    assertThatThrownBy(() -> StepSchedule.cosine(0.4, 0, 0))
+    assertThatThrownBy(() -> new StepSchedule(StepSchedule.Shape.COSINE, 0.4, 0, 0))
         .hasMessageContaining("limit its updates or its time");
     assertThatThrownBy(() -> StepSchedule.constant(Double.NaN)).hasMessageContaining("NaN");
   }

@@ -86,7 +86,9 @@ class StepProgressTest {
     return new Learner(
         0,
         LearnerSettings.defaults()
-            .withOptimizer(new OptimizerSettings(StepSchedule.cosine(INITIAL, HORIZON, 0), 0, 0)),
+            .withOptimizer(
+                new OptimizerSettings(
+                    new StepSchedule(StepSchedule.Shape.COSINE, INITIAL, HORIZON, 0), 0, 0)),
         task,
         Topologies.parse("complete", 3, SEED),
         SEED,

@@ -44,11 +44,6 @@ public record ControlSummary(
   /** A smaller share of slowed steps comes from the start of a run, before any measurement. */
   private static final double NOTICEABLE_SHARE = 0.1;
 
-  /** Returns null if no controller was active. */
-  public static ControlSummary of(CounterTotals totals, int configuredSteps) {
-    return of(totals, configuredSteps, 0);
-  }
-
   /**
    * Returns null if no controller was active.
    *

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ControlRulesTest {
   private static final ControlSettings EXCHANGE =
-      ControlSettings.ofExchange(true, Double.POSITIVE_INFINITY);
+      ControlSettings.ofExchange(true, 1, Double.POSITIVE_INFINITY);
 
   @TempDir private Path folder;
 
@@ -59,7 +59,7 @@ class ControlRulesTest {
     assertThat(stored)
         .contains("tau = auto", "lead = auto", "compression = \"auto\"", "control = \"auto\"");
     assertThat(reload(stored).describe().gossip().control())
-        .isEqualTo(ControlSettings.ofExchange(true, 7).relievingLanes());
+        .isEqualTo(ControlSettings.ofExchange(true, 1, 7).relievingLanes());
   }
 
   @Test
@@ -160,7 +160,7 @@ class ControlRulesTest {
   @Test
   void shouldExchangeWholeParametersWithoutCompression() {
     assertThat(control("algorithm.compression=none"))
-        .isEqualTo(ControlSettings.ofExchange(false, 7).relievingLanes());
+        .isEqualTo(ControlSettings.ofExchange(false, 1, 7).relievingLanes());
   }
 
   @Test

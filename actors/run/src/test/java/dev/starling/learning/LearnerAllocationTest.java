@@ -22,7 +22,9 @@ class LearnerAllocationTest {
   private static final LearnerSettings SETTINGS =
       LearnerSettings.defaults()
           .withPace(UpdatePace.poisson(1))
-          .withOptimizer(new OptimizerSettings(StepSchedule.cosine(0.1, 0, 1L << 60), 0.9, 0.01))
+          .withOptimizer(
+              new OptimizerSettings(
+                  new StepSchedule(StepSchedule.Shape.COSINE, 0.1, 0, 1L << 60), 0.9, 0.01))
           .withMixing(new GossipMixingRule.StalenessWeighted())
           .withCapacity(CapacitySettings.Law.closedLoop(1));
 

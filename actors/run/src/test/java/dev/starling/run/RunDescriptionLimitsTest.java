@@ -17,7 +17,7 @@ class RunDescriptionLimitsTest {
     RunDescription run = describe("run.updates=100").withLimits(LONGER);
 
     assertThat(LearnerPlan.of(run, 0, 0).optimizer().schedule())
-        .isEqualTo(StepSchedule.cosine(0.6, 500, 2_000_000_000L));
+        .isEqualTo(new StepSchedule(StepSchedule.Shape.COSINE, 0.6, 500, 2_000_000_000L));
     assertThat(run).isEqualTo(describe("run.updates=500", "run.seconds=2"));
   }
 

@@ -1,6 +1,7 @@
 package dev.starling.cluster.aeron;
 
 import dev.starling.cluster.aeron.tcp.TcpTransport;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -25,6 +26,7 @@ import java.util.Set;
  * @param transport the transports that the node allows between itself and other machines
  * @param use the node's lanes in a run; outside of one, all but its extra lanes
  */
+@RecordBuilder
 public record Route(
     String node,
     String host,
@@ -131,20 +133,7 @@ public record Route(
    */
   public Route withTransport(TransportChoice choice) {
     int tcp = choice.allows(LinkTransport.TCP) ? TcpPort.choose(host, port) : NO_PORT;
-    return new Route(
-        node,
-        host,
-        driver,
-        port,
-        streamBase,
-        lanes,
-        availableBytes,
-        advertisedHost,
-        advertisedPort,
-        mtuBytes,
-        tcp,
-        choice,
-        use);
+    return RouteBuilder.builder(this).tcpPort(tcp).transport(choice).build();
   }
 
   /** Returns a copy whose last {@code extra} lanes serve only runs that use every core. */
@@ -158,20 +147,7 @@ public record Route(
 
   /** Returns this node's route in a run. */
   public Route withUse(LaneUse inRun) {
-    return new Route(
-        node,
-        host,
-        driver,
-        port,
-        streamBase,
-        lanes,
-        availableBytes,
-        advertisedHost,
-        advertisedPort,
-        mtuBytes,
-        tcpPort,
-        transport,
-        inRun);
+    return RouteBuilder.builder(this).use(inRun).build();
   }
 
   /** Returns the TCP port to which other machines connect; {@link #tcpPort} without forwarding. */

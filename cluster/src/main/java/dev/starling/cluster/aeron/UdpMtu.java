@@ -1,7 +1,6 @@
 package dev.starling.cluster.aeron;
 
 import io.aeron.logbuffer.FrameDescriptor;
-import io.aeron.protocol.DataHeaderFlyweight;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -83,10 +82,5 @@ public final class UdpMtu {
               + bytes);
     }
     return bytes;
-  }
-
-  /** Returns the largest frame that fits in one fragment. */
-  static int payloadBytes(int mtuBytes) {
-    return mtuBytes - DataHeaderFlyweight.HEADER_LENGTH;
   }
 }

@@ -63,10 +63,6 @@ public final class LaneGroup implements AutoCloseable {
     return group;
   }
 
-  public int size() {
-    return lanes.size();
-  }
-
   public Lane lane(int index) {
     return lanes.get(index);
   }

@@ -3,6 +3,7 @@ package dev.starling.cluster.aeron;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aeron.protocol.DataHeaderFlyweight;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -205,7 +206,7 @@ class SharedDriverTest {
       rig.first.setRoutes(List.of(tight));
       int node = rig.first.addRoute(tight);
       SendStream stream = rig.first.streamTo(node, 0, 0);
-      assertThat(stream.maxPayloadLength()).isEqualTo(UdpMtu.payloadBytes(8192));
+      assertThat(stream.maxPayloadLength()).isEqualTo(8192 - DataHeaderFlyweight.HEADER_LENGTH);
 
       // 4 MB: 64 terms.
       int frames = 512;

@@ -90,13 +90,16 @@ class DuplicatedPushesTest {
   }
 
   private int versions(long sequence, long nowNs) {
-    int bytes = writer(sequence).encodeVersions(buffer, 0, new long[] {1}, 0, 1);
+    int bytes =
+        writer(sequence).encodeVersions(buffer, 0, FrameKind.PUSH_VERSIONS, new long[] {1}, 0, 1);
     return keep(bytes, nowNs);
   }
 
   private int parameters(long sequence, int from, long nowNs) {
     try (ParameterVector model = ParameterVector.allocate(PARAMETERS)) {
-      int bytes = writer(sequence).encodeParameters(buffer, 0, model, from, PARAMETERS / 2);
+      int bytes =
+          writer(sequence)
+              .encodeParameters(buffer, 0, FrameKind.PUSH_PARAMETERS, model, from, PARAMETERS / 2);
       return keep(bytes, nowNs);
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.cluster.lane.LaneRig;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
@@ -87,7 +88,7 @@ class FaultyLinkTest {
   private void wrap(int source, int target, long sequence) {
     FrameWriter writer = new FrameWriter();
     writer.push(1, source, target, sequence, 0, 0);
-    int bytes = writer.encodeVersions(buffer, 0, new long[] {1}, 0, 1);
+    int bytes = writer.encodeVersions(buffer, 0, FrameKind.PUSH_VERSIONS, new long[] {1}, 0, 1);
     frame.wrap(buffer, 0, bytes, 0, 1);
   }
 }

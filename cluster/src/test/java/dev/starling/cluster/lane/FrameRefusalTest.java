@@ -68,9 +68,9 @@ class FrameRefusalTest {
     versions = new byte[FrameWriter.versionFrameBytes(2)];
     parameters = new byte[FrameWriter.parameterFrameBytes(count)];
     UnsafeBuffer room = new UnsafeBuffer(BufferUtil.allocateDirectAligned(parameters.length, 8));
-    writer.encodeVersions(room, 0, new long[2], 0, 2);
+    writer.encodeVersions(room, 0, FrameKind.PUSH_VERSIONS, new long[2], 0, 2);
     room.getBytes(0, versions);
-    writer.encodeParameters(room, 0, source.parameters(), 0, count);
+    writer.encodeParameters(room, 0, FrameKind.PUSH_PARAMETERS, source.parameters(), 0, count);
     room.getBytes(0, parameters);
   }
 

@@ -114,7 +114,7 @@ class GroupMemberTest {
         ClusterClient.connect(
             "starling", HostPort.parse(a.address(), 0), Optional.empty(), ConfigFactory.empty())) {
       await(() -> client.status().learners() == 2);
-      assertThat(StatusText.of(client.status()))
+      assertThat(StatusText.of(client.status(), "--cluster HOST"))
           .contains(a.address(), b.address(), "test: 2 learners, training");
     }
 
@@ -143,7 +143,9 @@ class GroupMemberTest {
     try (ClusterClient client =
         ClusterClient.connect(
             "starling", HostPort.parse(a.address(), 0), Optional.empty(), ConfigFactory.empty())) {
-      await(() -> StatusText.of(client.status()).contains("links       2 over UDP"));
+      await(
+          () ->
+              StatusText.of(client.status(), "--cluster HOST").contains("links       2 over UDP"));
     }
   }
 

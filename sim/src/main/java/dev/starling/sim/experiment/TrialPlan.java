@@ -5,6 +5,7 @@ import dev.starling.change.Change;
 import dev.starling.config.RunConfig;
 import dev.starling.config.RunMigration;
 import dev.starling.run.RunDescription;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,7 @@ import java.util.Set;
  * @param behaviour the version under which the experiment began, whose defaults it keeps
  * @param targetAccuracy the test accuracy for the time to a target, in (0, 1]; 0 if not stated
  */
+@RecordBuilder
 public record TrialPlan(
     List<String> overrides,
     TrialMethod method,
@@ -111,34 +113,18 @@ public record TrialPlan(
   public TrialPlan with(String override) {
     List<String> all = new ArrayList<>(overrides);
     all.add(override);
-    return new TrialPlan(
-        all,
-        method,
-        burnInSeconds,
-        repeats,
-        figures,
-        List.of(),
-        0,
-        condition,
-        behaviour,
-        targetAccuracy);
+    return TrialPlanBuilder.builder(this)
+        .overrides(all)
+        .stepSizes(List.of())
+        .stepSizeFactor(0)
+        .build();
   }
 
   /** Returns a copy with more overrides, which take precedence over those of the condition. */
   public TrialPlan under(String... more) {
     List<String> all = new ArrayList<>(condition);
     all.addAll(List.of(more));
-    return new TrialPlan(
-        overrides,
-        method,
-        burnInSeconds,
-        repeats,
-        figures,
-        stepSizes,
-        stepSizeFactor,
-        all,
-        behaviour,
-        targetAccuracy);
+    return TrialPlanBuilder.builder(this).condition(all).build();
   }
 
   /** Returns whether the learning rate is tuned once, without the condition, and then reused. */
@@ -148,33 +134,12 @@ public record TrialPlan(
 
   /** Returns a copy without the overrides of its condition. */
   public TrialPlan quiet() {
-    List<String> none = condition == null ? null : List.of();
-    return new TrialPlan(
-        overrides,
-        method,
-        burnInSeconds,
-        repeats,
-        figures,
-        stepSizes,
-        stepSizeFactor,
-        none,
-        behaviour,
-        targetAccuracy);
+    return TrialPlanBuilder.builder(this).condition(condition == null ? null : List.of()).build();
   }
 
   /** Returns a copy that measures nothing. */
   public TrialPlan withoutMetrics() {
-    return new TrialPlan(
-        overrides,
-        method,
-        burnInSeconds,
-        repeats,
-        Set.of(),
-        stepSizes,
-        stepSizeFactor,
-        condition,
-        behaviour,
-        targetAccuracy);
+    return TrialPlanBuilder.builder(this).figures(Set.of()).build();
   }
 
   /**

@@ -2,21 +2,14 @@ package dev.starling.learning.exchange;
 
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.ReusedFrame;
 import dev.starling.params.ParameterView;
 
 /**
  * A frame that a {@link MachineExchange} hands to its host. The payload is borrowed, and the object
- * is reused for each frame. Used by one thread.
+ * is reused for each frame. Its session is 0, which no stream has. Used by one thread.
  */
-public final class ExchangeFrame implements FrameView {
-  private FrameKind kind;
-  private int source;
-  private int target;
-  private long sequence;
-  private long sourceVersion;
-  private double moveRate;
-  private int offset;
-  private int length;
+public final class ExchangeFrame extends ReusedFrame {
   private long[] versions;
   private ParameterView parameters;
 
@@ -29,20 +22,16 @@ public final class ExchangeFrame implements FrameView {
       int source, int target, long sequence, long sourceVersion, double moveRate) {
     this.source = source;
     this.target = target;
-    this.sequence = sequence;
+    pushSequence = sequence;
     this.sourceVersion = sourceVersion;
-    this.moveRate = moveRate;
+    capacityIntegral = moveRate;
     return this;
   }
 
   /** Copies the header of another frame. */
   public ExchangeFrame aimLike(FrameView other) {
-    return aim(
-        other.source(),
-        other.target(),
-        other.pushSequence(),
-        other.sourceVersion(),
-        other.capacityIntegral());
+    copyHeader(other);
+    return this;
   }
 
   public ExchangeFrame to(int learner) {
@@ -71,57 +60,6 @@ public final class ExchangeFrame implements FrameView {
   /** Returns the whole vector of a frame of versions. */
   public long[] allVersions() {
     return versions;
-  }
-
-  /** Returns a session that no stream has. */
-  @Override
-  public int session() {
-    return 0;
-  }
-
-  @Override
-  public FrameKind kind() {
-    return kind;
-  }
-
-  @Override
-  public int source() {
-    return source;
-  }
-
-  @Override
-  public int target() {
-    return target;
-  }
-
-  @Override
-  public long pushSequence() {
-    return sequence;
-  }
-
-  @Override
-  public long sourceVersion() {
-    return sourceVersion;
-  }
-
-  @Override
-  public double capacityIntegral() {
-    return moveRate;
-  }
-
-  @Override
-  public boolean carriesVersions() {
-    return kind.payload() == FrameKind.Payload.VERSIONS;
-  }
-
-  @Override
-  public int offset() {
-    return offset;
-  }
-
-  @Override
-  public int length() {
-    return length;
   }
 
   @Override

@@ -30,12 +30,10 @@ final class PairingSchedule {
     return round;
   }
 
-  /** Begins the next round, and returns the rank to which {@code rank} turns in it. */
-  int advance(int rank, int machines) {
-    return advance(rank, machines, 0);
-  }
-
-  /** Advances like the method above, but each of several fragments turns to another rank. */
+  /**
+   * Begins the next round, and returns the rank to which {@code rank} turns in it. Each of several
+   * fragments turns to another rank.
+   */
   int advance(int rank, int machines, int fragment) {
     round = Math.max(round + 1, heardRound);
     int others = machines - 1;

@@ -75,11 +75,6 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
     return new StepSchedule(Shape.CONSTANT, rate, 0, 0);
   }
 
-  /** Returns a cosine schedule that reaches 0 at the earlier horizon; a horizon of 0 is ignored. */
-  public static StepSchedule cosine(double initialRate, long horizonUpdates, long horizonNs) {
-    return new StepSchedule(Shape.COSINE, initialRate, horizonUpdates, horizonNs);
-  }
-
   /** Returns η, at least 0, at the given mean number of updates per learner and elapsed time. */
   public double rateAt(double updates, long elapsedNs) {
     if (shape == Shape.CONSTANT) {

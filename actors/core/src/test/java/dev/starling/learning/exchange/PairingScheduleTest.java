@@ -23,7 +23,7 @@ class PairingScheduleTest {
     for (int round = 0; round < 2 * (machines - 1); round++) {
       int[] responders = new int[machines];
       for (int rank = 0; rank < machines; rank++) {
-        responders[rank] = schedules.get(rank).advance(rank, machines);
+        responders[rank] = schedules.get(rank).advance(rank, machines, 0);
         assertThat(responders[rank]).isNotEqualTo(rank);
         pairs.add(List.of(rank, responders[rank]));
       }
@@ -37,14 +37,14 @@ class PairingScheduleTest {
   void shouldFollowAnOlderScheduleFromTheRoundThatItHeardOf() {
     PairingSchedule older = new PairingSchedule();
     for (int round = 0; round < 100; round++) {
-      older.advance(0, 2 + round % 9);
+      older.advance(0, 2 + round % 9, 0);
     }
     PairingSchedule joined = new PairingSchedule();
 
     joined.onHeard(older.round() + 1);
 
     for (int round = 0; round < 30; round++) {
-      assertThat(joined.advance(3, 8)).isEqualTo(older.advance(3, 8));
+      assertThat(joined.advance(3, 8, 0)).isEqualTo(older.advance(3, 8, 0));
     }
   }
 
@@ -52,12 +52,12 @@ class PairingScheduleTest {
   void shouldNeitherGoBackNorOverflow() {
     PairingSchedule schedule = new PairingSchedule();
     schedule.onHeard(50);
-    schedule.advance(0, 3);
+    schedule.advance(0, 3, 0);
 
     for (long heard : new long[] {7, -1, Long.MAX_VALUE}) {
       schedule.onHeard(heard);
     }
-    schedule.advance(0, 3);
+    schedule.advance(0, 3, 0);
 
     assertThat(schedule.round()).isEqualTo(51);
   }

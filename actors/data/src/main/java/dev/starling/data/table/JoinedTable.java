@@ -17,6 +17,7 @@ import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.CommonTypes;
 import dev.starling.data.table.format.LeafJson;
 import dev.starling.data.table.format.Note;
+import dev.starling.data.table.format.RowErrors;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableOptions;
@@ -237,7 +238,7 @@ public final class JoinedTable extends TableInput {
   private static void requireWholeRows(Path path, TableFormat format, ColumnBlock block) {
     for (ColumnBlock.Irregular row : block.irregular()) {
       if (row.cells() <= format.lastColumn() || row.cells() > format.columns()) {
-        throw misfit(path, row.line(), row.cells(), width(format));
+        throw RowErrors.misfit(path.toString(), row.line(), row.cells(), width(format), false);
       }
     }
     List<Column> beyond =
@@ -245,7 +246,8 @@ public final class JoinedTable extends TableInput {
     for (int row = 0; row < block.rows(); row++) {
       for (Column column : beyond) {
         if (column.codes()[row] != Column.EMPTY) {
-          throw misfit(path, block.lines()[row], block.width(), width(format));
+          throw RowErrors.misfit(
+              path.toString(), block.lines()[row], block.width(), width(format), false);
         }
       }
     }
@@ -333,11 +335,6 @@ public final class JoinedTable extends TableInput {
       throw mismatch(firstFile, extra.get(), path);
     }
     return places;
-  }
-
-  private static DataException misfit(Path path, long line, int cells, int width) {
-    return new DataException(
-        "%s: row %d has %d columns where most have %d".formatted(path, line, cells, width));
   }
 
   private static DataException mismatch(Path lacking, String column, Path having) {

@@ -3,7 +3,6 @@ package dev.starling.data.table;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.LoadProgress;
-import dev.starling.data.ShareableText;
 import dev.starling.data.parquet.ParquetType;
 import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.preprocessing.SampleBlock;
@@ -16,6 +15,7 @@ import dev.starling.data.table.encoding.ColumnMatch;
 import dev.starling.data.table.encoding.Labels;
 import dev.starling.data.table.encoding.UnknownCategories;
 import dev.starling.data.table.format.Note;
+import dev.starling.data.table.format.RowErrors;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableOptions;
@@ -114,14 +114,7 @@ public final class TableRows implements PredictionInput {
 
   private void requireColumns(ColumnBlock.Irregular row) {
     if (row.cells() > format.columns() || row.cells() < needed) {
-      throw ShareableText.attach(
-          new DataException(
-              "%s: row %d has %d columns where others have %d; is a quote or a separator missing there?"
-                  .formatted(file.name(), row.line(), row.cells(), format.columns())),
-          "row %d has %d columns, and other rows have %d; check its quotes and separators",
-          row.line(),
-          row.cells(),
-          format.columns());
+      throw RowErrors.misfit(file.name(), row.line(), row.cells(), format.columns(), true);
     }
   }
 

@@ -145,8 +145,8 @@ class PredictionInputsTest {
   @CsvSource({
     "'height\n1\n2\n', needs 'colour'",
     "'height,colour\n1,red\ntall,red\n', 'row 3, height contains ''tall'''",
-    "'height,colour\n1,red\n2,red,3\n', row 3 has 3 columns where others have 2",
-    "'height,colour,id\n1,red,1\n2\n3,red,1\n', row 3 has 1 columns where others have 3",
+    "'height,colour\n1,red\n2,red,3\n', row 3 has 3 columns where most have 2",
+    "'height,colour,id\n1,red,1\n2\n3,red,1\n', row 3 has 1 columns where most have 3",
     "'height,colour\n1e300,red\n', 'row 2, height has the value 1.0E300, which exceeds'",
     "'', standard input is empty",
   })

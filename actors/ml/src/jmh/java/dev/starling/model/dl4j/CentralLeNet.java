@@ -51,7 +51,7 @@ public final class CentralLeNet {
 
   private static MultiLayerNetwork network(DataSet train, int steps) {
     MapSchedule.Builder sizes = new MapSchedule.Builder(ScheduleType.ITERATION);
-    StepSchedule cosine = StepSchedule.cosine(STEP_SIZE, steps, 0);
+    StepSchedule cosine = new StepSchedule(StepSchedule.Shape.COSINE, STEP_SIZE, steps, 0);
     IntStream.range(0, steps).forEach(step -> sizes.add(step, cosine.rateAt(step, 0)));
     MultiLayerConfiguration layers = LeNet.layers(train.features(), train.classes());
     layers

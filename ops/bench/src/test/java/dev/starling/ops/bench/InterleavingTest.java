@@ -33,7 +33,7 @@ class InterleavingTest {
 
     ComparisonResult result = Interleaving.run("test", comparison, new Pace(3, 0, 1, true));
 
-    assertThat(result.own()).isEqualTo(new Samples(1, 2, 4));
+    assertThat(result.lines().get(0).figure()).isEqualTo(new Samples(1, 2, 4));
     assertThat(result.lines().get(1).ratio()).isEqualTo(new Samples(0.5, 0.5, 0.5));
   }
 

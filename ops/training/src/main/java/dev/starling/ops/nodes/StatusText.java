@@ -22,10 +22,6 @@ public final class StatusText {
 
   private StatusText() {}
 
-  public static String of(ClusterStatus status) {
-    return of(status, "--cluster HOST");
-  }
-
   /** Formats the status, and names the cluster by these options in a suggested command. */
   public static String of(ClusterStatus status, String clusterOptions) {
     StringBuilder text = new StringBuilder();

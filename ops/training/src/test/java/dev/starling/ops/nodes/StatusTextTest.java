@@ -25,7 +25,7 @@ class StatusTextTest {
 
   @Test
   void shouldCountLearnersAsLiveWhereTheirNodesAnswer() {
-    assertThat(StatusText.of(status(node("n1", true, 0), node("n2", true, 0))))
+    assertThat(StatusText.of(status(node("n1", true, 0), node("n2", true, 0)), "--cluster HOST"))
         .as("the other nodes of the run have been given up")
         .contains("0:12, 8 learners live, 1,000 updates by the slowest");
   }
@@ -38,7 +38,8 @@ class StatusTextTest {
                 node("n1", true, 0),
                 node("n2", false, 7.2),
                 node("n3", true, 4.4),
-                new NodeStatus("n4", "host:4", true, "PREPARING", 0, List.of())));
+                new NodeStatus("n4", "host:4", true, "PREPARING", 0, List.of())),
+            "--cluster HOST");
     assertThat(text)
         .contains("0:12, 4 learners live, 8 on unreachable nodes, 1,000 updates")
         .contains("n1                     running          1         4")
@@ -49,7 +50,7 @@ class StatusTextTest {
 
   @Test
   void shouldTellWhichNodeWasWithoutItsMediaDriver() {
-    assertThat(StatusText.of(status(node("n1", true, 0))))
+    assertThat(StatusText.of(status(node("n1", true, 0)), "--cluster HOST"))
         .endsWith(
             "outages     node n1: 1 of its media driver, 1.2 s in all" + System.lineSeparator());
   }
@@ -65,7 +66,7 @@ class StatusTextTest {
     ClusterStatus status =
         status(new NodeStatus("n1", "host:1", true, "RUNNING", 0, List.of(report)));
 
-    assertThat(StatusText.of(status))
+    assertThat(StatusText.of(status, "--cluster HOST"))
         .contains(
             "links       1 over TCP, 1 over UDP (n1 to n3), 1 over shared memory",
             "silent      link from n1 to n4: 7.5 s in 2 periods; has not recovered");
@@ -102,13 +103,14 @@ class StatusTextTest {
             false,
             List.of(new ClusterStatus.WaitingRun("earlier", 75, RunEnd.UPDATES)));
 
-    assertThat(StatusText.of(named)).contains("learner 3 (clinic 3): ", "learner 12 (clinic 12): ");
+    assertThat(StatusText.of(named, "--cluster HOST"))
+        .contains("learner 3 (clinic 3): ", "learner 12 (clinic 12): ");
     assertThat(StatusJson.of(named)).contains("\"site\":\"clinic 12\"");
     assertThat(StatusText.of(named, "--cluster n1:7"))
         .contains("results of run earlier: trained for 1:15", "--resume RUN_DIR --cluster n1:7");
     assertThat(StatusJson.of(named))
         .contains("\"waiting\":[{\"id\":\"earlier\",\"seconds\":75.0,\"exit\":\"updates\"}]");
-    assertThat(StatusText.of(plain)).contains("learner 3: ");
+    assertThat(StatusText.of(plain, "--cluster HOST")).contains("learner 3: ");
   }
 
   @Test
@@ -116,7 +118,7 @@ class StatusTextTest {
     ClusterStatus idle =
         status(new NodeStatus("n1", "host:1", true, "", 0, List.of(), new NodeCapacity(64, 0)));
 
-    assertThat(StatusText.of(idle)).containsPattern("n1 +ready +64");
+    assertThat(StatusText.of(idle, "--cluster HOST")).containsPattern("n1 +ready +64");
     assertThat(StatusJson.of(idle)).contains("\"lanes\":64");
   }
 

@@ -63,7 +63,7 @@ class GossipTextTest {
   }
 
   private static String text(LaneCounter limit, long waitPercent) {
-    return text(ControlSummary.of(totals(limit, waitPercent), 1));
+    return text(ControlSummary.of(totals(limit, waitPercent), 1, 0));
   }
 
   private static CounterTotals totals(LaneCounter limit, long waitPercent) {

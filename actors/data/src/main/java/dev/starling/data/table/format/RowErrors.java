@@ -5,7 +5,7 @@ import dev.starling.data.ShareableText;
 import dev.starling.data.text.TextCell;
 
 /** Creates the errors of row parsers, whose details stay on the node that read the file. */
-final class RowErrors {
+public final class RowErrors {
   private RowErrors() {}
 
   /**
@@ -18,6 +18,24 @@ final class RowErrors {
         new DataException(detail.isEmpty() ? local : local + " (" + shortened(detail) + ")"),
         "row %d " + cause,
         line);
+  }
+
+  /** Returns the error for a row with another number of cells than the table has columns. */
+  public static DataException misfit(
+      String file, long line, int cells, int columns, boolean mayLackQuote) {
+    return ShareableText.attach(
+        new DataException(
+            "%s: row %d has %d columns where most have %d%s"
+                .formatted(
+                    file,
+                    line,
+                    cells,
+                    columns,
+                    mayLackQuote ? "; is a quote or a separator missing there?" : "")),
+        "row %d has %d columns, and most rows have %d; check its quotes and separators",
+        line,
+        cells,
+        columns);
   }
 
   private static String shortened(String detail) {

@@ -2,9 +2,9 @@ package dev.starling.data.table.survey;
 
 import dev.starling.data.DataException;
 import dev.starling.data.Parallel;
-import dev.starling.data.ShareableText;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.format.ColumnNames;
+import dev.starling.data.table.format.RowErrors;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableLimits;
 import dev.starling.data.table.format.TableOptions;
@@ -102,7 +102,8 @@ public final class TableSurvey {
         shortestLine = row.line();
       }
       if (firstLongRow == null && row.cells() > columns.size()) {
-        firstLongRow = misfit(row.line(), row.cells(), row.endsQuoted());
+        firstLongRow =
+            RowErrors.misfit(file, row.line(), row.cells(), columns.size(), row.endsQuoted());
       }
     }
   }
@@ -173,26 +174,10 @@ public final class TableSurvey {
     }
     for (int column = shortestRow; column < columns.size(); column++) {
       if (!columns.get(column).isEmpty()) {
-        throw misfit(shortestLine, shortestRow, true);
+        throw RowErrors.misfit(file, shortestLine, shortestRow, columns.size(), true);
       }
     }
     return this;
-  }
-
-  private DataException misfit(long line, int cells, boolean mayLackQuote) {
-    return ShareableText.attach(
-        new DataException(
-            "%s: row %d has %d columns where most have %d%s"
-                .formatted(
-                    file,
-                    line,
-                    cells,
-                    format.columns(),
-                    mayLackQuote ? "; is a quote or a separator missing there?" : "")),
-        "row %d has %d columns, and most rows have %d; check its quotes and separators",
-        line,
-        cells,
-        format.columns());
   }
 
   /** Returns whether the column is a row index. */

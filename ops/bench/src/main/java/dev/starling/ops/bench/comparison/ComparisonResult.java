@@ -24,9 +24,4 @@ public record ComparisonResult(String benchmark, Comparison comparison, List<Lin
   public ComparisonResult {
     lines = List.copyOf(lines);
   }
-
-  /** Returns Starling's measurements. */
-  public Samples own() {
-    return lines.get(0).figure();
-  }
 }
