@@ -71,7 +71,7 @@ public final class CheckpointFiles {
     Path place = placeFor(checkpoint);
     Path unfinished = directory.resolve("." + place.getFileName() + ".tmp");
     try {
-      force(unfinished, image.duplicate());
+      Platform.writeDurably(unfinished, image.duplicate());
       Platform.current().replace(unfinished, place);
     } finally {
       Files.deleteIfExists(unfinished);
@@ -198,20 +198,6 @@ public final class CheckpointFiles {
   private static void fill(ByteBuffer target, FileChannel channel) throws IOException {
     while (target.hasRemaining() && channel.read(target) >= 0) {
       // Each read continues at the buffer's position.
-    }
-  }
-
-  private static void force(Path file, ByteBuffer image) throws IOException {
-    try (FileChannel channel =
-        FileChannel.open(
-            file,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.TRUNCATE_EXISTING)) {
-      while (image.hasRemaining()) {
-        channel.write(image);
-      }
-      channel.force(true);
     }
   }
 

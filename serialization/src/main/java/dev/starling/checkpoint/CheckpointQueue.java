@@ -1,5 +1,6 @@
 package dev.starling.checkpoint;
 
+import dev.starling.platform.Daemons;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -36,12 +37,7 @@ public final class CheckpointQueue {
   public static CheckpointQueue start(CheckpointFiles store, Consumer<String> onFirstFailure) {
     ThreadPoolExecutor thread =
         new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
-    thread.setThreadFactory(
-        task -> {
-          Thread made = new Thread(task, "checkpoints");
-          made.setDaemon(true);
-          return made;
-        });
+    thread.setThreadFactory(Daemons.named("checkpoints"));
     thread.allowCoreThreadTimeOut(true);
     return new CheckpointQueue(store, onFirstFailure, thread);
   }

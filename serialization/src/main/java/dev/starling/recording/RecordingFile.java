@@ -1,5 +1,6 @@
 package dev.starling.recording;
 
+import dev.starling.platform.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -50,8 +51,7 @@ public final class RecordingFile implements WritableByteChannel {
     this.chunkBytes = chunkBytes;
     full = new ArrayBlockingQueue<>(maxChunks + 1);
     empty = new ArrayBlockingQueue<>(maxChunks);
-    writer = new Thread(this::writeChunks, "recording");
-    writer.setDaemon(true);
+    writer = Daemons.create("recording", this::writeChunks);
     writer.start();
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.baseline;
 
+import dev.starling.platform.Daemons;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
 import java.util.Arrays;
@@ -99,7 +100,7 @@ public final class BaselineRunner {
     AtomicInteger names = new AtomicInteger();
     ExecutorService pool =
         Executors.newFixedThreadPool(
-            threads, work -> daemon(work, "bounds-" + names.getAndIncrement()));
+            threads, work -> Daemons.create("bounds-" + names.getAndIncrement(), work));
     try {
       pool.invokeAll(Collections.nCopies(threads, Executors.callable(this::workOrGiveUp)));
     } finally {
@@ -126,12 +127,6 @@ public final class BaselineRunner {
       firstFailure.compareAndSet(null, fault);
       progress.cancel();
     }
-  }
-
-  private static Thread daemon(Runnable work, String name) {
-    Thread thread = new Thread(work, name);
-    thread.setDaemon(true);
-    return thread;
   }
 
   private void work() {

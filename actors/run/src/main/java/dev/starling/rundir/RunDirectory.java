@@ -340,17 +340,8 @@ public final class RunDirectory {
   }
 
   private static void force(Path file, byte[] bytes) {
-    try (FileChannel channel =
-        FileChannel.open(
-            file,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.TRUNCATE_EXISTING)) {
-      ByteBuffer source = ByteBuffer.wrap(bytes);
-      while (source.hasRemaining()) {
-        channel.write(source);
-      }
-      channel.force(true);
+    try {
+      Platform.writeDurably(file, ByteBuffer.wrap(bytes));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
     }

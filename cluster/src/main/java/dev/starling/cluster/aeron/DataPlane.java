@@ -1,5 +1,6 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.platform.Daemons;
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
@@ -59,7 +60,7 @@ public final class DataPlane implements AutoCloseable {
   private final KnownRoutes routes = new KnownRoutes();
   private final Map<Route, RemoteLink> links = new ConcurrentHashMap<>();
   private final ExecutorService pingThreads =
-      Executors.newCachedThreadPool(PlaneMaintenance::daemon);
+      Executors.newCachedThreadPool(Daemons.named("data-plane"));
 
   /** Held by threads other than lanes while they read Aeron's mapped memory. */
   private final Object outsiders = new Object();

@@ -1,5 +1,6 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.platform.Daemons;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
@@ -23,7 +24,7 @@ final class PlaneMaintenance implements Agent, AutoCloseable {
   }
 
   void startThread() {
-    AgentRunner.startOnThread(runner, PlaneMaintenance::daemon);
+    AgentRunner.startOnThread(runner, Daemons.named("plane-maintenance"));
   }
 
   @Override
@@ -49,11 +50,5 @@ final class PlaneMaintenance implements Agent, AutoCloseable {
     if (!closed) {
       faults.onError(error);
     }
-  }
-
-  static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work);
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -34,6 +34,7 @@ import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
+import dev.starling.platform.Daemons;
 import dev.starling.random.RandomStream;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -148,7 +149,8 @@ public final class GroupNode implements AutoCloseable {
       driver.requireBudget();
       // Both take seconds to load their classes.
       CompletableFuture<Void> driverStart =
-          CompletableFuture.runAsync(driver::startEarly, work -> daemon(work).start());
+          CompletableFuture.runAsync(
+              driver::startEarly, work -> Daemons.start("driver-start", work));
       Config config =
           AkkaSettings.ofClient(
               address.hostInUri(),
@@ -191,7 +193,7 @@ public final class GroupNode implements AutoCloseable {
             this::failLane,
             null,
             lane);
-    AgentRunner.startOnThread(runner, GroupNode::daemon);
+    AgentRunner.startOnThread(runner, Daemons.named("member-lane"));
     CompletableFuture.delayedExecutor(settings.joinTimeout().toMillis(), TimeUnit.MILLISECONDS)
         .execute(timeoutOf(joined, settings, protocol.lastRefusal()));
   }
@@ -306,12 +308,6 @@ public final class GroupNode implements AutoCloseable {
   private void failLane(Throwable fault) {
     fail(fault);
     Thread.currentThread().interrupt();
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work);
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** Tells the peers that this member leaves, and releases everything but the shared memory. */

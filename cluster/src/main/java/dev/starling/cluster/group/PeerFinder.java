@@ -3,6 +3,7 @@ package dev.starling.cluster.group;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.JoinProbe;
+import dev.starling.platform.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -56,7 +57,7 @@ final class PeerFinder implements AutoCloseable {
   private final Set<String> warned = new HashSet<>();
   private final Map<String, Integer> silences = new HashMap<>();
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(PeerFinder::daemon);
+      Executors.newSingleThreadScheduledExecutor(Daemons.named("member-finder"));
   private volatile Set<String> connected;
   private long searches;
 
@@ -193,12 +194,6 @@ final class PeerFinder implements AutoCloseable {
     } catch (IOException refused) {
       // No member has this port.
     }
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread finder = new Thread(work, "member-finder");
-    finder.setDaemon(true);
-    return finder;
   }
 
   @Override

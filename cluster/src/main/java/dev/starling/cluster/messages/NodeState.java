@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.learning.stage.StageLoad;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
@@ -20,6 +21,7 @@ import java.util.List;
  * @param hasEnded whether the node has sent its final scores
  * @param isLeaving whether the node wants to hand its learners over and leave
  */
+@RecordBuilder
 public record NodeState(
     ActorRef<ReporterMessage> reporter,
     String node,
@@ -87,19 +89,6 @@ public record NodeState(
 
   /** Returns a copy whose run time has advanced, if the clocks have started. */
   public NodeState laterBy(long ns) {
-    return new NodeState(
-        reporter,
-        node,
-        sequence,
-        term,
-        applied,
-        localSamples,
-        prepared,
-        failure,
-        elapsedNs < 0 ? elapsedNs : elapsedNs + ns,
-        isConnected,
-        hasEnded,
-        isLeaving,
-        learners);
+    return elapsedNs < 0 ? this : NodeStateBuilder.builder(this).elapsedNs(elapsedNs + ns).build();
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.cluster.seal;
 
+import dev.starling.platform.Daemons;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.BufferUtil;
@@ -34,9 +35,7 @@ final class CipherWarmUp {
   /** Starts the warm-up on a daemon thread, once per JVM. */
   static void start() {
     if (!HAS_STARTED.getAndSet(true)) {
-      Thread thread = new Thread(CipherWarmUp::run, "cipher-warm-up");
-      thread.setDaemon(true);
-      thread.start();
+      Daemons.start("cipher-warm-up", CipherWarmUp::run);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.starling.cluster.site;
 
 import dev.starling.cluster.HostPort;
+import dev.starling.platform.Daemons;
 import dev.starling.site.LinkMessage;
 import dev.starling.site.SiteMessage;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class PeerLink implements AutoCloseable {
     this.self = self;
     this.filter = filter;
     this.presence = presence;
-    thread = SiteThreads.start("site-link-" + address, this::run);
+    thread = Daemons.start("site-link-" + address, this::run);
   }
 
   String address() {
@@ -112,7 +113,7 @@ final class PeerLink implements AutoCloseable {
       queue.removeIf(message -> !(message instanceof LinkMessage.Goodbye));
       connection = opened;
       LOG.info("connected to site {} at {}", name, address);
-      Thread watcher = SiteThreads.start("site-watch-" + address, () -> closeWhenSilent(opened));
+      Thread watcher = Daemons.start("site-watch-" + address, () -> closeWhenSilent(opened));
       feed(opened);
       // The other site hangs up when it has read the goodbye. Closing first would reset the
       // connection at that site's next sign of life, and discard what the site has not read yet.

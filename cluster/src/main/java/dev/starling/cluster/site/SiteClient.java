@@ -3,6 +3,7 @@ package dev.starling.cluster.site;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.federation.SiteFault;
+import dev.starling.platform.Daemons;
 import dev.starling.site.Answer;
 import dev.starling.site.Question;
 import dev.starling.site.SiteCodec;
@@ -82,7 +83,7 @@ public final class SiteClient implements AutoCloseable {
     long seconds = isShort ? SHORT_SECONDS : LONG_SECONDS;
     String late = "no answer at %s within %d s".formatted(site.address(), seconds);
     return CompletableFuture.supplyAsync(
-            () -> answer(site, question), work -> SiteThreads.start("site-client", work))
+            () -> answer(site, question), work -> Daemons.start("site-client", work))
         .completeOnTimeout(
             new Answer.Failure(new SiteFault(SiteFault.UNREACHABLE, late)),
             seconds,

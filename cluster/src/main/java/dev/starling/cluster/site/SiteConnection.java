@@ -5,6 +5,7 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.JoinProbe;
 import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.federation.SiteFault;
+import dev.starling.platform.Daemons;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Rule;
 import dev.starling.site.Answer;
@@ -290,7 +291,7 @@ final class SiteConnection implements AutoCloseable {
   SiteMessage call(SiteMessage message) throws IOException {
     byte[] bytes = SiteCodec.encode(message);
     // A write has no timeout, so it must not keep the read from timing out.
-    SiteThreads.start("site-call", () -> writeOrClose(bytes));
+    Daemons.start("site-call", () -> writeOrClose(bytes));
     return receive(() -> {});
   }
 

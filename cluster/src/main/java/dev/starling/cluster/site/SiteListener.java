@@ -1,6 +1,7 @@
 package dev.starling.cluster.site;
 
 import dev.starling.cluster.HostPort;
+import dev.starling.platform.Daemons;
 import dev.starling.policy.RefusedException;
 import dev.starling.site.Answer;
 import dev.starling.site.LinkMessage;
@@ -44,7 +45,7 @@ final class SiteListener implements AutoCloseable {
     this.self = self;
     this.links = links;
     this.loop = loop;
-    SiteThreads.start("site-listener", this::listen);
+    Daemons.start("site-listener", this::listen);
   }
 
   private void listen() {
@@ -65,7 +66,7 @@ final class SiteListener implements AutoCloseable {
           socket.close();
           return;
         }
-        SiteThreads.start("site-connection", () -> serve(socket));
+        Daemons.start("site-connection", () -> serve(socket));
       } catch (IOException fault) {
         LOG.debug("cannot accept a connection", fault);
       }
@@ -120,8 +121,7 @@ final class SiteListener implements AutoCloseable {
       connection.close();
     } else if (message instanceof LinkMessage.CallBack) {
       CompletableFuture<Boolean> isReached = new CompletableFuture<>();
-      SiteThreads.start(
-          "site-call-back", () -> isReached.complete(reaches(connection.siteAddress())));
+      Daemons.start("site-call-back", () -> isReached.complete(reaches(connection.siteAddress())));
       connection.send(new LinkMessage.CalledBack(await(isReached, connection)));
     }
   }

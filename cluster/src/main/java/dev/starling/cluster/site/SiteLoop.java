@@ -1,5 +1,6 @@
 package dev.starling.cluster.site;
 
+import dev.starling.platform.Daemons;
 import dev.starling.site.SiteProtocol;
 import dev.starling.site.SiteWorker;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -26,13 +27,13 @@ final class SiteLoop implements SiteWorker, AutoCloseable {
 
   private final BlockingQueue<Consumer<SiteProtocol>> inputs = new ArrayBlockingQueue<>(MAX_INPUTS);
   private final ExecutorService workers =
-      Executors.newFixedThreadPool(WORKERS, work -> SiteThreads.create("site-worker", work));
+      Executors.newFixedThreadPool(WORKERS, Daemons.named("site-worker"));
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean isClosing;
   private volatile Thread thread;
 
   void start(SiteProtocol protocol) {
-    thread = SiteThreads.start("site-protocol", () -> run(protocol));
+    thread = Daemons.start("site-protocol", () -> run(protocol));
   }
 
   private void run(SiteProtocol protocol) {

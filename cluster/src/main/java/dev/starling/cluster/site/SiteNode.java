@@ -3,6 +3,7 @@ package dev.starling.cluster.site;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.platform.Daemons;
 import dev.starling.site.Answer;
 import dev.starling.site.Caller;
 import dev.starling.site.Question;
@@ -38,7 +39,7 @@ public final class SiteNode implements AutoCloseable {
   private final SiteSeeds seeds;
   private final boolean isResuming;
   private final ScheduledExecutorService chores =
-      Executors.newSingleThreadScheduledExecutor(work -> SiteThreads.create("site-chores", work));
+      Executors.newSingleThreadScheduledExecutor(Daemons.named("site-chores"));
 
   /**
    * The settings of a site.

@@ -2,6 +2,7 @@ package dev.starling.cluster.site;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.platform.Daemons;
 import dev.starling.site.LinkMessage;
 import java.io.IOException;
 import java.util.List;
@@ -36,7 +37,7 @@ final class SiteSeeds implements AutoCloseable {
     if (seeds.isEmpty()) {
       joined.complete(null);
     }
-    seeds.forEach(seed -> SiteThreads.start("site-seed-" + seed, () -> follow(seed)));
+    seeds.forEach(seed -> Daemons.start("site-seed-" + seed, () -> follow(seed)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.platform.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,7 +19,7 @@ final class TcpRelay implements AutoCloseable {
   TcpRelay(Route target) throws IOException {
     this.target = target;
     server = new ServerSocket(0, 50, InetAddress.getByName(target.host()));
-    PlaneMaintenance.daemon(this::accept).start();
+    Daemons.create("relay", this::accept).start();
   }
 
   /** Returns the target's route with this relay as its TCP data port. */
@@ -73,7 +74,8 @@ final class TcpRelay implements AutoCloseable {
   private void copy(Socket from, Socket to) throws IOException {
     to.setTcpNoDelay(true);
     sockets.add(from);
-    PlaneMaintenance.daemon(
+    Daemons.create(
+            "relay",
             () -> {
               CloseHelper.quietClose(() -> from.getInputStream().transferTo(to.getOutputStream()));
               CloseHelper.quietCloseAll(from, to);

@@ -14,6 +14,7 @@ import dev.starling.ops.nodes.JoinList;
 import dev.starling.ops.nodes.LongRunningNode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.training.RemoteTrainer;
+import dev.starling.platform.Daemons;
 import dev.starling.timeline.Timeline;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,8 +50,7 @@ public final class StarlingNode implements AutoCloseable {
     LongRunningNode node =
         new LongRunningNode(
             settings(options), SilentConsole.CONSOLE, interruption, Timeline.NONE, this::up);
-    thread = new Thread(() -> run(node), "starling-node");
-    thread.setDaemon(true);
+    thread = Daemons.create("starling-node", () -> run(node));
   }
 
   /** Starts a standalone node. */

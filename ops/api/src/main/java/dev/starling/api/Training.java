@@ -14,6 +14,7 @@ import dev.starling.ops.training.RunDisplay;
 import dev.starling.ops.training.RunObserver;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
+import dev.starling.platform.Daemons;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.SavedModel;
@@ -60,8 +61,7 @@ public final class Training {
       Supplier<ClusterClient> cluster,
       TemporaryFolder folder,
       Future<Void> before) {
-    thread = new Thread(() -> run(request, cluster, folder, before), "starling-training");
-    thread.setDaemon(true);
+    thread = Daemons.create("starling-training", () -> run(request, cluster, folder, before));
   }
 
   /**

@@ -14,10 +14,6 @@ import java.util.stream.Stream;
 
 /** Sweep engine that trains a built-in model in a simulated group. Stateless. */
 final class GroupSweep implements SweepEngine {
-  @Override
-  public List<String> known() {
-    return Stream.of(GroupKey.values()).map(GroupKey::key).toList();
-  }
 
   @Override
   public List<SweepKey> keys(Set<String> mentioned) {

@@ -22,11 +22,6 @@ final class StalenessSweep implements SweepEngine {
           new SweepCheck("gossip_events", "ticks of the gossip clocks, burn-in included"));
 
   @Override
-  public List<String> known() {
-    return Stream.of(StalenessKey.values()).map(StalenessKey::key).toList();
-  }
-
-  @Override
   public List<SweepKey> keys(Set<String> mentioned) {
     return List.of(StalenessKey.values());
   }
@@ -40,11 +35,6 @@ final class StalenessSweep implements SweepEngine {
   public Map<String, String> fallbacks() {
     return Stream.of(StalenessKey.values())
         .collect(Collectors.toMap(StalenessKey::key, StalenessKey::fallback));
-  }
-
-  @Override
-  public boolean isOneValue(String key, ConfigValue value) {
-    return false;
   }
 
   @Override

@@ -12,7 +12,9 @@ import java.util.function.Function;
 /** Backend that runs the points of an experiment and defines its keys, diagnostics and metrics. */
 public interface SweepEngine {
   /** Returns all keys that an experiment may set, from the slowest-varying to the fastest. */
-  List<String> known();
+  default List<String> known() {
+    return keys(Set.of()).stream().map(SweepKey::key).toList();
+  }
 
   /** Returns {@link #known()} plus those keys of a file that only the run itself can validate. */
   default List<String> known(Set<String> written) {
@@ -31,7 +33,9 @@ public interface SweepEngine {
   /**
    * Returns whether {@code value} is a single list-typed value rather than a list to sweep over.
    */
-  boolean isOneValue(String key, ConfigValue value);
+  default boolean isOneValue(String key, ConfigValue value) {
+    return false;
+  }
 
   List<SweptFigure> figures();
 

@@ -85,30 +85,6 @@ public record TrialPlan(
     }
   }
 
-  /** Creates a plan that states no target accuracy. */
-  public TrialPlan(
-      List<String> overrides,
-      TrialMethod method,
-      double burnInSeconds,
-      int repeats,
-      Set<LearnerFigure> figures,
-      List<String> stepSizes,
-      double stepSizeFactor,
-      List<String> condition,
-      Behaviour behaviour) {
-    this(
-        overrides,
-        method,
-        burnInSeconds,
-        repeats,
-        figures,
-        stepSizes,
-        stepSizeFactor,
-        condition,
-        behaviour,
-        0);
-  }
-
   /** Returns a copy with one more override and no learning-rate search. */
   public TrialPlan with(String override) {
     List<String> all = new ArrayList<>(overrides);
@@ -153,7 +129,7 @@ public record TrialPlan(
     }
     all.removeIf(set -> TASK_KEYS.stream().noneMatch(set::startsWith));
     all.addAll(List.of("run.learners=1", "data.split=iid", "algorithm.name=auto"));
-    return new TrialPlan(all, method, 0, 1, Set.of(), List.of(), 0, null, behaviour);
+    return new TrialPlan(all, method, 0, 1, Set.of(), List.of(), 0, null, behaviour, 0);
   }
 
   /**

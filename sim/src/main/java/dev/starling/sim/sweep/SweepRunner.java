@@ -1,5 +1,6 @@
 package dev.starling.sim.sweep;
 
+import dev.starling.platform.Daemons;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.SweepPoint;
@@ -32,7 +33,8 @@ public final class SweepRunner {
     int total = experiment.runs();
     int done = total - open.size();
     listener.onRun(done, total, 0);
-    ExecutorService workers = Executors.newFixedThreadPool(jobs, SweepRunner::worker);
+    // Runs are not interruptible, and must not keep the process alive after an aborted sweep.
+    ExecutorService workers = Executors.newFixedThreadPool(jobs, Daemons.named("sweep"));
     try {
       CompletionService<Ended> ended = new ExecutorCompletionService<>(workers);
       open.forEach(run -> ended.submit(() -> execute(experiment, run)));
@@ -77,12 +79,5 @@ public final class SweepRunner {
     return e.getCause() instanceof RuntimeException known
         ? known
         : new IllegalStateException("a run of the sweep failed", e.getCause());
-  }
-
-  private static Thread worker(Runnable work) {
-    Thread thread = new Thread(work, "sweep");
-    // Runs are not interruptible, and must not keep the process alive after an aborted sweep.
-    thread.setDaemon(true);
-    return thread;
   }
 }

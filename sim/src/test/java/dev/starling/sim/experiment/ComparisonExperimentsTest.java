@@ -99,7 +99,8 @@ class ComparisonExperimentsTest {
             List.of(),
             0,
             null,
-            Behaviour.LATEST);
+            Behaviour.LATEST,
+            0);
 
     assertThat(plan.config(1).describe("trial").gossip().algorithm().name()).isEqualTo("gossip");
   }

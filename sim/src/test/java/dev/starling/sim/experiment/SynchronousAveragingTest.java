@@ -48,7 +48,7 @@ class SynchronousAveragingTest {
     Set<LearnerFigure> figures = Set.of(LearnerFigure.WORST_LOSS, LearnerFigure.MEAN_LOSS);
     TrialPlan plan =
         new TrialPlan(
-            run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null, Behaviour.LATEST);
+            run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null, Behaviour.LATEST, 0);
     return new LearnerTrial(new VirtualTrials(), plan, Map.of());
   }
 }

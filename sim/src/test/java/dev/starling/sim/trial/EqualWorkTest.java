@@ -49,7 +49,8 @@ class EqualWorkTest {
             List.of(),
             0,
             null,
-            Behaviour.LATEST);
+            Behaviour.LATEST,
+            0);
 
     assertThat(plan.config(1).describe().limits().areUpdatesShared()).isFalse();
     assertThat(plan.with("run.updates=auto").config(1).describe().limits().areUpdatesShared())
@@ -70,6 +71,7 @@ class EqualWorkTest {
         List.of(),
         0,
         List.of(condition.split(";")),
-        Behaviour.LATEST);
+        Behaviour.LATEST,
+        0);
   }
 }

@@ -115,7 +115,8 @@ class LearnerExperimentTest {
                     List.of(),
                     0,
                     null,
-                    Behaviour.LATEST),
+                    Behaviour.LATEST,
+                    0),
                 SEED)
             .figures();
     // Who has come stays in the window of 5 s, so it cannot be sooner.
@@ -154,7 +155,8 @@ class LearnerExperimentTest {
         List.of(),
         0,
         null,
-        Behaviour.LATEST);
+        Behaviour.LATEST,
+        0);
   }
 
   private static double of(double[] figures, LearnerFigure figure) {

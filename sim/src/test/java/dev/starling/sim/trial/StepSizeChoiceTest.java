@@ -124,6 +124,7 @@ class StepSizeChoiceTest {
         List.of(rates),
         factor,
         List.of(),
-        Behaviour.LATEST);
+        Behaviour.LATEST,
+        0);
   }
 }

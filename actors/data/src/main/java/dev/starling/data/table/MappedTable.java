@@ -156,7 +156,7 @@ public final class MappedTable implements AutoCloseable {
     List<FeatureColumn> columns = new ArrayList<>();
     for (String name : names()) {
       int position = format.names().indexOf(name);
-      if (!isFeature.test(name) || survey.column(position).isEmpty()) {
+      if (!isFeature.test(name) || isEmpty(position)) {
         continue;
       }
       if (categorical.contains(name) || format.categorical().contains(position)) {
@@ -166,6 +166,11 @@ public final class MappedTable implements AutoCloseable {
       }
     }
     return columns;
+  }
+
+  /** A header may name more columns than the rows have. */
+  private boolean isEmpty(int position) {
+    return position >= format.columns() || survey.column(position).isEmpty();
   }
 
   private FeatureColumn inferFeature(String name, int position) {
@@ -195,6 +200,9 @@ public final class MappedTable implements AutoCloseable {
   /** Infers whether the target holds numbers or text, and returns it as a column of that type. */
   public FeatureColumn inferTarget(String name) {
     int position = targetPosition(name);
+    if (isEmpty(position)) {
+      return categoricalColumn(name);
+    }
     ColumnSurvey cells = survey.column(position);
     if (cells.holdsNumbers() && !cells.hasBooleans() && !cells.looksLikeCodes()) {
       return FeatureColumn.ofNumbers(name, 0, Scale.NONE);

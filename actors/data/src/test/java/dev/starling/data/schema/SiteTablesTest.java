@@ -74,6 +74,17 @@ class SiteTablesTest {
   }
 
   @Test
+  void shouldTreatAColumnThatOnlyTheHeaderHasAsEmpty() throws IOException {
+    Path file = Files.writeString(folder.resolve("wide.csv"), "x,y,z\n0,1\n1,2\n2,3\n3,0\n");
+    SiteTables site = new SiteTables(file, Optional.empty(), SiteMapping.NONE);
+
+    assertThat(site.statistics("y", name -> true, Set.of(), 1).features())
+        .extracting(ColumnStatistics::name)
+        .containsExactly("x");
+    assertThat(site.statistics("z", name -> true, Set.of(), 1).rows()).isZero();
+  }
+
+  @Test
   void shouldImputeAnAbsentColumnAndSayWhichTableLacksIt() throws IOException {
     List<List<String>> test = table(2, 10);
     test.forEach(row -> row.remove(0));

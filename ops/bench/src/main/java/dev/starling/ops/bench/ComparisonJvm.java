@@ -8,6 +8,7 @@ import dev.starling.ops.bench.comparison.Interleaving;
 import dev.starling.ops.bench.comparison.Pace;
 import dev.starling.ops.bench.process.ChildJvm;
 import dev.starling.ops.bench.process.TemporaryFiles;
+import dev.starling.platform.Daemons;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -78,20 +79,17 @@ final class ComparisonJvm {
    * children then see EOF too.
    */
   private static void endWithParent() {
-    Thread watch =
-        new Thread(
-            () -> {
-              try {
-                System.in.transferTo(OutputStream.nullOutputStream());
-              } catch (IOException broken) {
-                // A broken pipe counts as EOF.
-              }
-              TemporaryFiles.removeAll();
-              Runtime.getRuntime().halt(1);
-            },
-            "parent-watch");
-    watch.setDaemon(true);
-    watch.start();
+    Daemons.start(
+        "parent-watch",
+        () -> {
+          try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+          } catch (IOException broken) {
+            // A broken pipe counts as EOF.
+          }
+          TemporaryFiles.removeAll();
+          Runtime.getRuntime().halt(1);
+        });
   }
 
   static String text(Interleaving.Measurements figures) {

@@ -2,6 +2,7 @@ package dev.starling.ops.launch;
 
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.platform.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CountDownLatch;
@@ -30,16 +31,13 @@ public final class ParentWatch {
   }
 
   private static void watch(Runnable awaitEnd, Interruption interruption) {
-    Thread reader =
-        new Thread(
-            () -> {
-              awaitEnd.run();
-              interruption.request();
-              endAnyway();
-            },
-            "parent-watch");
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.start(
+        "parent-watch",
+        () -> {
+          awaitEnd.run();
+          interruption.request();
+          endAnyway();
+        });
   }
 
   private static void awaitEnd(InputStream input) {

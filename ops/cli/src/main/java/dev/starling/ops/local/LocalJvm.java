@@ -2,6 +2,7 @@ package dev.starling.ops.local;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.platform.Daemons;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -53,9 +54,7 @@ public final class LocalJvm {
       PrintStream into = new PrintStream(Files.newOutputStream(log), true, StandardCharsets.UTF_8);
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       LocalJvm jvm = new LocalJvm(name, process, log);
-      Thread copier = new Thread(() -> jvm.copyOutput(into), name + "-log");
-      copier.setDaemon(true);
-      copier.start();
+      Daemons.start(name + "-log", () -> jvm.copyOutput(into));
       return jvm;
     } catch (IOException fault) {
       throw new UncheckedIOException(name + " cannot be started: " + fault.getMessage(), fault);

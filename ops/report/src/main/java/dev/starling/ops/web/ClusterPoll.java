@@ -1,6 +1,7 @@
 package dev.starling.ops.web;
 
 import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.platform.Daemons;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -32,9 +33,7 @@ public final class ClusterPoll implements AutoCloseable {
   public static ClusterPoll start(
       Supplier<ClusterStatus> cluster, Consumer<ClusterStatus> listener, Runnable onSilence) {
     ClusterPoll poll = new ClusterPoll(cluster, listener, onSilence);
-    Thread thread = new Thread(poll::ask, "web-nodes");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("web-nodes", poll::ask);
     return poll;
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.ops.web;
 
+import dev.starling.platform.Daemons;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -40,11 +41,7 @@ final class RequestThreads implements Executor, AutoCloseable {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LifoQueue(),
-            task -> {
-              Thread thread = new Thread(task, "web-" + number.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
+            task -> Daemons.create("web-" + number.incrementAndGet(), task));
     pool.allowCoreThreadTimeOut(true);
   }
 

@@ -3,6 +3,7 @@ package dev.starling.ops.web;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import dev.starling.platform.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -104,9 +105,7 @@ public final class WatchServer implements AutoCloseable {
     server.createContext("/stop", guarded("POST", true, this::stopRun));
     server.setExecutor(threads);
     server.start();
-    Thread watchdog = new Thread(this::enforceTimeLimits, "web-timeouts");
-    watchdog.setDaemon(true);
-    watchdog.start();
+    Daemons.start("web-timeouts", this::enforceTimeLimits);
   }
 
   private void enforceTimeLimits() {

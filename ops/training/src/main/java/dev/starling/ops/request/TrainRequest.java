@@ -6,6 +6,7 @@ import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.resume.EarlierRun;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.ResumeSummary;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
  * @param timeline the file for the thread trace; empty for none
  * @param begun the run to resume or reattach to; null for a new run
  */
+@RecordBuilder
 public record TrainRequest(
     RunConfig config,
     RunDescription run,
@@ -62,21 +64,7 @@ public record TrainRequest(
   }
 
   private TrainRequest with(RunConfig otherConfig, RunDescription otherRun) {
-    return new TrainRequest(
-        otherConfig,
-        otherRun,
-        directory,
-        dryRun,
-        json,
-        quiet,
-        verbose,
-        average,
-        name,
-        others,
-        command,
-        web,
-        timeline,
-        begun);
+    return TrainRequestBuilder.builder(this).config(otherConfig).run(otherRun).build();
   }
 
   /** Returns whether the run was started earlier, so that its directory exists. */

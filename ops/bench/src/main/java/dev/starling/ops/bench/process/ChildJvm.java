@@ -1,6 +1,5 @@
 package dev.starling.ops.bench.process;
 
-import dev.starling.ops.bench.child.Orders;
 import dev.starling.ops.bench.comparison.Stopwatch;
 import dev.starling.params.OpenBlas;
 import java.io.BufferedReader;
@@ -104,14 +103,11 @@ public final class ChildJvm implements AutoCloseable {
   /** Blocks for the next reply: first the child's greeting, then one per command, in order. */
   public String answer() {
     try {
-      String line;
-      do {
-        line = answers.readLine();
-        if (line == null) {
-          throw new IllegalStateException(name + " exited before it responded" + where());
-        }
-      } while (!line.startsWith(Orders.ANSWER));
-      return line.substring(Orders.ANSWER.length());
+      String line = TorchScript.nextReply(answers);
+      if (line == null) {
+        throw new IllegalStateException(name + " exited before it responded" + where());
+      }
+      return line;
     } catch (IOException fault) {
       throw new UncheckedIOException(name + " does not respond" + where(), fault);
     }

@@ -1,0 +1,25 @@
+package dev.starling.platform;
+
+import java.util.concurrent.ThreadFactory;
+
+/** Creates threads that do not keep the JVM alive. Stateless. */
+public final class Daemons {
+  private Daemons() {}
+
+  /** Returns a thread that is not yet started. */
+  public static Thread create(String name, Runnable work) {
+    Thread thread = new Thread(work, name);
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  public static Thread start(String name, Runnable work) {
+    Thread thread = create(name, work);
+    thread.start();
+    return thread;
+  }
+
+  public static ThreadFactory named(String name) {
+    return work -> create(name, work);
+  }
+}
