@@ -1,7 +1,7 @@
 package dev.starling.sim;
 
 import dev.starling.learning.message.FrameKind;
-import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.ReusedFrame;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
@@ -11,7 +11,7 @@ import dev.starling.version.VersionVector;
  * serves both, so that the learner's call sites see only this class and {@link LentPush}. Reused
  * for each frame; used by one thread.
  */
-final class VirtualFrame implements FrameView {
+final class VirtualFrame extends ReusedFrame {
   /** One session serves all, because sequence numbers are unique per source across incarnations. */
   static final int SESSION = 1;
 
@@ -22,13 +22,10 @@ final class VirtualFrame implements FrameView {
   private VersionVector liveVersions;
   private long[] versions;
   private ParameterVector theta;
-  private FrameKind kind;
-  private boolean carriesVersions;
-  private int offset;
-  private int length;
 
   VirtualFrame(FrameCut cut) {
     this.cut = cut;
+    session = SESSION;
   }
 
   /** Wraps a push in its sender's memory. */
@@ -54,61 +51,15 @@ final class VirtualFrame implements FrameView {
     kind = cut.kind(peerMessage, frame);
     offset = cut.offset(peerMessage, frame);
     length = cut.length(peerMessage, frame);
-    carriesVersions = kind.payload() == FrameKind.Payload.VERSIONS;
+    source = peerMessage.source;
+    target = peerMessage.target;
+    pushSequence = peerMessage.sequence;
+    sourceVersion = peerMessage.sourceVersion;
+    capacityIntegral = peerMessage.capacityIntegral;
     if (kind.payload() == FrameKind.Payload.PARAMETERS) {
       parameters.wrap(theta, offset, length);
     }
     return this;
-  }
-
-  @Override
-  public int session() {
-    return SESSION;
-  }
-
-  @Override
-  public FrameKind kind() {
-    return kind;
-  }
-
-  @Override
-  public int source() {
-    return peerMessage.source;
-  }
-
-  @Override
-  public int target() {
-    return peerMessage.target;
-  }
-
-  @Override
-  public long pushSequence() {
-    return peerMessage.sequence;
-  }
-
-  @Override
-  public long sourceVersion() {
-    return peerMessage.sourceVersion;
-  }
-
-  @Override
-  public double capacityIntegral() {
-    return peerMessage.capacityIntegral;
-  }
-
-  @Override
-  public boolean carriesVersions() {
-    return carriesVersions;
-  }
-
-  @Override
-  public int offset() {
-    return offset;
-  }
-
-  @Override
-  public int length() {
-    return length;
   }
 
   @Override
@@ -118,9 +69,7 @@ final class VirtualFrame implements FrameView {
 
   @Override
   public boolean hasNegativeVersion() {
-    return lentVersions() == null
-        ? FrameView.super.hasNegativeVersion()
-        : liveVersions.hasNegative();
+    return lentVersions() == null ? super.hasNegativeVersion() : liveVersions.hasNegative();
   }
 
   /** Lending is safe, because a source gets no input between the frames of an instant push. */
@@ -130,11 +79,11 @@ final class VirtualFrame implements FrameView {
   }
 
   @Override
-  public void copyVersions(long[] target, int at) {
+  public void copyVersions(long[] into, int at) {
     if (liveVersions != null) {
-      liveVersions.copyColumns(offset, target, at, length);
+      liveVersions.copyColumns(offset, into, at, length);
     } else {
-      System.arraycopy(versions, offset, target, at, length);
+      System.arraycopy(versions, offset, into, at, length);
     }
   }
 

@@ -56,15 +56,8 @@ public record Estimate(double mean, double standardError, int runs) {
   /**
    * Compares the mean with {@code reference}. The tolerance is the larger of 3 % and four standard
    * errors. A verdict requires at least {@value #LEAST_RUNS} runs and a standard error of at most 1
-   * % of the reference (10 % for a reference below 0.001, which occurs only for probabilities).
-   */
-  public Agreement agreementWith(double reference) {
-    return agreementWith(reference, Math.abs(reference));
-  }
-
-  /**
-   * Compares like {@link #agreementWith(double)}, with percentages relative to {@code size}, so
-   * that {@code reference} may be 0.
+   * % (10 % for a size below 0.001, which occurs only for probabilities). The percentages are
+   * relative to {@code size}, so that {@code reference} may be 0.
    *
    * @param size above 0
    */

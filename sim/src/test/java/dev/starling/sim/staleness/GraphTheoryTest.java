@@ -64,7 +64,7 @@ class GraphTheoryTest {
         SeedSweep.run(experiment, SEEDS, 2)
             .estimate(outcome -> outcome.measured().mean() / outcome.theory().mean());
 
-    assertThat(ratio.agreementWith(1))
+    assertThat(ratio.agreementWith(1, 1))
         .as("measured over predicted: %s, seeds 1 to %d", ratio, SEEDS)
         .isEqualTo(Estimate.Agreement.MET);
   }

@@ -208,7 +208,7 @@ class StalenessEngineTest {
   private static void assertAgrees(
       SeedSweep sweep, ToDoubleFunction<StalenessFigures> figure, double reference) {
     Estimate estimate = sweep.measured(figure);
-    assertThat(estimate.agreementWith(reference))
+    assertThat(estimate.agreementWith(reference, Math.abs(reference)))
         .as("%s for %s, seeds 1 to %d", estimate, reference, SEEDS)
         .isEqualTo(Estimate.Agreement.MET);
   }

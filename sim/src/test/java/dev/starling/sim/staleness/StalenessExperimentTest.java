@@ -108,14 +108,16 @@ class StalenessExperimentTest {
 
   @Test
   void shouldAcceptByToleranceErrorAndPrecision() {
-    assertThat(new Estimate(1.02, 0.001, 20).agreementWith(1)).isEqualTo(Estimate.Agreement.MET);
-    assertThat(new Estimate(1.035, 0.009, 20).agreementWith(1)).isEqualTo(Estimate.Agreement.MET);
-    assertThat(new Estimate(1.04, 0.001, 20).agreementWith(1))
+    assertThat(new Estimate(1.02, 0.001, 20).agreementWith(1, 1)).isEqualTo(Estimate.Agreement.MET);
+    assertThat(new Estimate(1.035, 0.009, 20).agreementWith(1, 1))
+        .isEqualTo(Estimate.Agreement.MET);
+    assertThat(new Estimate(1.04, 0.001, 20).agreementWith(1, 1))
         .isEqualTo(Estimate.Agreement.NOT_MET);
-    assertThat(new Estimate(1, 0.02, 20).agreementWith(1)).isEqualTo(Estimate.Agreement.TOO_COARSE);
-    assertThat(new Estimate(1, 0.001, 19).agreementWith(1))
+    assertThat(new Estimate(1, 0.02, 20).agreementWith(1, 1))
         .isEqualTo(Estimate.Agreement.TOO_COARSE);
-    assertThat(new Estimate(8.2e-4, 6e-5, 20).agreementWith(8e-4))
+    assertThat(new Estimate(1, 0.001, 19).agreementWith(1, 1))
+        .isEqualTo(Estimate.Agreement.TOO_COARSE);
+    assertThat(new Estimate(8.2e-4, 6e-5, 20).agreementWith(8e-4, 8e-4))
         .isEqualTo(Estimate.Agreement.MET);
     assertThat(Estimate.of(new double[] {1, 2, 3}))
         .isEqualTo(new Estimate(2, Math.sqrt(1.0 / 3), 3));

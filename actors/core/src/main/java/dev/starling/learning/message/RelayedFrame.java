@@ -7,10 +7,8 @@ import dev.starling.params.ParameterView;
  * from another machine as that of an ordinary push. A flyweight, valid as long as the original
  * frame. Used by one thread.
  */
-public final class RelayedFrame implements FrameView {
+public final class RelayedFrame extends ReusedFrame {
   private FrameView frame;
-  private FrameKind kind;
-  private int target;
   private ParameterView decoded;
 
   /**
@@ -18,6 +16,10 @@ public final class RelayedFrame implements FrameView {
    */
   public RelayedFrame wrap(FrameView frame, int target, ParameterView decoded) {
     this.frame = frame;
+    copyHeader(frame);
+    session = frame.session();
+    offset = frame.offset();
+    length = decoded == null ? frame.length() : decoded.length();
     this.target = target;
     this.decoded = decoded;
     kind = decoded == null ? FrameKind.PUSH_VERSIONS : FrameKind.PUSH_PARAMETERS;
@@ -29,56 +31,6 @@ public final class RelayedFrame implements FrameView {
     wrap(frame, target, frame.carriesVersions() ? null : frame.parameters());
     kind = frame.kind();
     return this;
-  }
-
-  @Override
-  public FrameKind kind() {
-    return kind;
-  }
-
-  @Override
-  public int session() {
-    return frame.session();
-  }
-
-  @Override
-  public int source() {
-    return frame.source();
-  }
-
-  @Override
-  public int target() {
-    return target;
-  }
-
-  @Override
-  public long pushSequence() {
-    return frame.pushSequence();
-  }
-
-  @Override
-  public long sourceVersion() {
-    return frame.sourceVersion();
-  }
-
-  @Override
-  public double capacityIntegral() {
-    return frame.capacityIntegral();
-  }
-
-  @Override
-  public boolean carriesVersions() {
-    return decoded == null;
-  }
-
-  @Override
-  public int offset() {
-    return frame.offset();
-  }
-
-  @Override
-  public int length() {
-    return decoded == null ? frame.length() : decoded.length();
   }
 
   @Override
