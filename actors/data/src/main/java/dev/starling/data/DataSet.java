@@ -216,6 +216,29 @@ public final class DataSet {
     return stored;
   }
 
+  /** Returns a numeric feature of all samples of a dense data set, with NaN where it is imputed. */
+  public float[] numbers(int feature) {
+    int value = layout.valueOf(feature);
+    float[] numbers = new float[size()];
+    for (int row = 0; row < numbers.length; row++) {
+      numbers[row] =
+          isMissing(row, value) ? Float.NaN : featureArray[row * layout.values() + value];
+    }
+    return numbers;
+  }
+
+  /** Returns the same targets and weights with other rows, and takes ownership of the arguments. */
+  public DataSet withRows(float[] stored, BitSet imputed) {
+    return new DataSet(name, layout, classes, stored, targets)
+        .withWeights(weights)
+        .withMissing(imputed);
+  }
+
+  /** Returns a copy of the positions in {@link #storedRows} that were imputed. */
+  public BitSet imputed() {
+    return missing == null ? new BitSet() : (BitSet) missing.clone();
+  }
+
   /** Prefetches the start of a sample into the CPU cache. The return value is meaningless. */
   public long prefetch(int row) {
     if (isSparse()) {

@@ -5,6 +5,8 @@ import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
+import dev.starling.data.preprocessing.FeatureHistogram;
+import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,39 +58,56 @@ public final class EmbeddingFit {
   public static List<ColumnEmbedding> of(
       DataSchema schema, DataSet sample, int[] rowsOfFeatures, long rows) {
     requireColumns(schema, sample);
+    return TableHistograms.parts(schema).stream()
+        .map(
+            part ->
+                part.categories() > 0
+                    ? categorical(
+                        part.feature(),
+                        Arrays.copyOfRange(
+                            rowsOfFeatures, part.feature(), part.feature() + part.categories()),
+                        rows)
+                    : numeric(part.feature(), sortedValues(sample, part.feature())))
+        .toList();
+  }
+
+  /**
+   * Fits the embeddings on the merged summaries of tables that cannot be pooled.
+   *
+   * @param summary of unscaled numbers; must {@link TableHistograms#fit} the schema
+   */
+  public static List<ColumnEmbedding> of(DataSchema schema, TableHistograms summary) {
+    requireUnscaledCategories(schema);
     List<ColumnEmbedding> embeddings = new ArrayList<>();
-    int first = 0;
-    for (FeatureColumn column : schema.columns()) {
-      if (column.isCategorical()) {
-        embeddings.add(categorical(first, column.categories().size(), rowsOfFeatures, rows));
-      } else {
-        for (int feature = first; feature < first + column.features(); feature++) {
-          embeddings.add(numeric(feature, sortedValues(sample, feature)));
-        }
-      }
-      first += column.features();
+    for (TableHistograms.Part part : TableHistograms.parts(schema)) {
+      FeatureHistogram histogram = summary.histograms().get(embeddings.size());
+      embeddings.add(
+          part.categories() > 0
+              ? categorical(part.feature(), rowsOfCategories(histogram, part), summary.rows())
+              : numeric(part.feature(), sortedValues(histogram, part.scale())));
     }
     return List.copyOf(embeddings);
   }
 
+  private static int[] rowsOfCategories(FeatureHistogram histogram, TableHistograms.Part column) {
+    int[] rows = new int[column.categories() + 1];
+    for (int bin = 0; bin < histogram.values().length; bin++) {
+      rows[(int) histogram.values()[bin]] = histogram.counts()[bin];
+    }
+    return Arrays.copyOf(rows, column.categories());
+  }
+
   /** Returns whether the embeddings are those of the schema's columns, in their order. */
   public static boolean matches(List<ColumnEmbedding> embeddings, DataSchema schema) {
-    int next = 0;
-    int first = 0;
-    for (FeatureColumn column : schema.columns()) {
-      for (int i = 0; i < (column.isCategorical() ? 1 : column.features()); i++) {
-        if (next == embeddings.size()) {
-          return false;
-        }
-        ColumnEmbedding embedding = embeddings.get(next++);
-        int categories = embedding instanceof ColumnEmbedding.Numeric ? 0 : embedding.entries() - 1;
-        if (embedding.feature() != first + i || categories != column.categories().size()) {
-          return false;
-        }
-      }
-      first += column.features();
+    List<TableHistograms.Part> parts = TableHistograms.parts(schema);
+    boolean matches = parts.size() == embeddings.size();
+    for (int i = 0; matches && i < parts.size(); i++) {
+      ColumnEmbedding embedding = embeddings.get(i);
+      int categories = embedding instanceof ColumnEmbedding.Numeric ? 0 : embedding.entries() - 1;
+      matches =
+          embedding.feature() == parts.get(i).feature() && categories == parts.get(i).categories();
     }
-    return next == embeddings.size();
+    return matches;
   }
 
   private static void requireColumns(DataSchema schema, DataSet data) {
@@ -96,6 +115,11 @@ public final class EmbeddingFit {
       throw new IllegalArgumentException(
           "the model tabular needs dense columns, but the data are sparse; add ?scale=standard to the file name, or use logistic, softmax, linear or mlp");
     }
+    requireUnscaledCategories(schema);
+  }
+
+  /** Refuses a schema whose categories are scaled, since an embedding looks them up. */
+  public static void requireUnscaledCategories(DataSchema schema) {
     for (FeatureColumn column : schema.columns()) {
       if (column.isCategorical() && !column.scales().stream().allMatch(Scale.NONE::equals)) {
         throw new IllegalArgumentException(
@@ -105,11 +129,11 @@ public final class EmbeddingFit {
     }
   }
 
-  private static ColumnEmbedding categorical(
-      int feature, int categories, int[] rowsOfFeatures, long allRows) {
-    int[] rows = Arrays.copyOfRange(rowsOfFeatures, feature, feature + categories + 1);
-    long others = allRows - Arrays.stream(rows, 0, categories).asLongStream().sum();
-    rows[categories] = (int) Math.min(Integer.MAX_VALUE, others);
+  private static ColumnEmbedding categorical(int feature, int[] rowsOfCategories, long allRows) {
+    int categories = rowsOfCategories.length;
+    int[] rows = Arrays.copyOf(rowsOfCategories, categories + 1);
+    long others = allRows - Arrays.stream(rows).asLongStream().sum();
+    rows[categories] = (int) Math.max(0, Math.min(Integer.MAX_VALUE, others));
     // A category's rows cannot determine more values than they are, and every push sends them all.
     long width = Math.min(Math.min(MAX_CATEGORICAL_WIDTH, categories), allRows / categories);
     return new ColumnEmbedding.Categorical(feature, (int) Math.max(1, width), rows);
@@ -144,6 +168,17 @@ public final class EmbeddingFit {
     Arrays.sort(sample);
     sample[0] = min;
     sample[sample.length - 1] = max;
+    return sample;
+  }
+
+  private static float[] sortedValues(FeatureHistogram histogram, Scale scale) {
+    if (histogram.rows() == 0) {
+      return new float[1];
+    }
+    float[] sample = histogram.quantiles((int) Math.min(histogram.rows(), QUANTILE_ROWS));
+    for (int i = 0; i < sample.length; i++) {
+      sample[i] = Math.max(-Float.MAX_VALUE, Math.min(Float.MAX_VALUE, scale.apply(sample[i])));
+    }
     return sample;
   }
 

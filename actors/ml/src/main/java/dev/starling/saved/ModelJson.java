@@ -8,8 +8,14 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.starling.data.DataSchema;
 import dev.starling.data.Scale;
+import dev.starling.model.ColumnEmbedding;
+import dev.starling.model.EmbeddingFit;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Serializes a {@link ModelDescription} to and from {@code model.json}. Stateless. */
 public final class ModelJson {
@@ -71,6 +77,40 @@ public final class ModelJson {
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
           "damaged, or not a model description: " + e.getOriginalMessage() + where(e), e);
+    }
+  }
+
+  /** Returns embeddings as the list that {@code model.json} has under that name; "" for none. */
+  public static String writeEmbeddings(List<ColumnEmbedding> embeddings) {
+    return embeddings.isEmpty()
+        ? ""
+        : MAPPER
+            .valueToTree(embeddings.stream().map(ModelDocument.EmbeddingEntry::of).toList())
+            .toString();
+  }
+
+  /**
+   * Reverses {@link #writeEmbeddings}.
+   *
+   * @throws IllegalArgumentException if the text holds no embeddings of that schema
+   */
+  public static List<ColumnEmbedding> readEmbeddings(String json, DataSchema schema) {
+    if (json.isEmpty()) {
+      return List.of();
+    }
+    try {
+      ModelDocument.EmbeddingEntry[] entries =
+          MAPPER.readValue(json, ModelDocument.EmbeddingEntry[].class);
+      if (entries != null && !Arrays.asList(entries).contains(null)) {
+        List<ColumnEmbedding> embeddings =
+            Stream.of(entries).map(ModelDocument.EmbeddingEntry::embedding).toList();
+        if (EmbeddingFit.matches(embeddings, schema)) {
+          return embeddings;
+        }
+      }
+      throw new IllegalArgumentException("the embeddings do not match the schema");
+    } catch (JsonProcessingException malformed) {
+      throw new IllegalArgumentException("the embeddings are malformed", malformed);
     }
   }
 
