@@ -121,6 +121,9 @@ public enum Change {
       "Without a stated length, the validation loss may choose the saved model and end the run.",
       "run.keep-best=off",
       "steps.schedule=cosine"),
+  STALER_UNTIL_PLATEAU(
+      Since.BEHAVIOUR_8,
+      "On non-IID data, a run that ends on a plateau has a higher staleness target."),
   ;
 
   private final Since since;

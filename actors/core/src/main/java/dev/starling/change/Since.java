@@ -13,7 +13,8 @@ enum Since {
   READING_5(6, 5),
   BEHAVIOUR_6(6),
   READING_6(7, 6),
-  BEHAVIOUR_7(7);
+  BEHAVIOUR_7(7),
+  BEHAVIOUR_8(8);
 
   /** A new reading version raises this version too, because an experiment records no other. */
   final int behaviour;

@@ -203,6 +203,15 @@ public final class Learner implements LearnerView, AutoCloseable {
     return updates.meanUpdates();
   }
 
+  /**
+   * Takes the host's knowledge of the progress toward a shared limit, where that is further than
+   * the learner's own estimate. A version vector cannot tell that progress once learners have
+   * joined late, or have restarted without their state.
+   */
+  public void raiseMeanUpdates(long known) {
+    updates.raiseMeanUpdates(known);
+  }
+
   /** Returns the time since the run began, which a time-based schedule follows. */
   public long elapsedNs(long nowNs) {
     return updates.elapsedNs(nowNs);

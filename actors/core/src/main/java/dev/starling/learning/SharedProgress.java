@@ -58,6 +58,12 @@ final class SharedProgress {
     return (double) (offset + counted) / heard;
   }
 
+  /** Raises the mean to {@code known}, if it is lower; the count goes on from there. */
+  void raiseTo(long known, long updatesBefore) {
+    double lag = known - mean(updatesBefore);
+    offset += lag > 0 ? (long) Math.ceil(lag * heard) : 0;
+  }
+
   /** Compares the mean with the limit, at the end of an update. */
   void onUpdate(long updatesBefore, long limit) {
     isReached |= mean(updatesBefore) >= limit;

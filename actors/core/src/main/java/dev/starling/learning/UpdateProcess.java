@@ -135,6 +135,13 @@ final class UpdateProcess implements AutoCloseable {
     missedUpdates = Math.max(missedUpdates, updates - updatesMade() - Math.round(rates.ahead()));
   }
 
+  /** See {@link Learner#raiseMeanUpdates}. */
+  void raiseMeanUpdates(long known) {
+    if (shared != null) {
+      shared.raiseTo(Math.min(known, limit), updatesBefore);
+    }
+  }
+
   /** Applies the plan from the next update on. */
   void follow(GossipPlan plan) {
     timer.follow(plan);

@@ -43,12 +43,13 @@ public final class LocalOnlyBaseline {
     }
   }
 
-  /** Trains learner {@code id}, and returns its θ. */
+  /** Trains learner {@code id} until its own plateau or for {@code updates}, and returns its θ. */
   public float[] model(int id, long updates) {
     LearnerSettings settings = settingsOf(id);
     try (Workspace workspace = assembly.newWorkspace();
         Learner learner = assembly.newBaselineLearner(id, settings, workspace)) {
       new StandaloneHost(settings.updates().pace().isPaced(), seconds)
+          .annealingAlone()
           .train(learner, updates, assembly, workspace, () -> {});
       return learner.parameters().toArray();
     }

@@ -23,10 +23,17 @@ final class StandaloneHost implements LearnerEffects {
   private final boolean paced;
   private final long durationNs;
   private long stepDueNs;
+  private boolean annealsAlone;
 
   StandaloneHost(boolean paced, double seconds) {
     this.paced = paced;
     this.durationNs = (long) (seconds * NANOS);
+  }
+
+  /** Lets the learner's own plateau decide on the anneal, and so on the length. */
+  StandaloneHost annealingAlone() {
+    annealsAlone = true;
+    return this;
   }
 
   /**
@@ -50,7 +57,9 @@ final class StandaloneHost implements LearnerEffects {
       while (host.updates() < updates && learner.state() == LearnerState.RUNNING) {
         if (host.step(paced ? stepDueNs : evenNs(host.updates(), updates)) > 0) {
           if (host.isValidationDue()) {
-            host.validate();
+            host.validate()
+                .filter(vote -> annealsAlone)
+                .ifPresent(vote -> host.onAnneal(vote.anneal(), 0));
           }
           afterUpdate.run();
         }

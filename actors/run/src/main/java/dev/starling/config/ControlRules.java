@@ -19,6 +19,7 @@ import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.PROTOCOL;
 import static dev.starling.keys.Keys.RECOVERY;
+import static dev.starling.keys.Keys.SCHEDULE;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STAGES;
 import static dev.starling.keys.Keys.STALENESS_TARGET;
@@ -72,7 +73,8 @@ final class ControlRules {
               .alsoFor(EXCHANGE),
           Rule.of(TAU, ControlRules::tau),
           StalenessBoundRule.RULE,
-          Rule.of(STALENESS_TARGET, ControlRules::stalenessTarget).reads(ALGORITHM),
+          Rule.of(STALENESS_TARGET, ControlRules::stalenessTarget)
+              .reads(ALGORITHM, SCHEDULE, SPLIT, PLACEMENT),
           Rule.of(LEAD, ControlRules::lead).reads(ALGORITHM, CONTROL, LEARNERS, STAGES, CLOCK));
 
   /**
@@ -93,6 +95,12 @@ final class ControlRules {
 
   /** A run keeps at least this many of the longest updates, so that its models still agree. */
   private static final int MIN_LONG_UPDATES = 50;
+
+  /**
+   * The staleness target of a run that ends on a plateau. Such a run makes up for stale models by
+   * further steps, and on non-IID tables it needs no further ones up to about this staleness.
+   */
+  private static final double TARGET_UNTIL_PLATEAU = 5;
 
   private ControlRules() {}
 
@@ -246,8 +254,8 @@ final class ControlRules {
 
   /** Returns the setting that an exchange between machines would need; empty if it lacks none. */
   private static String missingForExchange(Inputs in) {
-    if (in.sites().isPresent()) {
-      return "a run without sites";
+    if (in.suitsOldestSites()) {
+      return "the model tabular, or a run without sites";
     }
     if (!in.is(CLOCK, "natural")) {
       return "clock.kind = natural";
@@ -269,8 +277,16 @@ final class ControlRules {
   }
 
   private static Choice<Double> stalenessTarget(Inputs in) {
-    return PrimalRules.isChosen(in)
-        ? Choice.of(1.0, "a controller lengthens the update until gossip is cheap").keptAuto()
+    if (PrimalRules.isChosen(in)) {
+      return Choice.of(1.0, "a controller lengthens the update until gossip is cheap").keptAuto();
+    }
+    boolean toleratesStaleness =
+        in.has(Change.STALER_UNTIL_PLATEAU)
+            && in.is(SCHEDULE, ValidationRules.PLATEAU)
+            && in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)
+            && !RunRules.isIid(in.get(SPLIT), in.get(PLACEMENT));
+    return toleratesStaleness
+        ? Choice.of(TARGET_UNTIL_PLATEAU, "fresher models do not lower the plateau of the loss")
         : Choice.of(1.0, "the default of all algorithms but primal-gossip");
   }
 

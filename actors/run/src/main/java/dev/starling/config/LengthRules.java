@@ -45,7 +45,7 @@ final class LengthRules {
       throw new IllegalArgumentException(
           "run.epochs cannot be used with sites, data.placement = local or DP-SGD; set --updates");
     }
-    if (in.sites().isPresent() || in.get(DP_EPSILON) > 0) {
+    if (in.suitsOldestSites() || in.get(DP_EPSILON) > 0) {
       return null;
     }
     if (epochs > 0) {

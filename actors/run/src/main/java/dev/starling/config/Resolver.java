@@ -193,6 +193,11 @@ final class Resolver {
       return sites;
     }
 
+    /** Returns whether the run is among sites, and must keep to what those of 0.4 can do. */
+    boolean suitsOldestSites() {
+      return sites.filter(survey -> !survey.isTabular()).isPresent();
+    }
+
     /** Runs {@code maker}, and prefixes its error with a key and that key's file and line. */
     <T> T checked(Key<?> key, Supplier<T> maker) {
       return given.checked(key.name(), maker);

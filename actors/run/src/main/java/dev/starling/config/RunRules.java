@@ -117,7 +117,7 @@ final class RunRules {
     if (in.stated(UPDATES).isPresent()) {
       return null;
     }
-    if (in.sites().isPresent()) {
+    if (in.suitsOldestSites()) {
       return Choice.of(SITE_UPDATES, "the default among sites");
     }
     String missing = missingForUnequalSpeeds(in);
@@ -129,7 +129,7 @@ final class RunRules {
 
   /** Returns what learners would need to run at their own speeds; empty if they lack nothing. */
   static String missingForUnequalSpeeds(Inputs in) {
-    if (in.get(DP_EPSILON) > 0 || in.sites().isPresent() || in.get(STAGES) > 1) {
+    if (in.get(DP_EPSILON) > 0 || in.suitsOldestSites() || in.get(STAGES) > 1) {
       return "a run without DP-SGD, sites or pipeline stages";
     }
     if (!in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)
@@ -169,7 +169,7 @@ final class RunRules {
   }
 
   private static Choice<String> clock(Inputs in) {
-    return in.sites().isEmpty()
+    return !in.suitsOldestSites()
         ? null
         : Choice.of("paced", "the links between sites serve other work too");
   }
@@ -185,7 +185,7 @@ final class RunRules {
 
   private static Choice<String> algorithm(Inputs in) {
     String plain = AlgorithmSettings.GOSSIP.name();
-    if (in.sites().isPresent()) {
+    if (in.suitsOldestSites()) {
       return Choice.of(plain, "approaches the pooled optimum although the sites' rows differ");
     }
     for (Key<?> key : List.of(STAGES, CAPACITY, PROTOCOL, MIXING, WEIGHT)) {

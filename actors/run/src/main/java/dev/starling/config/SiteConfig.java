@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigValue;
 import dev.starling.data.Target;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.model.ModelTraits;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -28,21 +29,22 @@ public final class SiteConfig {
   /** Each site trains on its own table; the source only says that the data are one. */
   private static final Config FIXED =
       ConfigFactory.parseMap(
-              Map.of(
-                  "data.source",
-                  "csv:train.csv",
-                  "data.placement",
-                  "local",
-                  "measuring.grid",
-                  "100ms"))
-          .withFallback(ConfigFactory.parseMap(VersionKeys.amongSites()));
+          Map.of(
+              "data.source",
+              "csv:train.csv",
+              "data.placement",
+              "local",
+              "measuring.grid",
+              "100ms"));
 
   /**
    * The size of a run among sites.
    *
    * @param rows training rows of all sites; 0 if unknown
+   * @param isTabular whether the model is {@code tabular}, which has the defaults of any other run.
+   *     Other models keep to what sites of 0.4 can do: a paced clock, pushes and a fixed length
    */
-  record Survey(int sites, long rows) {}
+  record Survey(int sites, long rows, boolean isTabular) {}
 
   private final Settings settings;
   private final Map<String, String> forSites = new TreeMap<>();
@@ -58,16 +60,26 @@ public final class SiteConfig {
           Keys.DATA_SEED.name(),
           "does not apply among sites, which keep their own rows; remove it");
     }
-    refuseValue(Keys.KEEP_BEST, "on");
-    refuseValue(Keys.SCHEDULE, ValidationRules.PLATEAU);
-    refuseValue(Keys.SCHEDULE, "warmup-cosine");
+    boolean isTabular =
+        isTabular(new DataPreview(settings).savedModel(text(Keys.FROM)).orElse(text(Keys.MODEL)));
+    if (!isTabular) {
+      refuseValue(Keys.KEEP_BEST, "on");
+      refuseValue(Keys.SCHEDULE, ValidationRules.PLATEAU);
+      refuseValue(Keys.SCHEDULE, "warmup-cosine");
+    }
     for (Map.Entry<String, ConfigValue> entry : merged.entrySet()) {
       String key = entry.getKey();
-      if (!isOwn(key) && !FILES.contains(key) && isChosen(key, entry.getValue(), layers)) {
+      if (!isOwn(key)
+          && !FILES.contains(key)
+          && isChosen(key, entry.getValue(), layers, isTabular)) {
         forSites.put(key, String.valueOf(entry.getValue().unwrapped()));
       }
     }
     own = ownPart(merged);
+  }
+
+  private static boolean isTabular(String model) {
+    return ModelTraits.of(model).embedsColumns();
   }
 
   private static boolean isOwn(String key) {
@@ -84,10 +96,11 @@ public final class SiteConfig {
     return RunConfig.of(List.of(ownKeys), Optional.empty());
   }
 
-  /** Refuses a value here, because the protocol of sites does not know it. */
+  /** Refuses a value here, because sites of 0.4 to 0.6 do not know it. */
   private void refuseValue(Key<String> key, String value) {
     if (settings.text(key.name()).equals(value)) {
-      throw settings.refused(key.name(), "does not apply among sites; remove it");
+      throw settings.refused(
+          key.name(), "does not apply among sites, except with the model tabular; remove it");
     }
   }
 
@@ -95,7 +108,8 @@ public final class SiteConfig {
    * A key counts even at its general default, which may differ from the default among sites. The
    * exception is a file that lists every key, as the template of {@code starling config} does.
    */
-  private static boolean isChosen(String key, ConfigValue value, List<Config> layers) {
+  private static boolean isChosen(
+      String key, ConfigValue value, List<Config> layers, boolean isTabular) {
     boolean isDefault =
         Keys.find(key)
             .filter(known -> known.defaultText().equals(String.valueOf(value.unwrapped())))
@@ -104,7 +118,7 @@ public final class SiteConfig {
       // The same as unset, and an older site may not know auto for this key.
       return false;
     }
-    if (String.valueOf(value.unwrapped()).equals(VersionKeys.amongSites().get(key))) {
+    if (String.valueOf(value.unwrapped()).equals(VersionKeys.amongSites(isTabular).get(key))) {
       // Sites have this value anyway, and an older site may not know the key.
       return false;
     }
@@ -166,7 +180,8 @@ public final class SiteConfig {
     List<String> overrides =
         keys.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue()).toList();
     List<Config> layers = SettingLayers.read(Optional.empty(), overrides);
-    layers.set(0, FIXED);
-    return RunConfig.of(layers, Optional.of(new Survey(sites, rows)));
+    boolean isTabular = isTabular(keys.getOrDefault(Keys.MODEL.name(), ""));
+    layers.set(0, FIXED.withFallback(ConfigFactory.parseMap(VersionKeys.amongSites(isTabular))));
+    return RunConfig.of(layers, Optional.of(new Survey(sites, rows, isTabular)));
   }
 }

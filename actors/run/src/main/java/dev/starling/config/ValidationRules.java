@@ -76,7 +76,7 @@ final class ValidationRules {
         && in.stated(UPDATES).isEmpty()
         && in.stated(MEAN_UPDATES).isEmpty()
         && in.get(EPOCHS) == 0
-        && in.sites().isEmpty()
+        && !in.suitsOldestSites()
         && in.get(DP_EPSILON) == 0
         && in.is(STAGES, 1);
   }

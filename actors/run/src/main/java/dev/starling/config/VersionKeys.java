@@ -17,6 +17,9 @@ final class VersionKeys {
   /** The protocol of sites carries no version, so their runs keep the behaviour of 0.5. */
   private static final Behaviour AMONG_SITES = new Behaviour(6);
 
+  /** No earlier site trains {@code tabular}, so those runs keep the behaviour of 0.7. */
+  private static final Behaviour TABULAR_AMONG_SITES = new Behaviour(8);
+
   private VersionKeys() {}
 
   static Behaviour behaviour(Settings settings) {
@@ -49,8 +52,9 @@ final class VersionKeys {
   }
 
   /** Returns the defaults of a run among sites. Each site reads its table by its own release. */
-  static Map<String, String> amongSites() {
-    Map<String, String> values = formerDefaults(AMONG_SITES.laterChanges(), AMONG_SITES);
+  static Map<String, String> amongSites(boolean isTabular) {
+    Behaviour version = isTabular ? TABULAR_AMONG_SITES : AMONG_SITES;
+    Map<String, String> values = formerDefaults(version.laterChanges(), version);
     values.keySet().removeIf(AlgorithmKeys::isSetting);
     return values;
   }

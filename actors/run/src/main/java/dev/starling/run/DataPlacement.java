@@ -102,7 +102,7 @@ public record DataPlacement(boolean isLocal, List<Share> shares) {
   }
 
   /** Returns m̄ of the pooled objective, the mean samples per learner. Requires assigned shares. */
-  double meanSamples() {
+  public double meanSamples() {
     long samples = shares.stream().mapToLong(Share::samples).sum();
     return (double) samples / shares.stream().mapToInt(Share::learners).sum();
   }

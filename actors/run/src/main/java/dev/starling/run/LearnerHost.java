@@ -143,6 +143,11 @@ public final class LearnerHost implements AutoCloseable {
     return validation.advance(learner);
   }
 
+  /** Returns the loss on all validation rows, for a run that pools the losses of its learners. */
+  public double validationLoss() {
+    return validation.lossOf(learner);
+  }
+
   /** Takes the loss of a periodic evaluation, by which early stopping alone selects the model. */
   public void onEvaluated(double loss) {
     validation.onEvaluated(learner, loss);

@@ -77,6 +77,13 @@ final class LearnerValidation implements AutoCloseable {
     return Optional.of(new AnnealVote(learner.id(), anneal, isFollowed));
   }
 
+  /** Returns the validation loss of the current model, which becomes no candidate by that. */
+  double lossOf(Learner learner) {
+    try (ValidationPass whole = new ValidationPass(workspace, rows, learner.model(), 0)) {
+      return whole.complete().loss();
+    }
+  }
+
   /** Takes the loss of a periodic evaluation, by which early stopping alone selects the model. */
   void onEvaluated(Learner learner, double loss) {
     if (BestModel.isKeptIn(run) && !run.limits().keepsBest()) {
@@ -139,10 +146,7 @@ final class LearnerValidation implements AutoCloseable {
   }
 
   private void completePass() {
-    while (!pass.isComplete()) {
-      pass.evaluateSlice();
-    }
-    ValidationPoint point = pass.result();
+    ValidationPoint point = pass.complete();
     if (point.isPresent()) {
       curve.add(point);
     }

@@ -45,7 +45,12 @@ record NodeShare(
     Optional<LearnerRows> shards,
     List<ColumnEmbedding> embeddings) {
   NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
-    this(data, partitions, meanSamples, TablePlan.NONE, Optional.empty(), List.of());
+    this(data, partitions, meanSamples, List.of());
+  }
+
+  NodeShare(
+      DataSplit data, Partitions partitions, double meanSamples, List<ColumnEmbedding> embeddings) {
+    this(data, partitions, meanSamples, TablePlan.NONE, Optional.empty(), embeddings);
   }
 
   /**

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param stepsPerEpoch the steps that one learner would need for the whole training set
  */
-record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
+public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
   private static final int MIN_STEPS = 200;
 
   /** The last share of the updates, over which the gain is measured. */
@@ -36,7 +36,7 @@ record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
    * @param curve finite losses, oldest first; not empty
    * @param nowUpdates mean updates per learner, which have advanced during the last validation
    */
-  Anneal annealAfter(List<ValidationPoint> curve, long nowUpdates) {
+  public Anneal annealAfter(List<ValidationPoint> curve, long nowUpdates) {
     long updates = curve.get(curve.size() - 1).updates();
     long steps = updates * stepsPerUpdate;
     double windowStart = (1 - WINDOW) * updates;

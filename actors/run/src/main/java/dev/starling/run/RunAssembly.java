@@ -160,13 +160,18 @@ public final class RunAssembly {
   public static RunAssembly ofSite(
       RunDescription description,
       DataSplit data,
+      List<ColumnEmbedding> embeddings,
       Optional<SavedModel> from,
       UnaryOperator<LocalTask> tasks,
       Optional<PrivacyPlans> privacyPlans) {
     Partitions whole = Partitions.whole(data.train(), description.learners());
     double meanSamples = description.data().placement().meanSamples();
     return new RunAssembly(
-        description, new NodeShare(data, whole, meanSamples), from, tasks, privacyPlans);
+        description,
+        new NodeShare(data, whole, meanSamples, embeddings),
+        from,
+        tasks,
+        privacyPlans);
   }
 
   /** Like {@link #open(RunDescription)}, and checks that all learners fit this machine's memory. */

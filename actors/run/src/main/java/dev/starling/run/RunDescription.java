@@ -96,17 +96,18 @@ public record RunDescription(
       }
       StageRules.require(stages, learners, data, topology, steps, clock, gossip, churn);
     }
-    requireCanEmbed(model, data, stages, privacy);
+    requireCanEmbed(model, stages, privacy);
     privacy.requireFits(data, model, limits, stages);
-    if (limits.areUpdatesShared() && (privacy.isEnabled() || data.isAtSites())) {
+    boolean isPacedAtSites = data.isAtSites() && !ModelTraits.of(model).embedsColumns();
+    if (limits.areUpdatesShared() && (privacy.isEnabled() || isPacedAtSites)) {
       throw new IllegalArgumentException(
           "run.updates must be a number for each learner under DP-SGD and among sites");
     }
     if ((limits.keepsBest() || steps.hasPlateauSchedule())
-        && (privacy.isEnabled() || data.isAtSites() || stages > 1)) {
+        && (privacy.isEnabled() || isPacedAtSites || stages > 1)) {
       throw new IllegalArgumentException(
           (limits.keepsBest() ? "run.keep-best = on" : "steps.schedule = plateau")
-              + " cannot be used with DP-SGD, sites or pipeline stages");
+              + " cannot be used with DP-SGD, pipeline stages, or sites that train another model than tabular");
     }
     churn.requireFits(learners, limits.seconds());
     if (gossip.isInRounds() && !divergence.restartsFromPush()) {
@@ -118,18 +119,14 @@ public record RunDescription(
   }
 
   /** Embeddings are fitted on the rows of all learners, and lie outside the dense layers. */
-  private static void requireCanEmbed(
-      String model, Data data, int stages, PrivacySettings privacy) {
+  private static void requireCanEmbed(String model, int stages, PrivacySettings privacy) {
     if (!ModelTraits.of(model).embedsColumns()) {
       return;
     }
     String obstacle;
     if (privacy.isEnabled()) {
       obstacle = "DP-SGD (privacy.epsilon)";
-    } else if (data.isAtSites()) {
-      obstacle = "sites";
-    } else if (data.placement().isLocal()) {
-      obstacle = "data.placement = local";
+
     } else if (stages > 1) {
       obstacle = "run.stages";
     } else {

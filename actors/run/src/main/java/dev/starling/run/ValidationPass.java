@@ -53,7 +53,11 @@ final class ValidationPass implements AutoCloseable {
     return nextRow == rows.size();
   }
 
-  ValidationPoint result() {
+  /** Evaluates the remaining slices, and returns the result. */
+  ValidationPoint complete() {
+    while (!isComplete()) {
+      evaluateSlice();
+    }
     return new ValidationPoint(updates, lossSum / weightSum);
   }
 

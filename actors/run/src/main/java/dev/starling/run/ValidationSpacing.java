@@ -7,10 +7,10 @@ package dev.starling.run;
  * @param rows rows per validation
  * @param batch rows per training step
  */
-record ValidationSpacing(int rows, int batch) {
+public record ValidationSpacing(int rows, int batch) {
 
   /** A larger validation set is sampled. */
-  static final int MAX_ROWS = 20_000;
+  public static final int MAX_ROWS = 20_000;
 
   /** A forward pass costs about a third of a training step. */
   private static final double TRAINED_ROWS_PER_VALIDATED_ROW = 10.0 / 3;
@@ -18,7 +18,7 @@ record ValidationSpacing(int rows, int batch) {
   private static final int MIN_GAP_STEPS = 8;
 
   /** Returns the steps until the validation that follows one after {@code steps} steps. */
-  long gapAfter(long steps) {
+  public long gapAfter(long steps) {
     long affordable = (long) (TRAINED_ROWS_PER_VALIDATED_ROW * rows / batch);
     long early = Math.max(affordable / 4, steps / 2);
     return Math.max(Math.max(MIN_GAP_STEPS, steps / 20), Math.min(early, affordable));

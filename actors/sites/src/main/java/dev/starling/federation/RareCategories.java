@@ -3,8 +3,12 @@ package dev.starling.federation;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.RowLayout;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Rule;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -22,28 +26,32 @@ public final class RareCategories {
    */
   public static DataSet hide(DataSet rows, DataSchema schema, int minCount) {
     requireCommonClasses(rows, minCount);
-    float[] features = new float[rows.size() * rows.features()];
-    float[] targets = new float[rows.size()];
-    int at = 0;
+    RowLayout layout = rows.layout();
+    float[] stored = Arrays.copyOf(rows.storedRows(), rows.size() * layout.values());
+    int feature = 0;
     for (FeatureColumn column : schema.columns()) {
-      for (int index = 0; index < column.features(); index++, at++) {
-        float absent = column.scales().get(index).apply(0);
-        boolean isRare = column.isCategorical() && countOthers(rows, at, absent) < minCount;
-        for (int row = 0; row < rows.size(); row++) {
-          features[row * rows.features() + at] = isRare ? absent : rows.feature(row, at);
+      for (int index = 0; column.isCategorical() && index < column.features(); index++) {
+        int value = layout.valueOf(feature + index);
+        if (!layout.isOneHot(value)) {
+          hideRare(stored, value, layout.values(), minCount, column.scales().get(index).apply(0));
+        } else if (index == 0) {
+          hideRare(stored, value, layout.values(), minCount, -1);
         }
       }
+      feature += column.features();
     }
-    for (int row = 0; row < rows.size(); row++) {
-      targets[row] = rows.target(row);
-    }
-    return new DataSet(rows.name(), rows.features(), rows.classes(), features, targets);
+    return rows.withRows(stored, rows.imputed());
   }
 
-  private static long countOthers(DataSet rows, int feature, float value) {
-    return IntStream.range(0, rows.size())
-        .filter(row -> rows.feature(row, feature) != value)
-        .count();
+  /** Replaces the rare ones among every {@code stride}-th value by {@code absent}. */
+  private static void hideRare(float[] stored, int first, int stride, int minCount, float absent) {
+    Map<Float, Integer> counts = new HashMap<>();
+    for (int at = first; at < stored.length; at += stride) {
+      counts.merge(stored[at], 1, Integer::sum);
+    }
+    for (int at = first; at < stored.length; at += stride) {
+      stored[at] = counts.get(stored[at]) < minCount ? absent : stored[at];
+    }
   }
 
   /** A few rows of a rare class are normal at a small site, and other sites have that class too. */

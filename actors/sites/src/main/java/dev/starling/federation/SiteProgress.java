@@ -12,6 +12,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param bytesSent bytes of the pushes, without TLS and TCP
  * @param bits per parameter of the latest push; 0 before the first
  * @param waitedNs time in which the site took no steps because too few sites could exchange models
+ * @param meanUpdates the progress toward a limit that all sites share; 0 in any other run
  */
 @RecordBuilder
 public record SiteProgress(
@@ -22,7 +23,8 @@ public record SiteProgress(
     long pushesMixed,
     long bytesSent,
     int bits,
-    long waitedNs)
+    long waitedNs,
+    @AddedKey long meanUpdates)
     implements SiteProgressBuilder.With {
-  public static final SiteProgress NONE = new SiteProgress(0, 0, 0, 0, 0, 0, 0, 0);
+  public static final SiteProgress NONE = new SiteProgress(0, 0, 0, 0, 0, 0, 0, 0, 0);
 }

@@ -2,15 +2,23 @@ package dev.starling.federation;
 
 import dev.starling.config.RunConfig;
 import dev.starling.config.SiteConfig;
+import dev.starling.data.DataSchema;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.model.ColumnEmbedding;
+import dev.starling.model.ModelTraits;
 import dev.starling.policy.AuditLog;
+import dev.starling.policy.RefusedException;
+import dev.starling.policy.Rule;
 import dev.starling.policy.RunKeys;
 import dev.starling.policy.SitePolicy;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
+import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelJson;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,13 +42,15 @@ import java.util.TreeMap;
  * @param isSchemaDeclared whether the schema was written down, instead of merged from statistics
  * @param columns the names of the features; empty in a survey
  * @param start the initial θ, or the θ to evaluate; empty to let the model initialize it
- * @param startSha256 the {@link #digest} of that θ, also while the request travels without it
+ * @param startSha256 the {@link #startDigest}, also while the request travels without that θ
  * @param isSealed false if the submitter asked for unencrypted models
  * @param joiners the sites that may join later, or "*" for any. Every site that takes part must
  *     accept them all, since any one site can hand a joiner the request
  * @param excluded sites that may not join although {@code joiners} covers them
  * @param quorum the least number of sites with which the run goes on; 0 in a survey
  * @param waitSeconds how long the run waits while it has fewer sites
+ * @param embeddings of the model {@code tabular}, as JSON; empty for any other model, and until the
+ *     sites' histograms are merged
  */
 @RecordBuilder
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -58,7 +68,8 @@ public record SiteRequest(
     List<String> joiners,
     List<String> excluded,
     int quorum,
-    int waitSeconds)
+    int waitSeconds,
+    @AddedKey String embeddings)
     implements SiteRequestBuilder.With {
   /** Learner slots for sites that join after the start. */
   public static final int SPARE_SLOTS = 8;
@@ -103,6 +114,7 @@ public record SiteRequest(
         .defaults(Map.of())
         .sites(sites)
         .schema("")
+        .embeddings("")
         .columns(List.of())
         .start(new float[0])
         .startSha256(digest(new float[0]))
@@ -118,9 +130,50 @@ public record SiteRequest(
     return with().schema(schemaJson).isSchemaDeclared(true).build();
   }
 
-  /** Returns a copy with a start model. */
+  /** Returns a copy with a start model, whose embeddings this request has already. */
   public SiteRequest startingFrom(float[] theta) {
-    return with().start(theta).startSha256(digest(theta)).build();
+    return with().start(theta).startSha256(withStart(theta).startDigest()).build();
+  }
+
+  /** Returns the {@link #digest} of the start model, extended by its embeddings if it has any. */
+  public String startDigest() {
+    return start.length == 0 || embeddings.isEmpty()
+        ? digest(start)
+        : AuditLog.sha256((digest(start) + embeddings).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns whether the user has asked for the model {@code tabular}. */
+  public boolean hasEmbeddings() {
+    return ModelTraits.of(settings.getOrDefault(Keys.MODEL.name(), "").strip()).embedsColumns();
+  }
+
+  /**
+   * Describes a model that has come from another party.
+   *
+   * @param kind has passed {@link RunKeys#admit}
+   * @param embeddings as JSON
+   * @throws RefusedException if the model has more than {@link #MAX_PARAMETERS}
+   * @throws IllegalArgumentException if the model does not fit the schema
+   */
+  public static ModelDescription describeModel(
+      String version, String kind, DataSchema schema, String embeddings) {
+    List<ColumnEmbedding> read =
+        ModelTraits.of(kind).embedsColumns()
+            ? ModelJson.readEmbeddings(embeddings, schema)
+            : List.of();
+    requireSize(read.stream().mapToLong(ColumnEmbedding::parameters).sum());
+    ModelDescription model = ModelDescription.of(version, kind, schema, read);
+    requireSize(model.parameters());
+    return model;
+  }
+
+  private static void requireSize(long parameters) {
+    if (parameters > MAX_PARAMETERS) {
+      throw new RefusedException(
+          Rule.MODELS,
+          "a model has at most %d parameters: use fewer columns or narrower layers"
+              .formatted(MAX_PARAMETERS));
+    }
   }
 
   /** Returns the SHA-256 of θ as big-endian float32. */
@@ -150,6 +203,8 @@ public record SiteRequest(
     Map<String, String> all = new TreeMap<>();
     RunKeys.allowed().forEach(key -> all.put(key, config.text(key)));
     all.values().removeIf(String::isEmpty);
+    // Each site derives this key, and those before 0.7 refuse it.
+    all.remove(Keys.KEEP_BEST.name());
     return withDefaults(all);
   }
 
@@ -162,6 +217,7 @@ public record SiteRequest(
         .sites(sites.stream().map(site -> new Participant(site.name, site.address, 0)).toList())
         .schema(isSchemaDeclared ? schema : "")
         .start(new float[0])
+        .embeddings("")
         .build();
   }
 

@@ -5,6 +5,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.schema.SiteData;
+import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.DpSgdPlan;
 import dev.starling.privacy.StepAccount;
 import dev.starling.random.RandomStream;
@@ -27,6 +28,9 @@ import java.util.stream.IntStream;
 public final class SiteTraining {
   /** One row in so many is held out for early stopping. */
   private static final int VALIDATION_EVERY = 5;
+
+  /** The same for a run that chooses its length and its model by the pooled validation loss. */
+  public static final int POOLED_VALIDATION_EVERY = 10;
 
   private final RunDescription run;
   private final ModelDescription model;
@@ -62,13 +66,21 @@ public final class SiteTraining {
   }
 
   /**
-   * Returns how many of a site's rows to hold out: a fifth if the run stops early, and none if that
-   * leaves fewer than {@code minRows} to train on or fewer than {@code minCount} behind a loss.
+   * Returns how many of a site's rows a run holds out. Without a use for their losses it holds out
+   * none, except that the local-only baseline of a run without a stated length needs some.
    */
-  public static int validationRows(RunDescription run, int rows, int minRows, int minCount) {
+  public static int validationRows(
+      RunDescription run, int rows, SitePolicy policy, boolean releasesLosses) {
     boolean stopsEarly = run.limits().patience() > 0 || run.limits().untilAccuracy() > 0;
-    int heldOut = rows / VALIDATION_EVERY;
-    return stopsEarly && heldOut >= minCount && rows - heldOut >= minRows ? heldOut : 0;
+    return run.validatesBySteps() || (stopsEarly && releasesLosses)
+        ? heldOutRows(rows, run.validatesBySteps(), policy)
+        : 0;
+  }
+
+  /** Returns 0 if too few rows would remain to train on, or would be behind a loss. */
+  public static int heldOutRows(int rows, boolean validatesBySteps, SitePolicy policy) {
+    int heldOut = rows / (validatesBySteps ? POOLED_VALIDATION_EVERY : VALIDATION_EVERY);
+    return heldOut >= policy.minCount() && rows - heldOut >= policy.minRows() ? heldOut : 0;
   }
 
   private static DataSplit split(DataSet all, int validationRows, DataSchema schema, long seed) {
@@ -116,13 +128,14 @@ public final class SiteTraining {
    * @param theta the learner's first θ; empty to let the model initialize it
    */
   public RunAssembly assembly(float[] theta) {
-    return assembly(theta, privacyPlans.isPresent() ? () -> {} : steps::incrementAndGet);
+    return assembly(run, theta, privacyPlans.isPresent() ? () -> {} : steps::incrementAndGet);
   }
 
-  private RunAssembly assembly(float[] theta, Runnable onStep) {
+  private RunAssembly assembly(RunDescription description, float[] theta, Runnable onStep) {
     return RunAssembly.ofSite(
-        run,
+        description,
         split,
+        model.embeddings(),
         theta.length == 0
             ? Optional.empty()
             : Optional.of(new SavedModel(Path.of(""), model, theta)),
@@ -163,8 +176,8 @@ public final class SiteTraining {
       return new SiteReport(
           site, rows, stepsMade, TestScore.NONE, TestScore.NONE, isDataChanged, "no test.csv");
     }
-    RunAssembly isolated = assembly(start, () -> {});
     long updates = stepsMade / run.steps().perUpdate();
+    RunAssembly isolated = assembly(run, start, () -> {});
     float[] alone = new LocalOnlyBaseline(isolated, seconds).model(0, updates);
     return new SiteReport(
         site,

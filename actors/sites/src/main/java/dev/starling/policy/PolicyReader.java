@@ -159,8 +159,8 @@ final class PolicyReader {
     return value(
         "models",
         () -> config.getStringList("models"),
-        names -> names.stream().allMatch(RunKeys::isDenseModel),
-        "a list of linear, logistic, softmax, mlp or an exact name such as \"mlp:64\"");
+        names -> names.stream().allMatch(RunKeys::isSiteModel),
+        "a list of linear, logistic, softmax, mlp, tabular or an exact name such as \"mlp:64\"");
   }
 
   private int count(String key) {

@@ -4,6 +4,8 @@ import static dev.starling.policy.RefusedException.quote;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.keys.Keys;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.model.ModelTraits;
 import dev.starling.run.RunDescription;
 import java.util.Collection;
 import java.util.List;
@@ -47,6 +49,15 @@ public final class RunCheck {
   /** Checks the model, the batch size and the planned steps, once the defaults are resolved. */
   public void requireTraining(RunDescription run) {
     requireModel(run.model());
+    if (run.gossip().algorithm().isAnchored()
+        && run.steps().optimizer().rule() == OptimizerSettings.Rule.ADAM
+        && !run.gossip().control().exchanges()) {
+      throw new RefusedException(
+          Rule.RUN_KEYS,
+          "anchored-gossip with adam shares Adam's second moment, which a site sends only for the"
+              + " model tabular at its own speed: use --model tabular without --tau and --update-rate,"
+              + " or --algorithm gossip, or another optimizer");
+    }
     int batch = run.steps().batch();
     if (batch < policy.minBatch()) {
       throw tooFew(Rule.MIN_BATCH, "steps.batch is " + batch, policy.minBatch());
@@ -64,7 +75,13 @@ public final class RunCheck {
     if (!policy.models().contains(model) && !policy.models().contains(kind)) {
       throw new RefusedException(
           Rule.MODELS,
-          "run.model is " + quote(model) + ", and this site allows " + policy.models());
+          "run.model is "
+              + quote(model)
+              + ", and this site allows "
+              + policy.models()
+              + (ModelTraits.of(model).embedsColumns()
+                  ? "; that model releases more than the others, so the site's owner must add tabular to models in site.conf"
+                  : ""));
     }
   }
 

@@ -27,6 +27,7 @@ public final class RunKeys {
           "run.seconds",
           "run.until",
           "run.patience",
+          "run.keep-best",
           "run.model",
           "data.target",
           "data.without",
@@ -60,8 +61,8 @@ public final class RunKeys {
 
   private static final Set<String> ALGORITHMS =
       Set.of(Key.AUTO, AlgorithmSettings.GOSSIP.name(), AlgorithmSettings.ANCHORED_GOSSIP);
-  private static final Pattern DENSE_MODEL =
-      Pattern.compile("linear|logistic|softmax|mlp(:[0-9, ]+(:[a-z]+)?)?");
+  private static final Pattern BUILT_IN_MODEL =
+      Pattern.compile("linear|logistic|softmax|mlp(:[0-9, ]+(:[a-z]+)?)?|tabular(:[0-9, ]+)?");
   private static final int MAX_VALUE_CHARS = 65_536;
 
   private RunKeys() {}
@@ -94,8 +95,8 @@ public final class RunKeys {
     return ALLOWED.stream().sorted().toList();
   }
 
-  static boolean isDenseModel(String name) {
-    return DENSE_MODEL.matcher(name).matches();
+  static boolean isSiteModel(String name) {
+    return BUILT_IN_MODEL.matcher(name).matches();
   }
 
   private static boolean isOfSubmitter(String key) {
@@ -115,12 +116,12 @@ public final class RunKeys {
     if (isHocon || addsOption || value.length() > MAX_VALUE_CHARS) {
       throw refused(key + " must be plain text, was " + quote(value));
     }
-    if (key.equals(Keys.MODEL.name()) && !isDenseModel(value)) {
+    if (key.equals(Keys.MODEL.name()) && !isSiteModel(value)) {
       throw new RefusedException(
           Rule.MODELS,
           "run.model is "
               + quote(value)
-              + ", and a site trains only linear, logistic, softmax or mlp");
+              + ", and a site trains only linear, logistic, softmax, mlp or tabular");
     }
     if (key.equals("algorithm.name") && !ALGORITHMS.contains(value)) {
       throw refused(key + " must be anchored-gossip or gossip at a site, was " + quote(value));

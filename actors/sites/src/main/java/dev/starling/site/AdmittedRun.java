@@ -25,6 +25,7 @@ import java.util.Map;
  * @param warnings about the columns and about δ; not all may leave the site
  * @param dataHash of the tables when they were read
  * @param splitSeed has drawn the validation rows
+ * @param releasesLosses whether the site has validation rows, and may tell its losses on them
  */
 record AdmittedRun(
     String submitter,
@@ -36,7 +37,8 @@ record AdmittedRun(
     int rows,
     List<String> warnings,
     String dataHash,
-    long splitSeed) {
+    long splitSeed,
+    boolean releasesLosses) {
   /** Checks a request against the policy, and reads the tables. Blocks. */
   static AdmittedRun of(Site site, String submitter, SiteRequest request, long splitSeed) {
     SitePolicy policy = site.policy();
@@ -49,20 +51,19 @@ record AdmittedRun(
     int rows = data.train().size();
     SitePrivacy privacy = rules.privacy(run);
     boolean isPrivate = privacy.isPrivate();
-    DataSet train =
-        isPrivate
-            ? data.train()
-            : RareCategories.hide(data.train(), schema.data(), policy.minCount());
-    int validationRows =
-        !isPrivate && policy.releases(Release.LOSSES, false)
-            ? SiteTraining.validationRows(run, rows, policy.minRows(), policy.minCount())
-            : 0;
+    DataSet train = data.train();
+    if (!model.embeddings().isEmpty()) {
+      train = rules.binned(schema).rows();
+    } else if (!isPrivate) {
+      train = RareCategories.hide(train, schema.data(), policy.minCount());
+    }
+    boolean releasesLosses = !isPrivate && policy.releases(Release.LOSSES, false);
     SiteTraining training =
         new SiteTraining(
             run,
             model,
             new SiteData(train, data.test(), data.warnings(), data.notes()),
-            validationRows,
+            SiteTraining.validationRows(run, rows, policy, releasesLosses),
             splitSeed,
             site.seeds(),
             privacy.plan(rows));
@@ -83,7 +84,8 @@ record AdmittedRun(
         rows,
         List.copyOf(warnings),
         dataHash,
-        splitSeed);
+        splitSeed,
+        releasesLosses && training.isValidated());
   }
 
   /** Records the site's consent. */

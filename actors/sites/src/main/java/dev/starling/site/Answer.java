@@ -1,9 +1,16 @@
 package dev.starling.site;
 
+import dev.starling.data.preprocessing.TableHistograms;
+import dev.starling.data.schema.SchemaJson;
 import dev.starling.federation.AddedKey;
+import dev.starling.federation.LearningCurve;
 import dev.starling.federation.Participation;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteReport;
+import dev.starling.federation.SiteRequest;
+import dev.starling.keys.Keys;
+import dev.starling.policy.RunKeys;
+import dev.starling.saved.ModelDescription;
 import java.util.List;
 import java.util.Map;
 
@@ -43,6 +50,7 @@ public sealed interface Answer extends SiteMessage {
    * @param minSites the least number of sites that its policy accepts
    * @param verifies whether the site checks its peers' claims and its own files, which Starling 0.4
    *     does not
+   * @param withholdsLosses whether the site would tell no validation loss; only for {@code tabular}
    */
   record Holdings(
       int rows,
@@ -51,8 +59,14 @@ public sealed interface Answer extends SiteMessage {
       double delta,
       List<String> peers,
       int minSites,
-      @AddedKey boolean verifies)
+      @AddedKey boolean verifies,
+      @AddedKey boolean withholdsLosses)
       implements Answer {}
+
+  /**
+   * @param table one summary of the training table; none if the site releases no statistics
+   */
+  record Histograms(List<TableHistograms> table) implements Answer {}
 
   /**
    * @param warnings about the site's columns, without values
@@ -82,6 +96,8 @@ public sealed interface Answer extends SiteMessage {
    * @param sites the site's view of all who took part
    * @param statedRows {@link dev.starling.federation.SiteRequest#rowsBySite} of the run's request
    * @param verifies as in {@link Holdings}
+   * @param embeddings as in the run's request
+   * @param curve one, if the run pooled validation losses and the site releases them
    */
   record Outcome(
       SiteReport report,
@@ -92,6 +108,19 @@ public sealed interface Answer extends SiteMessage {
       List<String> warnings,
       List<Participation> sites,
       @AddedKey Map<String, Integer> statedRows,
-      @AddedKey boolean verifies)
-      implements Answer {}
+      @AddedKey boolean verifies,
+      @AddedKey String embeddings,
+      @AddedKey List<LearningCurve> curve)
+      implements Answer {
+    /**
+     * Describes the model.
+     *
+     * @throws RuntimeException if the site has sent no valid one
+     */
+    public ModelDescription describeModel(String version) {
+      // The name comes from a site, so it must not name a class or a file.
+      RunKeys.admit(Map.of(Keys.MODEL.name(), model));
+      return SiteRequest.describeModel(version, model, SchemaJson.read(schema).data(), embeddings);
+    }
+  }
 }

@@ -1,11 +1,7 @@
 package dev.starling.site;
 
-import dev.starling.data.schema.SchemaJson;
 import dev.starling.federation.Participation;
 import dev.starling.federation.SiteRequest;
-import dev.starling.keys.Keys;
-import dev.starling.policy.RunKeys;
-import dev.starling.saved.ModelDescription;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -57,7 +53,12 @@ public final class ModelChoice {
     valid.forEach(
         (site, outcome) -> {
           if (outcome.mean().isReleased()) {
-            List<String> key = List.of(outcome.mean().sha256(), outcome.model(), outcome.schema());
+            List<String> key =
+                List.of(
+                    outcome.mean().sha256(),
+                    outcome.model(),
+                    outcome.schema(),
+                    outcome.embeddings());
             byModel.computeIfAbsent(key, any -> new ArrayList<>()).add(site);
           }
         });
@@ -108,11 +109,7 @@ public final class ModelChoice {
     }
     int parameters;
     try {
-      // The name comes from a site, so it must not name a class or a file.
-      RunKeys.admit(Map.of(Keys.MODEL.name(), outcome.model()));
-      parameters =
-          ModelDescription.of("", outcome.model(), SchemaJson.read(outcome.schema()).data())
-              .parameters();
+      parameters = outcome.describeModel("").parameters();
     } catch (RuntimeException unusable) {
       return Optional.of("its schema or its kind of model is invalid");
     }

@@ -32,6 +32,13 @@ public sealed interface Question extends SiteMessage {
   record Outline(SiteRequest request) implements WithRequest {}
 
   /**
+   * Asks for the {@link Answer.Histograms}, with a request that lacks only its embeddings. Only a
+   * site that has accepted an outline of the model {@code tabular} is asked, and knows the
+   * question.
+   */
+  record GetHistograms(SiteRequest request) implements WithRequest {}
+
+  /**
    * Asks the site to read its tables for a complete request, and for its {@link Answer.Consent}.
    */
   record Proposal(SiteRequest request) implements WithRequest {}

@@ -41,7 +41,7 @@ public sealed interface RunMessage extends SiteMessage {
       implements RunMessage, RunMessageHeartbeatBuilder.With {}
 
   /**
-   * One slice of a push.
+   * One slice of a push, or one frame of an exchange.
    *
    * @param sequence the learner's number of the push
    * @param version the sender's own version when the push began
@@ -52,6 +52,8 @@ public sealed interface RunMessage extends SiteMessage {
    * @param sentNs by the sender's clock
    * @param sentBytes the sender's count of pushed bytes, including this slice
    * @param values as {@link dev.starling.algorithm.compress.SliceQuantizer} encodes them
+   * @param kind the name of the {@link dev.starling.learning.message.FrameKind} in an exchange,
+   *     which also gives the other fields their meaning; empty in a push
    */
   @RecordBuilder
   record Push(
@@ -64,7 +66,8 @@ public sealed interface RunMessage extends SiteMessage {
       int offset,
       long sentNs,
       long sentBytes,
-      byte[] values)
+      byte[] values,
+      @AddedKey String kind)
       implements RunMessage, RunMessagePushBuilder.With {}
 
   /** Acknowledges a {@link Push} by repeating two of its fields. */

@@ -64,6 +64,11 @@ final class RunPeers {
     return Optional.ofNullable(byName.get(name));
   }
 
+  /** Returns the peer whose learner has that id, which must exist. */
+  RunPeer at(int slot) {
+    return all().stream().filter(peer -> peer.slot == slot).findFirst().orElseThrow();
+  }
+
   /** Returns all peers, in alphabetical order. */
   Collection<RunPeer> all() {
     return byName.values();

@@ -1,6 +1,7 @@
 package dev.starling.site;
 
 import dev.starling.federation.AddedKey;
+import dev.starling.federation.LearningCurve;
 import dev.starling.federation.Participation;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteReport;
@@ -10,6 +11,7 @@ import dev.starling.policy.AuditLog;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The state of a run at one site that survives a restart. A site acts on a change only after it has
@@ -29,6 +31,9 @@ import java.util.List;
  * @param votes the site's own signed vote, and those that decided the result
  * @param modelsSha256 the {@link #checksum} at the time of writing; only valid after reading
  * @param splitSeed as in {@link AdmittedRun}; 0 in a file of Starling 0.6 or before
+ * @param marks as in {@link SiteState}, but with all losses
+ * @param snapshots the site's models at the marks that may still become the best
+ * @param curve one, once the training has ended, if the run has pooled validation losses
  */
 @RecordBuilder
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -48,7 +53,10 @@ record SavedRun(
     List<String> warnings,
     @AddedKey List<SignedVote> votes,
     @AddedKey String modelsSha256,
-    @AddedKey long splitSeed)
+    @AddedKey long splitSeed,
+    @AddedKey List<PooledValidation.State> marks,
+    @AddedKey List<PooledValidation.Snapshot> snapshots,
+    @AddedKey List<LearningCurve> curve)
     implements SavedRunBuilder.With {
   /** The ways in which a run ends at a site. */
   enum End {
@@ -74,12 +82,21 @@ record SavedRun(
         .warnings(warnings)
         .votes(List.of())
         .modelsSha256("")
+        .marks(List.of())
+        .snapshots(List.of())
+        .curve(List.of())
         .build();
   }
 
-  /** Returns a SHA-256 over the three models. */
+  /** Returns a SHA-256 over all models. */
   String checksum() {
-    String hashes = SiteRequest.digest(theta) + vote.sha256() + result.sha256();
+    String hashes =
+        SiteRequest.digest(theta)
+            + vote.sha256()
+            + result.sha256()
+            + snapshots.stream()
+                .map(each -> SiteRequest.digest(each.theta()))
+                .collect(Collectors.joining());
     return AuditLog.sha256(hashes.getBytes(StandardCharsets.UTF_8));
   }
 

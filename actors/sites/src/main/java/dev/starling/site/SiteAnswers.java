@@ -1,11 +1,14 @@
 package dev.starling.site;
 
+import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteData;
 import dev.starling.data.schema.SiteStatistics;
+import dev.starling.federation.LearningCurve;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
+import dev.starling.federation.SiteTraining;
 import dev.starling.federation.TestScore;
 import dev.starling.policy.AuditLog;
 import dev.starling.policy.RefusedException;
@@ -56,7 +59,12 @@ final class SiteAnswers {
       admit("statistics", "surveyed", submitter, request);
       SiteStatistics statistics = rules.statistics();
       return holdings(
-          submitter, request, (int) statistics.rows(), statistics.toJson(), Optional.empty());
+          submitter,
+          request,
+          (int) statistics.rows(),
+          statistics.toJson(),
+          Optional.empty(),
+          false);
     }
     if (question instanceof Question.Evaluate) {
       return evaluate(submitter, request, rules);
@@ -64,6 +72,9 @@ final class SiteAnswers {
     if (question instanceof Question.Outline) {
       requireOutline(submitter, request);
       return new Answer.Done();
+    }
+    if (question instanceof Question.GetHistograms) {
+      return histograms(submitter, request, rules);
     }
     return consent(submitter, request, rules);
   }
@@ -116,7 +127,28 @@ final class SiteAnswers {
       statistics = counted.toJson();
     }
     Optional<PrivacyBudget> offer = privacy.offer();
-    return holdings(submitter, request, privacy.statedRows(rows), statistics, offer);
+    boolean withholdsLosses =
+        request.hasEmbeddings()
+            && !(site.policy().releases(Release.LOSSES, privacy.isPrivate())
+                && SiteTraining.heldOutRows(rows, true, site.policy()) > 0);
+    return holdings(
+        submitter, request, privacy.statedRows(rows), statistics, offer, withholdsLosses);
+  }
+
+  private Answer histograms(String submitter, SiteRequest request, SiteRules rules) {
+    requireOutline(submitter, request);
+    if (!request.hasEmbeddings()) {
+      throw new RefusedException(Rule.MODELS, "only the model tabular needs histograms");
+    }
+    if (!site.policy().releases(Release.STATISTICS, false)) {
+      return new Answer.Histograms(List.of());
+    }
+    AgreedSchema schema = rules.schema();
+    TableHistograms table = rules.binned(schema).histograms();
+    List<Integer> bins = table.histograms().stream().map(each -> each.counts().length).toList();
+    release(
+        request, "histograms", submitter, Map.of("columns", schema.columnNames(), "bins", bins));
+    return new Answer.Histograms(List.of(table));
   }
 
   private Answer holdings(
@@ -124,7 +156,8 @@ final class SiteAnswers {
       SiteRequest request,
       int rows,
       String statistics,
-      Optional<PrivacyBudget> offer) {
+      Optional<PrivacyBudget> offer,
+      boolean withholdsLosses) {
     release(request, "rows", submitter, Map.of("rows", rows));
     if (!statistics.isEmpty()) {
       release(request, "statistics", submitter, Map.of("content", statistics));
@@ -139,7 +172,8 @@ final class SiteAnswers {
             ? request.siteNames().stream().filter(site.policy()::allowsPeer).toList()
             : site.policy().peers(),
         site.policy().minSites(),
-        true);
+        true,
+        withholdsLosses);
   }
 
   private Answer evaluate(String submitter, SiteRequest request, SiteRules rules) {
@@ -165,13 +199,13 @@ final class SiteAnswers {
     SiteReport report =
         new SiteReport(site.name(), 0, 0, score, TestScore.NONE, false, note)
             .released(0, true, site.policy().minCount())
-            .withModelSha256(request.startSha256());
+            .withModelSha256(SiteRequest.digest(request.start()));
     if (report.together().rows() > 0) {
       release(
           request,
           "scores",
           submitter,
-          Map.of("model", model.model(), "modelSha256", request.startSha256()));
+          Map.of("model", model.model(), "modelSha256", report.modelSha256()));
     }
     return new Answer.Scores(report, releaseWarnings(request, submitter, data.warnings(), false));
   }
@@ -237,6 +271,11 @@ final class SiteAnswers {
     if (report.together().rows() > 0) {
       release(request, "scores", submitter, Map.of());
     }
+    List<LearningCurve> curve =
+        policy.releases(Release.LOSSES, isPrivate) ? saved.curve() : List.of();
+    if (!curve.isEmpty()) {
+      release(request, "losses", submitter, Map.of());
+    }
     if (report.isDataChanged()) {
       release(request, "warnings", submitter, Map.of("content", List.of(), "dataChanged", true));
     }
@@ -258,7 +297,9 @@ final class SiteAnswers {
         warnings,
         saved.sites(),
         request.rowsBySite(),
-        true);
+        true,
+        request.embeddings(),
+        curve);
   }
 
   private boolean isModelFileDamaged(String runId, FinalMix result) {

@@ -11,6 +11,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Wake;
 import dev.starling.model.Evaluation;
+import dev.starling.random.RandomStream;
 import dev.starling.run.LearnerHost;
 import dev.starling.run.NodeControl;
 import dev.starling.run.RunAssembly;
@@ -18,6 +19,7 @@ import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
 
@@ -38,17 +40,26 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
   private final Workspace workspace;
   private final LearnerHost host = new LearnerHost(this);
   private final Learner learner;
+  private final SiteSlices slices;
   private final SitePushes pushes;
+
+  /** Null in a run of pushes. */
+  private final SiteExchange exchange;
+
+  private final boolean releasesLosses;
   private final NodeControl control;
   private final NodeMeasurements measured = new NodeMeasurements();
   private final SiteProgress before;
   private final long stepsBefore;
   private NodeChoice choice = NodeChoice.NONE;
+  private Placement placement;
   private BitSet live = new BitSet();
   private long stepDueNs = NEVER;
   private long gossipDueNs = NEVER;
   private long validationDueNs;
   private SiteState.Validation validation = SiteState.Validation.NONE;
+  private long meanUpdates;
+  private long receivingNs;
   private long polledNs;
   private long reportedNs;
   private long gaugedNs;
@@ -76,7 +87,21 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     workspace = assembly.newWorkspace();
     learner = assembly.newLearner(peers.ownSlot(), saved.incarnations() - 1, workspace);
     host.take(learner);
-    pushes = new SitePushes(site, run.id(), peers, host, measured);
+    host.validateOn(assembly, workspace);
+    releasesLosses = admitted.releasesLosses();
+    slices = new SiteSlices(site, peers, assembly.origins(), measured);
+    pushes = new SitePushes(site, run.id(), peers, host, slices, measured);
+    exchange =
+        run.gossip().control().exchanges()
+            ? new SiteExchange(
+                run.id(),
+                peers,
+                host,
+                slices,
+                measured,
+                RandomStream.named(site.seeds().getAsLong(), "exchange", 0))
+            : null;
+    meanUpdates = before.meanUpdates();
     int sites = admitted.request().sites().size();
     control =
         new NodeControl(
@@ -93,7 +118,10 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
       host.start(runNs);
       return;
     }
-    host.awaitModel(before.updates(), runNs, runNs);
+    // The updates of a fast site would move all sites toward a shared limit.
+    boolean isShared = run.limits().areUpdatesShared();
+    host.awaitModel(
+        isShared ? Math.min(meanUpdates, before.updates()) : before.updates(), runNs, runNs);
     if (!adopts) {
       // Ends the wait at once, so that the learner keeps the saved model.
       host.step(runNs);
@@ -108,6 +136,7 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
    */
   long poll(long runNs) {
     followLinks(runNs);
+    followProgress();
     long startNs = site.nanos().nanoTime();
     if (pushes.isSending()) {
       measured.addBlocked(Math.min(startNs - polledNs, RunPeer.SILENT_NS));
@@ -127,9 +156,11 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     if (pushes.isSending()) {
       pushes.advance().ifPresent(outcome -> host.onPushSent(outcome, runNs));
     }
+    long exchangeDueNs = exchange == null ? NEVER : exchange.poll(runNs);
     long endNs = site.nanos().nanoTime();
     long passedNs = Math.min(endNs - polledNs, RunPeer.SILENT_NS);
-    long gossipNs = endNs - steppedNs;
+    long gossipNs = endNs - steppedNs + receivingNs;
+    receivingNs = 0;
     // Under a paced clock, gossip takes nothing from the training while the thread has time to
     // spare.
     long stepNs = run.clock().isPaced() ? passedNs - gossipNs : steppedNs - startNs;
@@ -141,7 +172,40 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
       control.report(measured, runNs);
       followController(runNs);
     }
-    return Math.min(stepDueNs, gossipDueNs);
+    return Math.min(exchangeDueNs, Math.min(stepDueNs, gossipDueNs));
+  }
+
+  /** Brings the mean updates up to the highest estimate, so that all sites follow one schedule. */
+  private void followProgress() {
+    meanUpdates = Math.max(meanUpdates, (long) learner.meanUpdates());
+    if (run.limits().areUpdatesShared()) {
+      for (RunPeer peer : peers.linked()) {
+        long told = Math.min(peer.state().progress().meanUpdates(), run.limits().updates());
+        meanUpdates = Math.max(meanUpdates, told);
+      }
+      learner.raiseMeanUpdates(meanUpdates);
+    }
+  }
+
+  long meanUpdates() {
+    return meanUpdates;
+  }
+
+  /** Validates at the marks, and returns whether the site has passed one. */
+  boolean follow(PooledValidation pooled, long runNs) {
+    host.onAnneal(pooled.state().anneal(), runNs);
+    return pooled.advance(meanUpdates, learner.state() == LearnerState.FINISHED, this::measure);
+  }
+
+  private Optional<PooledValidation.Measurement> measure() {
+    if (!learner.state().isActive()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        releasesLosses
+            ? new PooledValidation.Measurement(
+                theta(), assembly.data().validation().size(), host.validationLoss())
+            : new PooledValidation.Measurement(theta(), 0, 0));
   }
 
   private void gaugeStaleness(long nowNs) {
@@ -176,7 +240,8 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     int[] machineOf = new int[peers.slots()];
     Arrays.setAll(machineOf, slot -> live.get(slot) ? slot : Placement.NOWHERE);
     long[] threadOf = LongStream.range(0, machineOf.length).toArray();
-    control.place(new Placement(machineOf, threadOf), peers.ownSlot(), 1, 1);
+    placement = new Placement(machineOf, threadOf);
+    control.place(placement, peers.ownSlot(), 1, 1);
     followController(runNs);
   }
 
@@ -186,10 +251,19 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
       choice = control.choice();
       host.onPlan(choice.plan(), runNs);
     }
+    if (exchange != null) {
+      exchange.follow(placement, choice, runNs);
+    }
   }
 
   void onPush(RunPeer source, RunMessage.Push push, long runNs) {
-    pushes.receive(source, push, runNs);
+    if (push.kind().isEmpty()) {
+      pushes.receive(source, push, runNs);
+    } else if (exchange != null) {
+      long startNs = site.nanos().nanoTime();
+      exchange.receive(source, push, runNs);
+      receivingNs += site.nanos().nanoTime() - startNs;
+    }
   }
 
   /** Scores the model on the validation rows if that is due, and returns whether it was. */
@@ -198,7 +272,7 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
       return false;
     }
     validationDueNs = runNs + intervalNs();
-    if (training.isValidated() && learner.state().isActive()) {
+    if (releasesLosses && learner.state().isActive()) {
       Evaluation scores = workspace.evaluate(learner.model(), assembly.curvePart());
       validation = new SiteState.Validation(scores.samples(), scores.loss(), scores.accuracy());
     }
@@ -237,14 +311,16 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
 
   /** Returns the site's progress, with the times of the saved one. */
   SiteProgress progress() {
+    int bits = exchange == null ? pushes.bits() : choice.bits();
     return before
         .with()
         .updates(learner.updatesMade())
         .steps(before.steps() + training.steps() - stepsBefore)
         .pushesSent(before.pushesSent() + learner.counters().get(LearnerCounter.PUSHES_SENT))
         .pushesMixed(before.pushesMixed() + learner.counters().get(LearnerCounter.PUSHES_MIXED))
-        .bytesSent(before.bytesSent() + pushes.bytesSent())
-        .bits(pushes.bits() == 0 ? before.bits() : pushes.bits())
+        .bytesSent(before.bytesSent() + slices.bytesSent())
+        .bits(bits == 0 ? before.bits() : bits)
+        .meanUpdates(run.limits().areUpdatesShared() ? meanUpdates : 0)
         .build();
   }
 
@@ -274,6 +350,6 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.closeAll(pushes, host, workspace);
+    CloseHelper.closeAll(exchange, pushes, slices, host, workspace);
   }
 }

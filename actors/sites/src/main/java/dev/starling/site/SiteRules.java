@@ -7,6 +7,7 @@ import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteData;
 import dev.starling.data.schema.SiteStatistics;
+import dev.starling.federation.BinnedTable;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.federation.SiteRequest;
 import dev.starling.keys.Key;
@@ -188,25 +189,27 @@ final class SiteRules {
     return data;
   }
 
+  /** Reads the training table for a model with embeddings, under a schema from {@link #schema}. */
+  BinnedTable binned(AgreedSchema schema) {
+    return new BinnedTable(
+        schema.data(), policy.minCount(), unscaled -> read(AgreedSchema.of(unscaled)).train());
+  }
+
   /** Returns the request's model, after checking its size and its start. */
   ModelDescription model(AgreedSchema schema) {
     String kind = keys.getOrDefault(Keys.MODEL.name(), Keys.MODEL.defaultText());
     ModelDescription model;
     try {
-      model = ModelDescription.of(site.version(), kind, schema.data());
+      model = SiteRequest.describeModel(site.version(), kind, schema.data(), request.embeddings());
     } catch (IllegalArgumentException unfit) {
-      throw ShareableText.attach(unfit, "run.model does not fit the target of the schema");
-    }
-    if (model.parameters() > SiteRequest.MAX_PARAMETERS) {
-      throw new RefusedException(
-          Rule.MODELS, "a model has at most " + SiteRequest.MAX_PARAMETERS + " parameters");
+      throw ShareableText.attach(unfit, "run.model does not fit the schema");
     }
     // The owner approves the user's keys and the digest, so neither may be changed by other means.
     if (!request.settings().containsKey(Keys.MODEL.name())
         && !kind.equals(SiteConfig.modelFor(schema.data().target()))) {
       throw new RefusedException(Rule.MODELS, "a run that names no model trains a linear one");
     }
-    if (!SiteRequest.digest(request.start()).equals(request.startSha256())) {
+    if (!request.startDigest().equals(request.startSha256())) {
       throw new RefusedException(Rule.SIGNATURE, "the start model does not have the stated digest");
     }
     if (request.start().length > 0 && request.start().length != model.parameters()) {

@@ -4,6 +4,8 @@ import dev.starling.data.schema.SchemaJson;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteRequest;
+import dev.starling.learning.settings.Anneal;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.policy.AuditLog;
 import dev.starling.policy.RefusedException;
 import dev.starling.run.EarlyStopping;
@@ -13,6 +15,7 @@ import dev.starling.saved.ModelDescription;
 import dev.starling.summary.RunEnd;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +55,9 @@ final class SiteRun implements AutoCloseable {
   private final RelayedLinks relayed;
   private final MeanAgreement agreement;
   private final EarlyStopping earlyStopping;
+
+  /** Null unless the validation loss chooses the length of the run or its model. */
+  private final PooledValidation pooled;
 
   /** Its model and its progress may be newer than the file's; all else is on disk. */
   private SavedRun saved;
@@ -105,12 +111,24 @@ final class SiteRun implements AutoCloseable {
     files = new RunFiles(site.disk(), id());
     run = admitted.map(AdmittedRun::run).orElseGet(header::describe);
     model =
-        ModelDescription.of(site.version(), run.model(), SchemaJson.read(request.schema()).data());
+        SiteRequest.describeModel(
+            site.version(),
+            run.model(),
+            SchemaJson.read(request.schema()).data(),
+            request.embeddings());
     peers = new RunPeers(site, request, saved.sites());
     relayed = new RelayedLinks(site, ticketSha256, peers);
     agreement =
         new MeanAgreement(site, request, ticketSha256, model.parameters(), peers, saved.vote());
     earlyStopping = new EarlyStopping(run.limits());
+    pooled =
+        run.validatesBySteps()
+            ? new PooledValidation(
+                run,
+                request.quorum(),
+                saved.marks().stream().findFirst().orElse(PooledValidation.State.INITIAL),
+                saved.snapshots())
+            : null;
     elapsedNs = saved.progress().elapsedNs();
     waitedNs = saved.progress().waitedNs();
     polledNs = site.nanos().nanoTime();
@@ -300,6 +318,9 @@ final class SiteRun implements AutoCloseable {
     }
     long dueNs = learner.poll(elapsedNs);
     progressedNs = nowNs;
+    if (pooled != null) {
+      validate();
+    }
     endCause = endCauseAsLeader(nowNs);
     if (endCause.isPresent()) {
       fixFinalModel(endCause.get(), nowNs);
@@ -309,6 +330,33 @@ final class SiteRun implements AutoCloseable {
       save(saved);
     }
     return Math.max(0, dueNs - elapsedNs);
+  }
+
+  private void validate() {
+    if (learner.follow(pooled, elapsedNs)) {
+      // A loss tells the peers that the site can give its model of that mark, also after a crash.
+      save(saved);
+    }
+    boolean wasAnnealing = pooled.state().anneal().isPresent();
+    if (pooled.hasOpenMarks() && peers.leader(false).equals(site.name())) {
+      List<RunPeer> training =
+          peers.linked().stream()
+              .filter(peer -> peer.state().phase() == SiteState.Phase.TRAINING)
+              .toList();
+      pooled.judge(marksOf(peers.all()), marksOf(training), learner.meanUpdates());
+    }
+    Anneal anneal = pooled.state().anneal();
+    if (anneal.isPresent() && !wasAnnealing) {
+      site.log()
+          .info(
+              "run {}: the validation loss has levelled off; annealing until update {}",
+              id(),
+              anneal.untilUpdates());
+    }
+  }
+
+  private static List<PooledValidation.State> marksOf(Collection<RunPeer> sites) {
+    return sites.stream().flatMap(peer -> peer.state().marks().stream().limit(1)).toList();
   }
 
   private Optional<String> endCauseFromOutside() {
@@ -334,8 +382,8 @@ final class SiteRun implements AutoCloseable {
     }
     List<SiteState.Validation> parts = new ArrayList<>(List.of(learner.validation()));
     peers.linked().forEach(peer -> parts.add(peer.state().validation()));
-    SiteState.Validation pooled = SiteState.Validation.pooled(parts);
-    return earlyStopping.after(pooled.accuracy(), pooled.loss()).map(RunEnd::of).map(RunEnd::label);
+    SiteState.Validation scores = SiteState.Validation.pooled(parts);
+    return earlyStopping.after(scores.accuracy(), scores.loss()).map(RunEnd::of).map(RunEnd::label);
   }
 
   /**
@@ -379,7 +427,11 @@ final class SiteRun implements AutoCloseable {
             privacy.isEnabled()
                 ? Map.of("epsilon", privacy.epsilon(), "delta", privacy.delta())
                 : Map.of());
-    if (admitted.training().isValidated()) {
+    if (run.gossip().control().exchanges()
+        && run.steps().optimizer().rule() == OptimizerSettings.Rule.ADAM) {
+      site.audit().released(id(), "second-moments", receivers, Map.of());
+    }
+    if (admitted.releasesLosses()) {
       List<String> all = Stream.concat(Stream.of(header.submitter()), receivers.stream()).toList();
       site.audit().released(id(), "losses", all, Map.of());
     }
@@ -389,7 +441,18 @@ final class SiteRun implements AutoCloseable {
     boolean isCurrent =
         learner != null && !learner.isAdopting() && peers.aheadOf(elapsedNs).isEmpty();
     closeLearner();
-    save(saved.with().endCause(endCause).isCurrent(isCurrent).build());
+    SavedRun ended = saved.with().endCause(endCause).isCurrent(isCurrent).build();
+    if (pooled != null) {
+      Optional<float[]> best = pooled.bestModel();
+      ended =
+          ended
+              .with()
+              .theta(best.orElse(saved.theta()))
+              .isCurrent(pooled.hasBestMark() ? best.isPresent() : isCurrent)
+              .curve(pooled.curve(marksOf(peers.all())).stream().toList())
+              .build();
+    }
+    save(ended);
     progressedNs = nowNs;
   }
 
@@ -430,6 +493,14 @@ final class SiteRun implements AutoCloseable {
     }
     SavedRun latest =
         state.with().progress(progress()).sites(peers.participations(progress())).build();
+    if (pooled != null) {
+      latest =
+          latest
+              .with()
+              .marks(List.of(pooled.state()))
+              .snapshots(state.hasFinalModel() ? List.of() : pooled.snapshots())
+              .build();
+    }
     return learner == null
         ? latest
         : latest.withTheta(learner.hasDiverged() ? new float[0] : learner.theta());
@@ -479,7 +550,16 @@ final class SiteRun implements AutoCloseable {
         fault,
         learner == null
             ? saved.progress().steps() > 0 && saved.theta().length == 0
-            : learner.hasDiverged());
+            : learner.hasDiverged(),
+        marks());
+  }
+
+  private List<PooledValidation.State> marks() {
+    // After a restart, the site releases nothing before its policy has admitted the run again.
+    if (pooled == null || admitted == null) {
+      return List.of();
+    }
+    return List.of(admitted.releasesLosses() ? pooled.state() : pooled.withholdLosses());
   }
 
   SiteGauges gauges() {
@@ -519,6 +599,7 @@ final class SiteRun implements AutoCloseable {
             state
                 .with()
                 .validation(SiteState.Validation.NONE)
+                .marks(List.of())
                 .fault(new SiteFault(state.fault().kind(), ""))
                 .build());
     return new Answer.Status(id(), run.gossip().stalenessTarget(), states, List.of(), List.of());
@@ -609,6 +690,9 @@ final class SiteRun implements AutoCloseable {
 
   private void onHeartbeat(RunPeer peer, RunMessage.Heartbeat heartbeat) {
     peer.onHeartbeat(heartbeat, site.nanos().nanoTime());
+    if (pooled != null && !saved.hasFinalModel()) {
+      marksOf(List.of(peer)).forEach(pooled::adopt);
+    }
     relayed.onHeartbeat(peer.name, heartbeat);
     agreement.onHeartbeat(peer.name, heartbeat);
   }

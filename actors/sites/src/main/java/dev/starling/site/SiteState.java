@@ -17,6 +17,7 @@ import java.util.List;
  * @param endCause why the training ended: a {@link RunEnd#label}; empty while it goes on
  * @param fault set in the phase {@link Phase#FAULT}
  * @param hasDiverged whether its model is no longer finite; Starling 0.4 does not say
+ * @param marks one, if the run pools its validation losses
  */
 @RecordBuilder
 public record SiteState(
@@ -30,7 +31,8 @@ public record SiteState(
     SiteProgress progress,
     Validation validation,
     SiteFault fault,
-    @AddedKey boolean hasDiverged)
+    @AddedKey boolean hasDiverged,
+    @AddedKey List<PooledValidation.State> marks)
     implements SiteStateBuilder.With {
   /** The state of a site that has not been heard. */
   static final SiteState UNKNOWN =
@@ -45,7 +47,8 @@ public record SiteState(
           SiteProgress.NONE,
           Validation.NONE,
           SiteFault.NONE,
-          false);
+          false,
+          List.of());
 
   /** The stages of a run at one site. */
   public enum Phase {
@@ -98,6 +101,7 @@ public record SiteState(
         || isDone != before.isDone
         || links != before.links
         || !leader.equals(before.leader)
-        || !vote.equals(before.vote);
+        || !vote.equals(before.vote)
+        || !marks.equals(before.marks);
   }
 }

@@ -8,6 +8,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
 import dev.starling.data.schema.SiteData;
+import dev.starling.policy.SitePolicy;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
@@ -69,10 +70,15 @@ class SiteTrainingTest {
   void shouldHoldOutRowsOnlyForEarlyStoppingAndOnlyIfEnoughRemain() {
     RunDescription stopsEarly = run(Map.of("run.patience", "3"));
 
-    assertThat(SiteTraining.validationRows(run(Map.of()), 50, 20, 5)).isZero();
-    assertThat(SiteTraining.validationRows(stopsEarly, 50, 20, 5)).isEqualTo(10);
-    assertThat(SiteTraining.validationRows(stopsEarly, 50, 45, 5)).isZero();
-    assertThat(SiteTraining.validationRows(stopsEarly, 24, 10, 5)).isZero();
+    SitePolicy policy = SitePolicy.parse("min-rows = 20, min-count = 5");
+
+    assertThat(SiteTraining.validationRows(run(Map.of()), 50, policy, true)).isZero();
+    assertThat(SiteTraining.validationRows(stopsEarly, 50, policy, true)).isEqualTo(10);
+    assertThat(SiteTraining.validationRows(stopsEarly, 50, policy, false)).isZero();
+    assertThat(SiteTraining.validationRows(stopsEarly, 50, SitePolicy.parse("min-rows = 45"), true))
+        .isZero();
+    assertThat(SiteTraining.validationRows(stopsEarly, 24, SitePolicy.parse("min-rows = 10"), true))
+        .isZero();
   }
 
   @Test

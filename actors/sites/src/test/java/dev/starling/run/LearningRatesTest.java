@@ -59,7 +59,12 @@ class LearningRatesTest {
             .plan(rows.size());
     RunAssembly assembly =
         RunAssembly.ofSite(
-            run, new DataSplit(rows, rows, rows, schema), Optional.empty(), task -> task, plans);
+            run,
+            new DataSplit(rows, rows, rows, schema),
+            List.of(),
+            Optional.empty(),
+            task -> task,
+            plans);
     return LearningRates.ofBaselines(assembly).schedule().initialRate();
   }
 

@@ -150,7 +150,17 @@ enum Misbehaviour {
         new SiteReport(site, 0, 0, TestScore.NONE, TestScore.NONE, false, "")
             .withModelSha256(SiteRequest.digest(mean.theta()));
     return new Answer.Outcome(
-        report, "logistic", MemoryDisk.SCHEMA, mean, "updates", List.of(), view, Map.of(), true);
+        report,
+        "logistic",
+        MemoryDisk.SCHEMA,
+        mean,
+        "updates",
+        List.of(),
+        view,
+        Map.of(),
+        true,
+        "",
+        List.of());
   }
 
   private static FinalMix variant(FinalMix mean, String receiver) {

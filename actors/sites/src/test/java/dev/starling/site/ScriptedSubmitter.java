@@ -149,7 +149,8 @@ final class ScriptedSubmitter {
       SitePolicy policy = federation.site(name).policy;
       holdings.put(
           name,
-          new Answer.Holdings(MemoryDisk.ROWS, "", 0, 0, policy.peers(), policy.minSites(), true));
+          new Answer.Holdings(
+              MemoryDisk.ROWS, "", 0, 0, policy.peers(), policy.minSites(), true, false));
     }
     request = draft(survey, holdings);
     return holdings.size() >= request.quorum()

@@ -25,7 +25,8 @@ class FederationStatusTest {
         SiteProgress.NONE,
         SiteState.Validation.NONE,
         SiteFault.NONE,
-        hasDiverged);
+        hasDiverged,
+        List.of());
   }
 
   @Test

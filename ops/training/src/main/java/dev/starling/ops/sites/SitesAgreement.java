@@ -4,6 +4,7 @@ import dev.starling.algorithm.Setting;
 import dev.starling.config.DerivedValue;
 import dev.starling.config.RunConfig;
 import dev.starling.config.SiteConfig;
+import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SchemaMerge;
@@ -11,10 +12,13 @@ import dev.starling.data.schema.SiteStatistics;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteRequest;
 import dev.starling.keys.Keys;
+import dev.starling.model.ColumnEmbedding;
+import dev.starling.model.EmbeddingFit;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.RunKeys;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelJson;
 import dev.starling.saved.SavedModel;
 import dev.starling.site.Answer;
 import dev.starling.site.Question;
@@ -56,6 +60,10 @@ final class SitesAgreement {
     start.ifPresent(saved -> settings.put(Keys.MODEL.name(), saved.description().model()));
     SiteRequest first =
         SiteRequest.of(runId, settings, sites.participants())
+            .withEmbeddings(
+                start
+                    .map(saved -> ModelJson.writeEmbeddings(saved.description().embeddings()))
+                    .orElse(""))
             .startingFrom(start.map(SavedModel::theta).orElse(new float[0]))
             .withIsSealed(isSealed)
             .withWaitSeconds(asked.selection().waitSeconds());
@@ -93,6 +101,13 @@ final class SitesAgreement {
     schema = declared.orElseGet(this::merge);
     Map<String, String> defaults = new TreeMap<>(linearModel(schema));
     defaults.putAll(budget());
+    if (survey.hasEmbeddings()
+        && holdings.values().stream().allMatch(Answer.Holdings::withholdsLosses)) {
+      defaults.put(Keys.SCHEDULE.name(), "cosine");
+      warnings.add(
+          "no site releases a validation loss, by its policy or for lack of rows, so the run cannot"
+              + " find its length or its best model: choose the length with --updates");
+    }
     List<List<String>> peers =
         new ArrayList<>(holdings.values().stream().map(Answer.Holdings::peers).toList());
     if (!asked.selection().names().isEmpty()) {
@@ -124,7 +139,11 @@ final class SitesAgreement {
             .build()
             .resolved();
     // Fails here, with the full message, if the model does not fit the target.
-    ModelDescription.of("", request.keys().get(Keys.MODEL.name()), schema.data());
+    ModelDescription.of(
+        "",
+        request.keys().get(Keys.MODEL.name()),
+        schema.data(),
+        request.hasEmbeddings() ? embeddings(Map.of()) : List.of());
     run()
         .privacy()
         .weakDeltaWarning(holdings.values().stream().mapToLong(Answer.Holdings::rows).sum())
@@ -192,6 +211,9 @@ final class SitesAgreement {
   void propose() {
     while (true) {
       sites.askAll(new Question.Outline(request.outline()), Answer.Done.class);
+      if (isComplete() && request.hasEmbeddings() && request.start().length == 0) {
+        fitEmbeddings();
+      }
       if (isComplete()) {
         sites
             .askAll(new Question.Proposal(request), Answer.Consent.class)
@@ -202,6 +224,39 @@ final class SitesAgreement {
       }
       draft();
     }
+  }
+
+  private void fitEmbeddings() {
+    Map<String, TableHistograms> released = new TreeMap<>();
+    sites
+        .askAll(new Question.GetHistograms(request), Answer.Histograms.class)
+        .forEach(
+            (site, answer) ->
+                answer.table().stream()
+                    .filter(table -> table.fit(schema.data()))
+                    .findFirst()
+                    .ifPresentOrElse(
+                        table -> released.put(site, table),
+                        () ->
+                            warnings.add(
+                                "site "
+                                    + site
+                                    + " releases no histograms, so the model's knots may not suit its numbers")));
+    request = request.withEmbeddings(ModelJson.writeEmbeddings(embeddings(released)));
+  }
+
+  /** Fits the embeddings on the histograms of some sites, and on a stand-in for each other. */
+  private List<ColumnEmbedding> embeddings(Map<String, TableHistograms> bySite) {
+    TableHistograms merged =
+        request.sites().stream()
+            .map(
+                site ->
+                    bySite.containsKey(site.name())
+                        ? bySite.get(site.name())
+                        : TableHistograms.assumed(schema.data(), Math.max(1, site.rows())))
+            .reduce(TableHistograms::plus)
+            .orElseThrow();
+    return EmbeddingFit.of(schema.data(), merged);
   }
 
   private boolean isComplete() {

@@ -15,6 +15,7 @@ import dev.starling.keys.Keys;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.terminal.AlignedTable;
 import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelJson;
 import dev.starling.saved.SavedModel;
 import dev.starling.site.Answer;
 import dev.starling.site.Question;
@@ -71,6 +72,7 @@ public final class SitesQueries {
                 Map.of(Keys.MODEL.name(), description.model()),
                 sites.participants())
             .declaring(SchemaJson.write(AgreedSchema.of(description.data())))
+            .withEmbeddings(ModelJson.writeEmbeddings(description.embeddings()))
             .startingFrom(model.theta());
     // Model and schema stem from other sites' rows, so each goes only to sites that allow what they
     // have seen.

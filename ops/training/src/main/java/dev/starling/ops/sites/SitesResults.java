@@ -97,6 +97,10 @@ final class SitesResults {
     if (chosen.filter(outcome -> outcome.endCause().equals(RunEnd.PATIENCE.label())).isPresent()) {
       output.say("stopped early: the loss on the sites' validation rows no longer falls");
     }
+    choice.holders().stream()
+        .flatMap(site -> outcomes.get(site).curve().stream())
+        .findFirst()
+        .ifPresent(curve -> output.say(SitesText.ending(curve)));
     String observer = observer();
     List<SiteReportJson.Entry> entries = entries(observer);
     entries.forEach(
@@ -184,8 +188,7 @@ final class SitesResults {
   }
 
   private void writeModel(Answer.Outcome outcome, RunDirectory directory) {
-    DataSchema schema = SchemaJson.read(outcome.schema()).data();
-    ModelDescription model = ModelDescription.of(Versions.starling(), outcome.model(), schema);
+    ModelDescription model = outcome.describeModel(Versions.starling());
     directory.writeModel(directory.model(), outcome.mean().theta());
     directory.write(directory.modelDescription(), ModelJson.write(model));
     new ModelFiles(directory, model).writeForOthers(output.console().people());

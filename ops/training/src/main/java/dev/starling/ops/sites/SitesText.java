@@ -2,6 +2,7 @@ package dev.starling.ops.sites;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.data.Target;
+import dev.starling.federation.LearningCurve;
 import dev.starling.federation.Participation;
 import dev.starling.federation.PrivacySpent;
 import dev.starling.federation.SiteFault;
@@ -58,6 +59,29 @@ final class SitesText {
         + " has Starling 0.4, and lacks these checks: it takes one peer's word for a quorum, for the"
         + " decided mean and for an old request; it signs no votes; it does not check a proposed mean or its"
         + " stored model; and it links with sites that its policy excludes. Its owner should upgrade it";
+  }
+
+  /** Returns the line about the plateau and the best model. */
+  static String ending(LearningCurve curve) {
+    String plateau =
+        curve.anneal().isPresent()
+            ? String.format(
+                Locale.ROOT,
+                "the validation loss levelled off after %,d updates",
+                curve.anneal().fromUpdates())
+            : "the run ended before the validation loss had levelled off";
+    return curve.points().stream()
+        .filter(point -> point.updates() == curve.bestUpdates())
+        .findFirst()
+        .map(
+            best ->
+                String.format(
+                    Locale.ROOT,
+                    "%s; the best model has the loss %.4f, after %,d updates",
+                    plateau,
+                    best.loss(),
+                    best.updates()))
+        .orElse(plateau);
   }
 
   /** Returns the line of progress of the sites that train. */

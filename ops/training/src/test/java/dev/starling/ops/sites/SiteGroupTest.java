@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SiteGroupTest {
   private static Answer trainsWith(String... peers) {
-    return new Answer.Holdings(40, "", 0, 0, List.of(peers), 2, true);
+    return new Answer.Holdings(40, "", 0, 0, List.of(peers), 2, true, false);
   }
 
   @Test

@@ -63,7 +63,17 @@ class SitesResultsTest {
               .withModelSha256(isOfRelease ? "" : SiteRequest.digest(THETA));
       Answer outcome =
           new Answer.Outcome(
-              report, "logistic", SCHEMA, mean, "updates", List.of(), view, Map.of(), !isOfRelease);
+              report,
+              "logistic",
+              SCHEMA,
+              mean,
+              "updates",
+              List.of(),
+              view,
+              Map.of(),
+              !isOfRelease,
+              "",
+              List.of());
       answers.put(site, new SitesFollower.Latest(outcome, view, 0));
     }
   }

@@ -1,0 +1,95 @@
+package dev.starling.federation;
+
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.Scale;
+import dev.starling.data.preprocessing.FeatureHistogram;
+import dev.starling.data.preprocessing.TableHistograms;
+import dev.starling.model.EmbeddingFit;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * A site's training table as a model with embeddings may see it: every category, number and missing
+ * value of a column stands for at least {@code minCount} rows. The knots of a model come from the
+ * submitter, and could otherwise enclose the value of a single row. Numbers are binned in their own
+ * unit, so that no scale of a schema can shift the bins. Immutable.
+ */
+public final class BinnedTable {
+  private final DataSchema schema;
+  private final int minCount;
+  private final DataSet unscaled;
+
+  /**
+   * @param reader returns the training rows under a schema
+   * @throws RefusedException as {@link RareCategories#hide}
+   */
+  public BinnedTable(DataSchema schema, int minCount, Function<DataSchema, DataSet> reader) {
+    EmbeddingFit.requireUnscaledCategories(schema);
+    this.schema = schema;
+    this.minCount = minCount;
+    DataSchema plain =
+        schema.scaled(Collections.nCopies(schema.features(), Scale.NONE), schema.target().scale());
+    unscaled =
+        withNumbers(
+            RareCategories.hide(reader.apply(plain), plain, minCount),
+            (part, numbers) -> binned(numbers));
+  }
+
+  /** Returns the rows to train on, with the schema's scales. */
+  public DataSet rows() {
+    return withNumbers(unscaled, BinnedTable::scaled);
+  }
+
+  /**
+   * Returns the summary that may leave the site. No bin has fewer than {@code minCount} rows, nor
+   * has the difference between the total and the sum of a column's bins.
+   */
+  public TableHistograms histograms() {
+    TableHistograms counted = TableHistograms.of(schema, unscaled);
+    return new TableHistograms(
+        counted.rows(),
+        counted.histograms().stream().map(histogram -> histogram.mergedBelow(minCount)).toList());
+  }
+
+  private float[] binned(float[] numbers) {
+    float[] binned = FeatureHistogram.binned(numbers, minCount);
+    FeatureHistogram present = FeatureHistogram.of(binned);
+    if (present.rows() > 0 && binned.length - present.rows() < minCount) {
+      float median = present.quantiles(3)[1];
+      for (int row = 0; row < binned.length; row++) {
+        binned[row] = Float.isNaN(binned[row]) ? median : binned[row];
+      }
+    }
+    return binned;
+  }
+
+  private static float[] scaled(TableHistograms.Part part, float[] numbers) {
+    for (int row = 0; row < numbers.length; row++) {
+      numbers[row] = Float.isNaN(numbers[row]) ? Float.NaN : part.scale().apply(numbers[row]);
+    }
+    return numbers;
+  }
+
+  /** Returns a copy with each numeric feature changed; NaN stands for a missing value. */
+  private DataSet withNumbers(
+      DataSet rows, BiFunction<TableHistograms.Part, float[], float[]> change) {
+    int stride = rows.layout().values();
+    float[] stored = rows.storedRows().clone();
+    BitSet missing = new BitSet();
+    for (TableHistograms.Part part : TableHistograms.parts(schema)) {
+      if (part.categories() == 0) {
+        float[] numbers = change.apply(part, rows.numbers(part.feature()));
+        int at = rows.layout().valueOf(part.feature());
+        for (float number : numbers) {
+          missing.set(at, Float.isNaN(number));
+          stored[at] = Float.isNaN(number) ? 0 : number;
+          at += stride;
+        }
+      }
+    }
+    return rows.withRows(stored, missing);
+  }
+}

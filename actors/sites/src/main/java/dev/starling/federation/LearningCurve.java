@@ -1,0 +1,18 @@
+package dev.starling.federation;
+
+import dev.starling.learning.settings.Anneal;
+import dev.starling.measure.ValidationPoint;
+import java.util.List;
+
+/**
+ * The validation loss of a run among sites, pooled over the sites that have released theirs.
+ *
+ * @param points oldest first
+ * @param bestUpdates the mean updates of the models in the final mean; 0 if those are the last
+ * @param anneal {@link Anneal#NONE} if the run has reached no plateau
+ */
+public record LearningCurve(List<ValidationPoint> points, long bestUpdates, Anneal anneal) {
+  public LearningCurve {
+    points = List.copyOf(points);
+  }
+}
