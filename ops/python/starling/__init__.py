@@ -6,6 +6,8 @@
 
 The package starts a Starling node beside the training process, and passes it parts of the model through memory.
 The network protocol and the algorithm are in the node. The manual is docs/pytorch.md.
+
+`train`, `simulate` and `experiment` run the commands of these names for a script; see docs/scripts.md.
 """
 import importlib
 from types import ModuleType
@@ -13,9 +15,12 @@ from types import ModuleType
 from ._errors import StarlingError
 from ._join import join
 from ._member import Member
+from ._results import Experiment, Model, Run
 from ._sampler import GossipSampler
+from ._scripts import experiment, simulate, train
 
-__all__ = ["GossipSampler", "Member", "StarlingError", "join"]
+__all__ = ["Experiment", "GossipSampler", "Member", "Model", "Run", "StarlingError", "experiment", "join", "simulate",
+           "train"]
 
 
 def __getattr__(name: str) -> ModuleType:

@@ -2,4 +2,4 @@
 
 
 class StarlingError(RuntimeError):
-    """The node could not be started, or refused the model or an option."""
+    """The node could not be started, or refused the model or an option; or a command failed, with this message."""

@@ -29,15 +29,19 @@ def find_launcher() -> str:
         f"wheel for this platform, which pip builds where a JDK and Maven are installed. Or {INSTALL_ARCHIVE}")
 
 
+def find_installation(command: str) -> str:
+    """Looks as `find_launcher` does, but not in the package, whose node lacks the command."""
+    if launcher := _find([]):
+        return launcher
+    raise StarlingError(
+        f"the Python package has only the commands {', '.join(BUNDLED_COMMANDS)}. For '{command}', {INSTALL_ARCHIVE}")
+
+
 def main() -> None:
     """Runs a command with the package's own node, or with a full installation if the node lacks that command."""
     command = next((word for word in sys.argv[1:] if not word.startswith("-") and word != "help"), None)
     try:
-        launcher = find_launcher() if command is None or command in BUNDLED_COMMANDS else _find([])
-        if not launcher:
-            raise StarlingError(
-                f"the Python package has only the commands {', '.join(BUNDLED_COMMANDS)}. For '{command}', "
-                + INSTALL_ARCHIVE)
+        launcher = find_launcher() if command is None or command in BUNDLED_COMMANDS else find_installation(command)
     except StarlingError as error:
         print(f"starling: {error}", file=sys.stderr)
         sys.exit(4)

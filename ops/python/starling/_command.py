@@ -1,0 +1,75 @@
+"""Runs a command of a full installation, shows its output, and turns a failure into an exception."""
+from __future__ import annotations
+
+import collections
+import contextlib
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+from pathlib import Path
+from typing import Sequence
+
+from ._errors import StarlingError
+from ._launcher import find_installation
+from ._node import OWN_GROUP
+
+PREFIX = "starling: "
+KEPT_LINES = 200
+LINES_OF_A_CRASH = 10
+# The last line of a command that has written a directory.
+DIRECTORY = re.compile(r"results {2,}(.+)|(?:combined )?report: (.+)/[^/]+\.html")
+# In its own process group, the command does not notice that the terminal closes or that Python is killed. A subshell
+# therefore sends it a hang-up when Python's end of the pipe closes.
+HANG_UP_WITH_PARENT = 'exec 3<&0 </dev/null; (read -r _ <&3; kill -s HUP 0) >/dev/null 2>&1 & exec "$@" 3<&-'
+
+
+def run_command(command: str, arguments: Sequence[str]) -> Path | None:
+    """Returns the directory of the results, or None if the command has written none, as in a dry run."""
+    words = ["/bin/sh", "-c", HANG_UP_WITH_PARENT, "starling", find_installation(command), command, *arguments]
+    # The command gets each Ctrl-C only from here, because a second one makes it exit without results.
+    process = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                               encoding="utf-8", errors="replace", **OWN_GROUP)
+    assert process.stdin and process.stdout
+    lines: collections.deque[str] = collections.deque(maxlen=KEPT_LINES)
+    interruption = None
+    with process.stdin, process.stdout:
+        while process.returncode is None:
+            try:
+                for line in process.stdout:
+                    lines.append(line.rstrip("\n"))
+                    # Not by inheritance, because a notebook shows only what is written to sys.stderr.
+                    print(line, end="", file=sys.stderr, flush=True)
+                process.wait()
+            except KeyboardInterrupt as error:
+                interruption = error
+                with contextlib.suppress(ProcessLookupError):
+                    os.killpg(process.pid, signal.SIGINT)
+    if interruption:
+        raise interruption
+    directory, later = _directory(list(lines))
+    if process.returncode:
+        raise StarlingError(_message(command, process.returncode, directory, later))
+    return directory
+
+
+def _directory(lines: list[str]) -> tuple[Path | None, list[str]]:
+    """Returns the directory that the output names, and the lines after that."""
+    for index in reversed(range(len(lines))):
+        if found := DIRECTORY.fullmatch(lines[index]):
+            return Path(found[1] or found[2]).absolute(), lines[index + 1:]
+    return None, lines
+
+
+def _message(command: str, code: int, directory: Path | None, lines: list[str]) -> str:
+    ended = f"starling {command} " + (f"was ended by signal {-code}" if code < 0 else f"ended with exit code {code}")
+    errors = [index for index, line in enumerate(lines) if line.startswith(PREFIX)]
+    if errors and 0 < code < 128:
+        return "\n".join(lines[errors[-1]:]).removeprefix(PREFIX)
+    if directory and (directory / "summary.json").exists():
+        problems = json.loads((directory / "summary.json").read_text(encoding="utf-8")).get("problems", [])
+        said = [" ".join(problem.values()) for problem in problems]
+        return "\n".join([*said, f"{ended}; the results are in {directory}"])
+    return "\n".join([ended, *lines[-LINES_OF_A_CRASH:]])

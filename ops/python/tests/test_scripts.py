@@ -1,0 +1,184 @@
+"""train, simulate and experiment: their command lines with a scripted launcher, and their results with Starling."""
+import io
+import os
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import numpy
+import pytest
+from support import TIMEOUT_SECONDS, has_ended, until
+
+import starling
+from starling._launcher import find_installation
+
+pandas = pytest.importorskip("pandas")
+pytest.importorskip("pyarrow")
+
+SOURCE = Path(__file__).parents[1]
+QUICK = {"no_baselines": True, "output__report": False}
+
+
+@pytest.fixture(autouse=True)
+def in_a_new_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.fixture
+def launcher(tmp_path, monkeypatch):
+    """Returns a function that installs a shell script as the `starling` command."""
+    def install(text):
+        script = tmp_path / "home" / "bin" / "starling"
+        script.parent.mkdir(parents=True)
+        script.write_text(f"#!/bin/sh\nprintf '%s\\n' \"$@\" > words\n{text}\n")
+        script.chmod(0o755)
+        monkeypatch.setenv("STARLING_HOME", str(tmp_path / "home"))
+
+    return install
+
+
+def words():
+    return Path("words").read_text().splitlines()
+
+
+def python(script, **options):
+    return subprocess.Popen([sys.executable, "-B", "-c", script], stderr=subprocess.PIPE, text=True,
+                            **{"env": {**os.environ, "PYTHONPATH": str(SOURCE)}, **options})
+
+
+def visits(rows):
+    random = numpy.random.default_rng(1)
+    frame = pandas.DataFrame({
+        "ward": pandas.Categorical(random.choice([10, 20, 30], rows)),
+        "country": random.choice(["NA", "DE", "=FR", None], rows),
+        "day": pandas.Timestamp("2024-01-01") + pandas.to_timedelta(random.integers(0, 700, rows), "D"),
+        "age": pandas.array(random.integers(20, 90, rows), "Int64"),
+        7: random.normal(size=rows)})
+    frame["ill"] = numpy.where(frame[7] + (frame.ward == 20) > 0.3, "yes", "no")
+    for column in ("ward", "day", "age"):
+        frame.loc[random.random(rows) < 0.1, column] = None
+    return frame.set_axis(pandas.Index(random.permutation(rows) // 2, name="patient"))
+
+
+def test_keywords_become_options_and_keys_and_nothing_is_added(launcher):
+    launcher("")
+
+    starling.train(Path("a b.csv"), learners=numpy.int64(4), no_baselines=True, quiet=False, header=False, seed=None,
+                   from_="old", without=("id", 3), compare=["a", "b"], gossip__staleness_target=2.5,
+                   set={"clock.speeds": numpy.array([0.5, 1.5]), "faults": {"enabled": True}}, **{"run.init": "own"})
+
+    assert words() == ["train", "--data=a b.csv", "--learners=4", "--no-baselines", "--header=no", "--from=old",
+                       "--without=id,3", "--compare=a", "--compare=b", "--set=gossip.staleness-target=2.5",
+                       "--set=clock.speeds=[0.5, 1.5]", "--set=faults.enabled=true", "--set=run.init=own"]
+    assert starling.simulate().directory is None and words() == ["simulate"]
+    starling.experiment("loss", seeds=2, refuted_by="x", sweep={"run.learners": range(2, 4)}, arms=[{"label": "a"}])
+    assert words() == ["experiment", "--set=refuted-by=x", "--set=sweep.run.learners=[2, 3]",
+                       '--set=arms=[{label = "a"}]', "--seeds=2", "--", "loss"]
+
+
+def test_arguments_that_have_no_spelling_are_refused(launcher):
+    launcher("")
+
+    with pytest.raises(TypeError, match="takes no builtins.object"):
+        starling.train(object())
+    with pytest.raises(TypeError, match="its keys and the directory 'out'"):
+        starling.experiment(claim="c")
+    with pytest.raises(TypeError, match="takes no 'out'"):
+        starling.Model("run").predict("a.csv", out="b.csv")
+
+
+def test_a_crash_is_not_blamed_on_an_earlier_warning(launcher):
+    launcher("echo 'starling: a warning' >&2; kill -9 $$")
+
+    with pytest.raises(starling.StarlingError, match="^starling train was ended by signal 9"):
+        starling.train()
+
+
+def test_without_an_installation_the_error_says_how_to_get_one(monkeypatch):
+    monkeypatch.setattr("starling._launcher._source_folders", lambda: [])
+    monkeypatch.delenv("STARLING_HOME", raising=False)
+    monkeypatch.setenv("PATH", "")
+
+    with pytest.raises(starling.StarlingError, match="For 'simulate', install Java 17 .* set STARLING_HOME"):
+        starling.simulate(visits(4))
+    assert not Path("runs").exists()
+
+
+def test_a_run_needs_neither_pandas_nor_numpy_nor_torch(launcher):
+    launcher("mkdir run; echo '{\"a\": 1}' > run/summary.json; : > run/metrics.csv; echo 'results     run'")
+
+    process = python("import sys; sys.modules.update(pandas=None, numpy=None, torch=None)\n"
+                     "import starling; run = starling.train(); assert run.summary == {'a': 1}; run.metrics")
+
+    assert process.communicate(timeout=TIMEOUT_SECONDS)[1].endswith(
+        "ImportError: reading metrics.csv as a DataFrame needs pandas: pip install pandas pyarrow\n")
+
+
+def test_the_command_ends_when_python_is_killed(launcher):
+    launcher("echo $$; exec sleep 600")
+    with python("import starling; starling.train()", preexec_fn=default_signals) as process:
+        command = int(process.stderr.readline())
+
+        process.kill()
+
+        until(lambda: has_ended(command))
+
+
+def default_signals():
+    """A test run in the background or under nohup would pass on that these signals are ignored."""
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
+    signal.signal(signal.SIGHUP, signal.SIG_DFL)
+
+
+def test_ctrl_c_stops_the_run_after_its_progress_has_shown_and_the_results_are_written():
+    script = f"import starling; starling.simulate('digits', learners=2, seconds=1e6, out='run', **{QUICK})"
+    with python(script, start_new_session=True, preexec_fn=default_signals) as process:
+        next(line for line in process.stderr if "updates" in line or "staleness" in line)
+
+        os.killpg(process.pid, signal.SIGINT)  # as a terminal does
+
+        assert process.communicate(timeout=TIMEOUT_SECONDS)[1].endswith("KeyboardInterrupt\n")
+    assert starling.Run("run").summary["run"]["exit"] == "interrupted"
+
+
+def test_a_failure_raises_the_message_of_the_command():
+    with pytest.raises(starling.StarlingError, match="^unknown option '--lerners=2': did you mean --learners"):
+        starling.train(lerners=2)
+    with pytest.raises(starling.StarlingError, match="(?s)diverged.*exit code 5; the results are in .*/run$"):
+        starling.simulate("synthetic:linear", model="linear", learners=2, updates=50, lr=1e6, out="run", **QUICK)
+
+
+def test_a_dataframe_trains_tabular_and_its_predictions_have_its_index_and_equal_those_of_the_command():
+    frame = visits(600)
+
+    run = starling.train(frame, target="ill", model="tabular", learners=1, updates=150, holdout_by="patient", **QUICK)
+
+    assert run.summary["accuracy"]["median"] > 0.85 and len(run.metrics) > 0
+    features = {each["name"]: each for each in pandas.read_json(run.directory / "model.json", typ="series").features}
+    assert features.keys() == {"ward", "country", "day", "age", "7"}
+    assert "20" in features["ward"]["words"] and "NA" in features["country"]["words"] and "time" in features["day"]
+
+    new = frame.drop(columns="ill").iloc[::-3, ::-1].copy()
+    new.iloc[5] = None
+    predicted = run.model.predict(new.assign(prediction=1))
+
+    new.to_csv("new.csv")
+    printed = subprocess.run([find_installation("predict"), "predict", run.directory, "new.csv"], check=True,
+                             stdout=subprocess.PIPE, text=True).stdout
+    expected = pandas.read_csv(io.StringIO(printed)).iloc[:, -3:].set_axis(new.index)
+    expected = expected.astype({"probability no": "float32", "probability yes": "float32"})
+    pandas.testing.assert_frame_equal(predicted, expected, check_exact=True)
+
+
+def test_an_experiment_of_keywords_on_a_dataframe_resumes_with_more_seeds():
+    keys = {"claim": 'A "claim" with ${nothing}.', "refuted_by": "Nothing.", "engine": "learners", "out": "runs/mine",
+            "measure": ["worst-accuracy"], "arms": [{"label": "NA"}, {"label": "two", "steps.size": 0.1}],
+            "sweep": {"data.target": "ill", "run": {"learners": 2, "updates": 20}, "measuring.evaluation": "10ms"}}
+
+    first = starling.experiment(data=visits(100), seeds=1, **keys).rows
+    results = starling.experiment(data=visits(100), seeds=2, **keys)
+
+    assert len(first) == 2 and len(results.rows) == 4
+    assert list(results.summary.arm) == ["NA", "two"] == list(results.curves.arm.unique())
+    assert results.directory == Path("runs/mine").absolute() and len(list(Path("runs").glob("data-*"))) == 1
