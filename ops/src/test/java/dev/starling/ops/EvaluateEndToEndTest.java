@@ -2,12 +2,18 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.rundir.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -56,6 +62,72 @@ class EvaluateEndToEndTest {
     assertThat(held).contains("(softmax): accuracy ", "on 24 samples of " + plants + " test");
     assertThat(evaluated("--data", plants.toString())).isEqualTo(held);
     assertThat(evaluated("--part", "validation")).contains("on 12 samples of");
+  }
+
+  @Test
+  void shouldAddTheImportanceOfEachColumnOnlyOnRequest() throws IOException {
+    ObjectMapper mapper = new ObjectMapper();
+    ObjectNode json = (ObjectNode) mapper.readTree(evaluated("--importance", "--format", "json"));
+
+    assertThat(json.remove("importance").findValuesAsText("name"))
+        .containsExactlyInAnyOrder("height", "colour");
+    assertThat(json).isEqualTo(mapper.readTree(evaluated("--format", "json")));
+    assertThat(evaluated("--importance"))
+        .startsWith(evaluated())
+        .contains("5 repeats on 24 samples");
+  }
+
+  @Test
+  void shouldLeadTheReportWithTheModel() throws IOException {
+    RunDirectory out = withReport("reported", "--updates", "100");
+
+    assertThat(Files.readString(out.report()))
+        .containsSubsequence(
+            "<h1>Predicting kind: classification into 3 classes</h1>",
+            "constant prediction",
+            "The training loss is",
+            "ROC curve",
+            "Calibration",
+            "Confusion matrix",
+            "increase in loss",
+            "<h2>Gossip</h2>");
+    assertThat(
+            out.readMetrics().stream()
+                .map(row -> row.number(MetricsColumn.TRAINING_LOSS))
+                .filter(Objects::nonNull))
+        .isNotEmpty()
+        .allSatisfy(loss -> assertThat(loss).isStrictlyBetween(0.0, 2 * StrictMath.log(3)));
+    assertThat(Files.readString(withReport("brief", "--updates", "2").report()))
+        .contains("brief --importance</pre>");
+  }
+
+  @Test
+  void shouldRecordNoTrainingLossAndNoRowsUnderDpSgd() throws IOException {
+    Path schema =
+        Files.writeString(
+            folder.resolve("schema.json"), Capture.of("schema", plants.toString()).out());
+    RunDirectory out =
+        withReport(
+            "private", "--updates", "20", "--dp-epsilon", "8", "--schema", schema.toString());
+
+    assertThat(out.readMetrics())
+        .isNotEmpty()
+        .allMatch(row -> row.number(MetricsColumn.TRAINING_LOSS) == null);
+    assertThat(Files.readString(out.report()))
+        .contains("<h2>Scores</h2>")
+        .doesNotContain("ROC curve", "Confusion matrix", "Permutation importance");
+  }
+
+  private static RunDirectory withReport(String name, String... options) {
+    Path out = folder.resolve(name);
+    List<String> words =
+        new ArrayList<>(
+            List.of("simulate --learners 2 --model softmax --no-baselines --seed 1".split(" ")));
+    words.addAll(List.of("--data", plants.toString(), "--out", out.toString()));
+    words.addAll(List.of(options));
+    Capture trained = Capture.of(words.toArray(String[]::new));
+    assertThat(trained.exit()).as(trained.err()).isEqualTo(ExitCode.OK);
+    return RunDirectory.open(out);
   }
 
   @Test

@@ -71,7 +71,7 @@ class HostAgreementTest {
 
   /** Columns of momentary values, compared by their median; the others by their last value. */
   private static final String MOMENTARY =
-      ".*Rate|staleness.*|informationAgeMs|predictedStaleness|clampedShare";
+      ".*Rate|staleness.*|informationAgeMs|predictedStaleness|clampedShare|trainingLoss";
 
   /** The first matching rule applies. Every host must have these names. */
   private static final List<Rule> RULES =
@@ -86,6 +86,8 @@ class HostAgreementTest {
           Rule.within("bounds.(centralised|isolated.*)", 0.02),
           Rule.within("metrics.(rocAuc|prAuc|f1)", 0.02),
           Rule.factor("loss.*|metrics.logLoss", 1.1, 0),
+          // The median over the rows of a falling curve depends on when each host writes its rows.
+          Rule.factor("trainingLoss", 1.5, 0),
           // The validation set has 180 samples, and a class has about 36 test samples.
           Rule.within("accuracy(Min|Median|Max)|bounds.validation.*", 0.04),
           Rule.within("classes.rows.*(recall|precision)", 0.2),

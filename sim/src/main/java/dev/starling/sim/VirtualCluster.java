@@ -9,6 +9,7 @@ import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.stage.MicroBatchScheduler;
+import dev.starling.measure.BatchLoss;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
@@ -68,6 +69,8 @@ public final class VirtualCluster implements AutoCloseable {
   private long nowNs;
   private long inputs;
   private long stalenessSamples;
+  private long batchLosses;
+  private long batchLossMicros;
   private double stalenessSampleSum;
   private boolean haltWhenFinished;
   private Consumer<VirtualSlot> afterStep = slot -> {};
@@ -311,6 +314,8 @@ public final class VirtualCluster implements AutoCloseable {
             .add(LaneCounter.DROPPED_ABSENT, sent.framesAbsent())
             .add(LaneCounter.DROPPED_FAULT, sent.framesFaulty())
             .add(LaneCounter.DROPPED_WITHHELD, sent.framesWithheld())
+            .add(LaneCounter.BATCH_LOSSES, batchLosses)
+            .add(LaneCounter.BATCH_LOSS_MICROS, batchLossMicros)
             .add(LaneCounter.STALENESS_SAMPLES, stalenessSamples);
     if (machines != null) {
       totals.addAll(machines.counters());
@@ -407,6 +412,13 @@ public final class VirtualCluster implements AutoCloseable {
 
   TraceHash trace() {
     return trace;
+  }
+
+  void addBatchLoss(double loss) {
+    if (BatchLoss.isCounted(loss)) {
+      batchLosses++;
+      batchLossMicros += BatchLoss.micros(loss);
+    }
   }
 
   void addStalenessSample(double value) {

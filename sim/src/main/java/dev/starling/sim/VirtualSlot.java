@@ -298,6 +298,8 @@ final class VirtualSlot implements LearnerEffects {
   public void record(Measure measure, double value) {
     if (measure == Measure.STALENESS_SAMPLE) {
       cluster.addStalenessSample(value);
+    } else if (measure == Measure.BATCH_LOSS) {
+      cluster.addBatchLoss(value);
     }
   }
 

@@ -72,6 +72,10 @@ public enum LaneCounter implements Counter {
   STALENESS_SAMPLES,
   /** Sum of those samples, in thousandths of an update. */
   STALENESS_SAMPLE_MILLIS,
+  /** Mini-batches whose loss {@link BatchLoss} counts. */
+  BATCH_LOSSES,
+  /** Wrapping sum of those losses, in millionths. */
+  BATCH_LOSS_MICROS,
   /** Pushes sent to another machine under a node's controller. */
   PUSHES_REMOTE,
   /** Deliveries of such pushes to learners other than their addressee. */

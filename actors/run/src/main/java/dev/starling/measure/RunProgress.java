@@ -15,6 +15,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param updateRate r: updates per second and learner in the interval
  * @param gossipRate λ: fully mixed pushes per second and learner in the interval
  * @param gossipRateRequired the λ that the staleness target requires at {@code updateRate}
+ * @param trainingLoss mean loss of the mini-batches in the interval; NaN under DP-SGD or with
+ *     stages
  * @param consensusRms {@link ConsensusMoments#rms} over all nodes
  * @param burnInOver whether {@code staleness} leaves out the burn-in; false for a single learner
  * @param staleness exact staleness since the end of the burn-in, or since the start during it
@@ -47,6 +49,7 @@ public record RunProgress(
     double lossMin,
     double lossMedian,
     double lossMax,
+    double trainingLoss,
     double consensusRms,
     boolean burnInOver,
     StalenessSummary staleness,
@@ -75,6 +78,7 @@ public record RunProgress(
         .lossMin(Double.NaN)
         .lossMedian(Double.NaN)
         .lossMax(Double.NaN)
+        .trainingLoss(Double.NaN)
         .consensusRms(Double.NaN)
         .stalenessLaw(Double.NaN)
         .stalenessLocal(Double.NaN)

@@ -274,7 +274,14 @@ public enum MetricsColumn {
       "steps",
       "stalenessRecent in SGD steps, which longer updates do not lower",
       Kind.INTERVAL,
-      staleness(RunProgress::stalenessSteps));
+      staleness(RunProgress::stalenessSteps)),
+  TRAINING_LOSS(
+      "trainingLoss",
+      "loss",
+      "mean loss of all mini-batches since the previous row; empty under DP-SGD and with stages",
+      // Unlike a rate, this mean also belongs in the last row, or the curve would end early.
+      Kind.REAL,
+      always(RunProgress::trainingLoss));
 
   /** The type of a column's cells. */
   enum Kind {

@@ -1,5 +1,6 @@
 package dev.starling.metrics;
 
+import dev.starling.measure.BatchLoss;
 import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
@@ -243,6 +244,8 @@ public final class ReportAggregator {
             .map(NodeReport::staleness)
             .reduce(goneStaleness, StalenessPart::plus)
             .byHolder();
+    // DP-SGD discloses no loss, and of all stages only the last one has a loss.
+    boolean hasBatchLoss = !run.privacy().isEnabled() && !run.isStaged();
     RunProgressBuilder progress =
         RunProgress.builder(now, gauges)
             .nodes(reports.size())
@@ -250,6 +253,8 @@ public final class ReportAggregator {
             .updatesMin(updatesMin == Long.MAX_VALUE ? 0 : updatesMin)
             .updateRate(updateRate)
             .gossipRate(gossipRate)
+            .trainingLoss(
+                hasBatchLoss ? BatchLoss.mean(now.totals().since(before.totals())) : Double.NaN)
             .gossipRateRequired(
                 isControlled ? Double.NaN : amongLive.requiredGossipRate(longUpdateRate))
             .burnInOver(isBurnInOver(staleness))

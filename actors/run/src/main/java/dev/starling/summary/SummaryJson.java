@@ -58,6 +58,12 @@ public final class SummaryJson {
     return write(MAPPER.writer(), score);
   }
 
+  /** Returns the JSON of a score with one more key, whose value is a record, on one line. */
+  public static String write(ModelScore score, String key, Record section) {
+    ObjectNode tree = MAPPER.valueToTree(score);
+    return write(MAPPER.writer(), tree.set(key, MAPPER.valueToTree(section)));
+  }
+
   private static String write(ObjectWriter writer, Object written) {
     try {
       return writer.writeValueAsString(written);

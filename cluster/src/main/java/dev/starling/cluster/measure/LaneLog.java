@@ -2,6 +2,7 @@ package dev.starling.cluster.measure;
 
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
+import dev.starling.measure.BatchLoss;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.timeline.Occupation;
@@ -127,7 +128,10 @@ public final class LaneLog {
         add(LaneCounter.STALENESS_SAMPLE_MILLIS, (long) (value * MILLIS));
       }
       case BATCH_LOSS -> {
-        // Metrics use the validation loss; the loss of a single batch is too noisy.
+        if (BatchLoss.isCounted(value)) {
+          add(LaneCounter.BATCH_LOSSES, 1);
+          add(LaneCounter.BATCH_LOSS_MICROS, BatchLoss.micros(value));
+        }
       }
     }
   }

@@ -10,6 +10,8 @@ import dev.starling.model.Curvature;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
+import dev.starling.ops.predict.ColumnImportances;
+import dev.starling.ops.predict.PermutationImportance;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.sites.SiteSelection;
@@ -17,6 +19,7 @@ import dev.starling.ops.sites.SitesOutput;
 import dev.starling.ops.sites.SitesQueries;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
+import dev.starling.ops.text.ImportanceText;
 import dev.starling.ops.text.ScoreText;
 import dev.starling.saved.SavedModel;
 import dev.starling.summary.EvaluationSet;
@@ -51,6 +54,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  starling evaluate runs/20261120-071500-seed7",
+      "  starling evaluate runs/20261120-071500-seed7 --importance",
       "  starling evaluate runs/20261120-071500-seed7/model.npy --data new.csv",
       "  starling evaluate model.npy --data fashion-mini --model mlp:64 --part validation",
       "  starling evaluate together --cluster 10.0.0.1 --sites --tls alice"
@@ -124,6 +128,12 @@ public final class EvaluateCommand implements Callable<Integer> {
   private Double stepSize;
 
   @Option(
+      names = "--importance",
+      description =
+          "Also reports each column's permutation importance: the increase in the loss when the column is shuffled. Scores up to 10,000 rows five times per column.")
+  private boolean wantsImportance;
+
+  @Option(
       names = "--sites",
       description =
           "Scores the model on the test rows of each site at --cluster, if its policy has"
@@ -181,7 +191,8 @@ public final class EvaluateCommand implements Callable<Integer> {
             "--header",
             "--encoding",
             "--part",
-            "--step-size"));
+            "--step-size",
+            "--importance"));
     SiteSelection selected = selection.selection();
     SavedModel saved = SavedModel.open(file);
     try (KnownSites sites = cluster.sites()) {
@@ -198,10 +209,29 @@ public final class EvaluateCommand implements Callable<Integer> {
     ModelScore score =
         new EvaluationSet(samples, savedTarget).evaluate(saved.description().spec(), saved.theta());
     if (format == OutputFormat.JSON) {
-      console.result().print(SummaryJson.write(score) + "\n");
+      String json =
+          wantsImportance
+              ? SummaryJson.write(score, "importance", importances(saved, samples))
+              : SummaryJson.write(score);
+      console.result().print(json + "\n");
     } else {
       print(kind, samples, score);
       console.result().print(ScoreText.details(score, savedTarget));
+      if (wantsImportance) {
+        console.result().print(ImportanceText.of(importances(saved, samples)));
+      }
+    }
+  }
+
+  private static ColumnImportances importances(SavedModel saved, DataSet samples) {
+    try (PermutationImportance importance =
+        new PermutationImportance(
+            saved.description().spec(),
+            saved.theta(),
+            saved.description().data(),
+            samples,
+            PermutationImportance.SEED)) {
+      return importance.measure();
     }
   }
 

@@ -236,9 +236,15 @@ final class CurveChart {
 
   /** Fits the y range to the data, with a small margin. */
   CurveChart fitted() {
+    return fitted(Double.POSITIVE_INFINITY);
+  }
+
+  /** Fits the y range to the data, with a small margin that ends at {@code most}. */
+  CurveChart fitted(double most) {
     double span = yMax > yMin ? yMax - yMin : Math.max(Math.abs(yMax), 1);
     return range(
-        yMin >= 0 ? Math.max(0, yMin - 0.06 * span) : yMin - 0.06 * span, yMax + 0.06 * span);
+        yMin >= 0 ? Math.max(0, yMin - 0.06 * span) : yMin - 0.06 * span,
+        Math.min(most, yMax + 0.06 * span));
   }
 
   /**

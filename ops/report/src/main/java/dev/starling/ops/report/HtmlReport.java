@@ -1,18 +1,14 @@
 package dev.starling.ops.report;
 
-import dev.starling.data.text.TextCell;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.results.ReportInput;
 import dev.starling.ops.text.ClientTable;
-import dev.starling.ops.text.ScoreText;
 import dev.starling.ops.text.SummaryLines.Line;
 import dev.starling.ops.text.SummaryText;
 import dev.starling.rundir.SplitTable;
 import dev.starling.rundir.StalenessDetail;
 import dev.starling.summary.BaselineSummary;
-import dev.starling.summary.ClassesSummary;
-import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunIdentity;
@@ -22,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +31,6 @@ import java.util.stream.Stream;
 public final class HtmlReport {
   private static final int SPLIT_ROWS_MAX = 64;
   private static final int SPLIT_CLASSES_MAX = 20;
-  private static final int NAME_COLUMNS_MAX = 20;
 
   /** Plot size: full or half page width. */
   private enum Size {
@@ -53,9 +49,11 @@ public final class HtmlReport {
   private final ReportInput input;
   private final Map<String, Plot> plots;
   private final Markup page = new Markup();
+  private final Optional<ModelSections> model;
 
   private HtmlReport(ReportInput input, List<Plot> plots) {
     this.input = input;
+    model = Optional.ofNullable(input.model()).map(ModelSections::new);
     this.plots = plots.stream().collect(Collectors.toMap(Plot::name, Function.identity()));
   }
 
@@ -72,9 +70,9 @@ public final class HtmlReport {
     RunSummary summary = input.summary();
     PageHead.open(page, title(summary));
     header(summary);
+    model.ifPresent(sections -> sections.write(page));
     clients(summary);
-    classes(summary.classes(), summary.metrics());
-    learning();
+    gossip(summary);
     comparison();
     staleness(summary);
     data();
@@ -94,15 +92,31 @@ public final class HtmlReport {
     return "Starling run " + summary.run().id() + state;
   }
 
+  /** Leads with the model, unless the run has failed or has no model. */
   private void header(RunSummary summary) {
     Verdict verdict = Verdict.of(summary);
-    page.open("header", "class", verdict.outcome().name().toLowerCase(Locale.ROOT));
-    page.element("p", "Starling run " + summary.run().id(), "class", "kicker");
-    page.element("h1", verdict.headline());
+    boolean hasFailed = summary.problems() != null || summary.learnersDiverged() > 0;
+    page.open("header", "class", verdict.outcome() == Verdict.Outcome.FAILED ? "failed" : "");
+    page.element("p", title(summary), "class", "kicker");
+    page.element(
+        "h1",
+        model.filter(any -> !hasFailed).map(ModelSections::headline).orElse(verdict.headline()));
     problems(summary);
-    page.element("p", verdict.detail(), "class", "lead");
+    if (model.isPresent()) {
+      if (!hasFailed && verdict.outcome() == Verdict.Outcome.FAILED) {
+        page.element("p", verdict.headline() + ".", "class", "problem");
+      }
+      page.element(
+          "p",
+          (hasFailed ? model.get().headline() + ". " : "") + model.get().lead(),
+          "class",
+          "lead");
+    }
     page.element("p", facts(summary), "class", "facts");
     page.close("header").line();
+  }
+
+  private void tiles(RunSummary summary) {
     page.open("div", "class", "tiles");
     scoreTiles(summary);
     if (summary.isStalenessInSteps()) {
@@ -151,7 +165,9 @@ public final class HtmlReport {
     BaselineSummary bounds = summary.bounds();
     boolean shares = bounds != null && bounds.areAccuracies(summary.accuracy());
     Function<Double, String> boundWords = shares ? NumberFormats::share : NumberFormats::precise;
-    String score = shares ? "test accuracy" : "test loss";
+    String score =
+        (shares ? "test accuracy" : "test loss")
+            + (bounds != null && bounds.shortenedTo() != null ? "; cut short" : "");
     if (bounds != null && bounds.centralised() != null) {
       tile("centralised SGD", boundWords.apply(bounds.centralised()), score, "centralised");
     }
@@ -162,13 +178,6 @@ public final class HtmlReport {
     }
     if (bounds != null && bounds.isolated() != null) {
       tile("local-only, median", boundWords.apply(bounds.isolated().median()), score, "isolated");
-    }
-    if (summary.classes() != null) {
-      tile(
-          "majority class",
-          NumberFormats.share(summary.classes().largestShare()),
-          "always predicting " + TextCell.cut(summary.classes().largest(), NAME_COLUMNS_MAX),
-          "");
     }
     if (summary.r2() != null) {
       tile(
@@ -218,23 +227,12 @@ public final class HtmlReport {
     }
   }
 
-  private void classes(ClassesSummary classes, ClassifierMetrics metrics) {
-    if (classes != null && classes.rows() != null) {
-      section("Classes");
-      paragraph(
-          "Test-set results of model.npy, the saved model. Its balanced accuracy (mean recall per class) is "
-              + NumberFormats.share(classes.balancedAccuracy())
-              + ".");
-      if (metrics != null) {
-        paragraph(ScoreText.metrics(metrics) + ". " + sentence(ScoreText.logLoss(metrics)) + ".");
-      }
-      LearnerTables.classes(page, classes.rows());
-      page.close("section").line();
-    }
-  }
-
-  private void learning() {
-    section("Learning");
+  private void gossip(RunSummary summary) {
+    Verdict verdict = Verdict.of(summary);
+    section(summary.run().learners() == 1 ? "Training" : "Gossip");
+    page.open("p").element("strong", verdict.headline() + ".").text(" " + verdict.detail());
+    page.close("p").line();
+    tiles(summary);
     figure("accuracy-seconds", Size.WIDE);
     page.open("div", "class", "pair");
     figure("accuracy-updates", Size.HALF);

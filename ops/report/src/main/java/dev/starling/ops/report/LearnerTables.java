@@ -29,7 +29,7 @@ final class LearnerTables {
     for (int learner = 0; learner < split.learners(); learner++) {
       page.open("tr").element("th", LearnerNames.of(learner, clients));
       for (int label = 0; label < split.classes().size(); label++) {
-        splitCell(page, split.samples(learner, label), split.largest());
+        heatCell(page, split.samples(learner, label), split.largest());
       }
       page.element("td", NumberFormats.count(split.total(learner)), "class", "all")
           .close("tr")
@@ -52,7 +52,8 @@ final class LearnerTables {
     }
   }
 
-  private static void splitCell(Markup page, int samples, int largest) {
+  /** Adds a count, shaded by its share of {@code largest}. */
+  static void heatCell(Markup page, long samples, long largest) {
     double share = largest == 0 ? 0 : (double) samples / largest;
     String color = Palette.hex(Palette.heat(share));
     page.element(

@@ -78,14 +78,16 @@ public final class Plots {
                 Pen.THIN)
             .level("centralised SGD" + value(centralised), centralised, Palette.GREEN, Pen.DASHED)
             .level("local-only, median" + value(isolated), isolated, Palette.VERMILLION, Pen.DOTTED)
-            .range(0, 100);
+            .fitted(100);
     return plot(
         chart,
         "accuracy-" + name(axis),
         axis == XAxis.SECONDS
             ? "Validation accuracy against seconds: the band spans all learners, each with its own"
                 + " model. Numbers are the last values"
-                + (bounds == null ? "." : "; the baselines are measured on the validation set too.")
+                + (centralised == null && isolated == null
+                    ? "."
+                    : "; the baselines are measured on the validation set too.")
             : "Validation accuracy against " + axis.words() + ".");
   }
 
@@ -104,7 +106,7 @@ public final class Plots {
           .level("local-only, median", isolated(bounds), Palette.VERMILLION, Pen.DOTTED);
     }
     return plot(
-        chart.fromZero(),
+        chart.fitted(),
         "loss-" + name(axis),
         "Validation loss against " + axis.words() + ": the band spans all learners.");
   }
@@ -134,7 +136,7 @@ public final class Plots {
     }
     chart.remark("thick: median learner, thin: worst" + (shaded ? ", band: all" : ""));
     return plot(
-        accuracy ? chart.fitted() : chart.fromZero(),
+        accuracy ? chart.fitted(100) : chart.fitted(),
         "comparison-" + name(axis),
         "Runs against "
             + axis.words()

@@ -11,7 +11,10 @@ import java.util.List;
 public final class RunReport implements ReportWriter {
   @Override
   public void write(RunDirectory directory, ReportInput input) {
-    List<Plot> plots = Plots.all(input);
+    List<Plot> plots = new ArrayList<>(Plots.all(input));
+    if (input.model() != null) {
+      plots.addAll(new ModelSections(input.model()).plots());
+    }
     // The first plot is drawn alone: Java 2D can deadlock if two threads initialize its classes.
     List<Rendered> rendered = new ArrayList<>(plots.stream().limit(1).map(Rendered::new).toList());
     rendered.addAll(plots.parallelStream().skip(1).map(Rendered::new).toList());

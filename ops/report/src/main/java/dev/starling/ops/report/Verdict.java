@@ -25,8 +25,6 @@ record Verdict(Outcome outcome, String headline, String detail) {
   /** Maximum relative excess of the worst learner's loss over that of centralised SGD. */
   static final double LOSS_MARGIN = 0.05;
 
-  private static final String NO_BOUNDS = "No baselines were trained (--no-baselines, or skipped).";
-
   /** The result of the comparison with the baselines. */
   enum Outcome {
     /** Close to centralised SGD, and better than local-only training. */
@@ -108,10 +106,22 @@ record Verdict(Outcome outcome, String headline, String detail) {
             && bounds.isolated() != null
             && bounds.shortenedTo() == null;
     if (summary.accuracy() != null) {
-      return compared ? ofAccuracy(summary.accuracy(), bounds) : alone(summary.accuracy());
+      return compared
+          ? ofAccuracy(summary.accuracy(), bounds)
+          : uncompared(
+              "accuracy",
+              NumberFormats.share(summary.accuracy().min()),
+              NumberFormats.share(summary.accuracy().median()),
+              bounds);
     }
     if (summary.loss() != null) {
-      return compared ? ofLoss(summary.loss(), bounds) : alone(summary.loss());
+      return compared
+          ? ofLoss(summary.loss(), bounds)
+          : uncompared(
+              "loss",
+              NumberFormats.precise(summary.loss().max()),
+              NumberFormats.precise(summary.loss().median()),
+              bounds);
     }
     return new Verdict(
         Outcome.UNKNOWN, "No score", "No learner ended with a finite loss, or none was evaluated.");
@@ -127,7 +137,12 @@ record Verdict(Outcome outcome, String headline, String detail) {
                 + " The median of the local-only baseline is %s.")
             .formatted(
                 NumberFormats.share(accuracy.min()),
-                NumberFormats.percent(Math.abs(gap)),
+                // The difference of the rounded scores, which stand beside it.
+                NumberFormats.percent(
+                    Math.abs(
+                            Math.round(1000 * bounds.centralised())
+                                - Math.round(1000 * accuracy.min()))
+                        / 1000.0),
                 gap < 0 ? "above" : "below",
                 NumberFormats.share(bounds.centralised()),
                 NumberFormats.share(bounds.isolated().median())));
@@ -147,20 +162,23 @@ record Verdict(Outcome outcome, String headline, String detail) {
                 NumberFormats.precise(bounds.isolated().median())));
   }
 
-  private static Verdict alone(AccuracySummary accuracy) {
+  private static Verdict uncompared(
+      String measure, String worst, String median, BaselineSummary bounds) {
+    String reason;
+    if (bounds == null) {
+      reason = "No baselines were trained (--no-baselines, or skipped).";
+    } else if (bounds.shortenedTo() != null) {
+      reason =
+          "The baselines were cut to %s updates per learner; with --updates they are as long as the run."
+              .formatted(NumberFormats.count(bounds.shortenedTo()));
+    } else {
+      reason = "A baseline ended without a score.";
+    }
     return new Verdict(
         Outcome.UNKNOWN,
-        "Worst learner: " + NumberFormats.share(accuracy.min()),
-        ("The median learner's test accuracy is %s. " + NO_BOUNDS)
-            .formatted(NumberFormats.share(accuracy.median())));
-  }
-
-  private static Verdict alone(Spread loss) {
-    return new Verdict(
-        Outcome.UNKNOWN,
-        "Worst learner: test loss " + NumberFormats.precise(loss.max()),
-        ("The median learner's is %s. " + NO_BOUNDS)
-            .formatted(NumberFormats.precise(loss.median())));
+        "Not compared with the baselines",
+        "The worst learner's test %s is %s, and the median learner's is %s. %s"
+            .formatted(measure, worst, median, reason));
   }
 
   private static Outcome outcome(boolean close, boolean beatsLocalOnly) {

@@ -2,8 +2,11 @@ package dev.starling.ops.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.data.Target;
 import dev.starling.measure.NodeOutages;
 import dev.starling.metrics.MetricsSeries;
+import dev.starling.ops.results.ModelReport;
+import dev.starling.ops.results.NamedScore;
 import dev.starling.ops.results.ReportInput;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.RunDirectory;
@@ -11,6 +14,7 @@ import dev.starling.rundir.SplitTable;
 import dev.starling.summary.ClassScore;
 import dev.starling.summary.ClassesSummary;
 import dev.starling.summary.MeasuredStaleness;
+import dev.starling.summary.ModelScore;
 import dev.starling.summary.NodeArrival;
 import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.Problem;
@@ -137,7 +141,14 @@ class HtmlReportTest {
             "",
             null,
             null,
-            List.of());
+            List.of(),
+            ModelReport.of(
+                Target.ofClasses(evil, List.of(evil, "b")),
+                "the test set",
+                List.of(
+                    new NamedScore(
+                        "saved model",
+                        new ModelScore(4, 0.7, 0.5, null, null, summary.classes())))));
 
     assertThat(render(input))
         .doesNotContain("<b>")

@@ -62,6 +62,15 @@ class VerdictTest {
   }
 
   @Test
+  void shouldSayThatBaselinesWereCutInsteadOfDenyingThem() {
+    BaselineSummary cut = new BaselineSummary(0.8, BOUNDS.isolated(), "accuracy", null, 200L);
+
+    assertThat(ofWorst(0.845, cut).detail())
+        .contains("cut to 200 updates")
+        .doesNotContain("No baselines");
+  }
+
+  @Test
   void shouldSayWhatALimitedLinkGives() {
     RunSummary sample = SampleSummary.whole();
     GossipSummary gossip =

@@ -20,6 +20,7 @@ import java.util.Objects;
  * @param command the command line that repeats the run; null if there is none
  * @param staleness data for the staleness plots; null if there are none
  * @param dataNotes one line per inference or preprocessing step applied to the data; may be empty
+ * @param model the saved model; null if there is none
  */
 public record ReportInput(
     RunSummary summary,
@@ -31,7 +32,24 @@ public record ReportInput(
     String versions,
     String command,
     StalenessDetail staleness,
-    List<String> dataNotes) {
+    List<String> dataNotes,
+    ModelReport model) {
+  /** Creates the input of a run that saved no model. */
+  public ReportInput(
+      RunSummary summary,
+      MetricsSeries metrics,
+      List<MetricsSeries> others,
+      SplitTable split,
+      List<LearnerRow> learners,
+      String config,
+      String versions,
+      String command,
+      StalenessDetail staleness,
+      List<String> dataNotes) {
+    this(
+        summary, metrics, others, split, learners, config, versions, command, staleness, dataNotes,
+        null);
+  }
 
   public ReportInput {
     Objects.requireNonNull(summary, "summary");

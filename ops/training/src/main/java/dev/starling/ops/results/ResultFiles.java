@@ -145,7 +145,8 @@ public final class ResultFiles {
         versions(),
         request.command(),
         detail,
-        split.notes());
+        split.notes(),
+        evaluator.report(directory, outcome, summary, metrics.rows()));
   }
 
   /**

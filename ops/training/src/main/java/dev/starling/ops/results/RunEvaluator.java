@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Adds the summary sections that need the test set, which this process has wherever the models were
@@ -57,6 +58,11 @@ public final class RunEvaluator {
   private FitSummary fit;
   private WeightedScore weighted;
   private final ModelNotes notes;
+  private final SavedModelReport report;
+
+  /** The test score of the saved model; null if there is none. */
+  private ModelScore score;
+
   private Optional<Problem> silentLinks = Optional.empty();
 
   /** Creates the evaluator, which keeps a reference to the data of {@code assembly}. */
@@ -70,6 +76,7 @@ public final class RunEvaluator {
     clients = new ClientEvaluator(assembly, evaluationSet);
     train = Optional.of(data.train()).filter(part -> !run.data().placement().isLocal());
     notes = new ModelNotes(assembly);
+    report = new SavedModelReport(assembly, SystemNanoClock.INSTANCE);
   }
 
   /** Returns the fingerprint of the run's data. */
@@ -93,6 +100,7 @@ public final class RunEvaluator {
               .predictions()
               .map(this::adopt)
               .orElseGet(() -> evaluationSet.evaluate(kind, theta));
+      score = test;
       classes = test.classes();
       metrics = test.metrics();
       clients.evaluate(directory, outcome);
@@ -157,6 +165,12 @@ public final class RunEvaluator {
    */
   Optional<Path> model() {
     return model;
+  }
+
+  /** Returns the model's part of the report; null if no model was saved. */
+  ModelReport report(
+      RunDirectory directory, Outcome outcome, RunSummary summary, List<MetricsRow> rows) {
+    return score == null ? null : report.of(directory, score, outcome, summary, rows);
   }
 
   /** Returns the summary with the sections that need the test set, and with its problems. */

@@ -1,0 +1,121 @@
+package dev.starling.ops.predict;
+
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.FeatureColumn;
+import dev.starling.model.Batch;
+import dev.starling.model.Evaluator;
+import dev.starling.model.Model;
+import dev.starling.model.ModelSpec;
+import dev.starling.params.ParameterVector;
+import dev.starling.random.RandomStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Measures by how much a model's loss rises when the values of one column are shuffled among the
+ * rows (Breiman, "Random forests", 2001), as scikit-learn's {@code permutation_importance} does.
+ * All features of a column move together. The loss is that of {@link Evaluator}, without weights.
+ * Used by one thread.
+ */
+public final class PermutationImportance implements AutoCloseable {
+  /** The seed of {@code evaluate} and of the report, which therefore give the same numbers. */
+  public static final long SEED = 0;
+
+  private static final int REPEATS = 5;
+  private static final int MAX_ROWS = 10_000;
+  private static final int BATCH_ROWS = 256;
+
+  private final List<FeatureColumn> columns;
+  private final DataSet samples;
+  private final long seed;
+  private final Model model;
+  private final ParameterVector theta;
+  private final Batch batch;
+
+  /**
+   * Prepares the measurement on {@code rows}, or on a random sample of {@value #MAX_ROWS} of them.
+   *
+   * @param schema the encoding of {@code rows}
+   */
+  public PermutationImportance(
+      ModelSpec kind, float[] parameters, DataSchema schema, DataSet rows, long seed) {
+    this.seed = seed;
+    columns = schema.columns();
+    int[] order = permutation(rows.size(), RandomStream.named(seed, "importance-rows", 0));
+    samples = rows.size() <= MAX_ROWS ? rows : rows.subset(Arrays.copyOf(order, MAX_ROWS));
+    model = kind.create(rows.features(), rows.classes(), BATCH_ROWS);
+    theta = ParameterVector.allocate(parameters.length);
+    theta.copyFrom(parameters);
+    batch = Batch.allocate(BATCH_ROWS, rows.features());
+  }
+
+  /** Returns the number of rows that each pass scores. */
+  public int rows() {
+    return samples.size();
+  }
+
+  /** Returns the number of passes over the rows that {@link #measure} makes. */
+  public long passes() {
+    return 1 + (long) REPEATS * columns.size();
+  }
+
+  /** Makes one pass with a shuffled column, and returns its duration. */
+  public long timePassNs(NanoClock clock) {
+    long startNs = clock.nanoTime();
+    shuffledLoss(0, columns.get(0).features(), RandomStream.named(seed, "importance", 0));
+    return clock.nanoTime() - startNs;
+  }
+
+  public ColumnImportances measure() {
+    double loss = lossOn(samples);
+    List<ColumnImportances.Column> measured = new ArrayList<>();
+    int first = 0;
+    for (FeatureColumn column : columns) {
+      RandomStream random = RandomStream.named(seed, "importance", measured.size());
+      double[] increases = new double[REPEATS];
+      for (int repeat = 0; repeat < REPEATS; repeat++) {
+        increases[repeat] = shuffledLoss(first, first + column.features(), random) - loss;
+      }
+      double mean = Arrays.stream(increases).sum() / REPEATS;
+      double variance =
+          Arrays.stream(increases).map(each -> (each - mean) * (each - mean)).sum() / REPEATS;
+      measured.add(
+          new ColumnImportances.Column(
+              column.name(), finiteOrNull(mean), finiteOrNull(Math.sqrt(variance))));
+      first += column.features();
+    }
+    measured.sort(
+        Comparator.comparing(
+            ColumnImportances.Column::mean, Comparator.nullsLast(Comparator.reverseOrder())));
+    return new ColumnImportances(samples.size(), REPEATS, finiteOrNull(loss), measured);
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.closeAll(batch, theta, model);
+  }
+
+  private double shuffledLoss(int first, int end, RandomStream random) {
+    return lossOn(ColumnShuffle.apply(samples, first, end, permutation(samples.size(), random)));
+  }
+
+  private double lossOn(DataSet rows) {
+    return Evaluator.evaluate(model, theta, rows, batch).loss();
+  }
+
+  private static int[] permutation(int size, RandomStream random) {
+    int[] order = IntStream.range(0, size).toArray();
+    random.shuffle(order);
+    return order;
+  }
+
+  private static Double finiteOrNull(double value) {
+    return Double.isFinite(value) ? value : null;
+  }
+}

@@ -1,0 +1,64 @@
+package dev.starling.ops.results;
+
+import dev.starling.data.Target;
+import dev.starling.ops.predict.ColumnImportances;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The input of the part of a report that describes a model. It knows nothing of gossip, so a run, a
+ * site and a submitter can each fill in what they have. Immutable.
+ *
+ * @param target its classes are those of the scores and predictions
+ * @param rowsName the evaluated rows, as a phrase that follows "on": "the test set"
+ * @param scores at least one; the curve, predictions and importances belong to the first
+ * @param notes sentences to show below the scores
+ * @param curve null if there is none
+ * @param predictions null if there are none
+ * @param importances null if they were not measured
+ * @param importanceCommand the command to name in place of the importances; null to name none
+ */
+public record ModelReport(
+    Target target,
+    String rowsName,
+    List<NamedScore> scores,
+    List<String> notes,
+    LearningCurve curve,
+    RowPredictions predictions,
+    ColumnImportances importances,
+    String importanceCommand) {
+  public ModelReport {
+    Objects.requireNonNull(target, "target");
+    Objects.requireNonNull(rowsName, "rowsName");
+    scores = List.copyOf(scores);
+    notes = List.copyOf(notes);
+    if (scores.isEmpty()) {
+      throw new IllegalArgumentException("a model's report needs at least one score");
+    }
+  }
+
+  /** Returns a report that has only scores. */
+  public static ModelReport of(Target target, String rowsName, List<NamedScore> scores) {
+    return new ModelReport(target, rowsName, scores, List.of(), null, null, null, null);
+  }
+
+  public ModelReport withNotes(List<String> sentences) {
+    return new ModelReport(
+        target, rowsName, scores, sentences, curve, predictions, importances, importanceCommand);
+  }
+
+  public ModelReport withCurve(LearningCurve losses) {
+    return new ModelReport(
+        target, rowsName, scores, notes, losses, predictions, importances, importanceCommand);
+  }
+
+  public ModelReport withPredictions(RowPredictions rows) {
+    return new ModelReport(
+        target, rowsName, scores, notes, curve, rows, importances, importanceCommand);
+  }
+
+  /** Returns a copy that shows {@code measured}, or names {@code command} if that is null. */
+  public ModelReport withImportances(ColumnImportances measured, String command) {
+    return new ModelReport(target, rowsName, scores, notes, curve, predictions, measured, command);
+  }
+}

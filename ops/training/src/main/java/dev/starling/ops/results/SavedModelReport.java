@@ -1,0 +1,134 @@
+package dev.starling.ops.results;
+
+import dev.starling.data.Target;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.ops.predict.ColumnImportances;
+import dev.starling.ops.predict.PermutationImportance;
+import dev.starling.ops.terminal.ShellWord;
+import dev.starling.run.BestModel;
+import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.NpyFile;
+import dev.starling.summary.ClassScore;
+import dev.starling.summary.ModelScore;
+import dev.starling.summary.NumberFormats;
+import dev.starling.summary.RunSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.concurrent.NanoClock;
+
+/** Gathers the {@link ModelReport} of a run's saved model. Used by one thread. */
+final class SavedModelReport {
+  /** A training step costs about three forward passes. */
+  private static final int PASSES_PER_STEP = 3;
+
+  private final RunAssembly assembly;
+  private final RunDescription run;
+  private final NanoClock clock;
+  private final long startNs;
+
+  /** Starts to count the command's time, which thus leaves out the reading of the data. */
+  SavedModelReport(RunAssembly assembly, NanoClock clock) {
+    this.assembly = assembly;
+    this.clock = clock;
+    run = assembly.description();
+    startNs = clock.nanoTime();
+  }
+
+  /**
+   * Returns the report of the model in {@code directory}.
+   *
+   * @param test that model's score on the test set
+   */
+  ModelReport of(
+      RunDirectory directory,
+      ModelScore test,
+      Outcome outcome,
+      RunSummary summary,
+      List<MetricsRow> rows) {
+    NamedScore saved = new NamedScore("saved model", test);
+    boolean isRealTime = outcome.measured().host().isRealTime();
+    boolean keepsBest = BestModel.isKeptIn(run);
+    ModelReport report =
+        ModelReport.of(
+                target(test),
+                "the test set",
+                Stream.concat(Stream.of(saved), saved.constant().stream()).toList())
+            .withNotes(notes(summary))
+            .withCurve(RunCurve.of(rows, summary.validation(), keepsBest, keepsBest && isRealTime));
+    if (run.privacy().isEnabled()) {
+      return report;
+    }
+    float[] theta = NpyFile.read(directory.model());
+    if (test.classes() != null || test.rmse() != null) {
+      report =
+          report.withPredictions(
+              outcome
+                  .predictions()
+                  .map(RowPredictions::of)
+                  .orElseGet(
+                      () -> RowPredictions.of(assembly.model(), theta, assembly.data().test())));
+    }
+
+    return report.withImportances(
+        importances(theta, isRealTime, summary),
+        "starling evaluate " + ShellWord.of(directory.root().toString()) + " --importance");
+  }
+
+  /** A binary classifier on a numeric target has classes that the schema lacks. */
+  private Target target(ModelScore test) {
+    Target target = assembly.data().schema().target();
+    return test.classes() == null
+        ? target
+        : Target.ofClasses(
+            target.name(), test.classes().rows().stream().map(ClassScore::name).toList());
+  }
+
+  private List<String> notes(RunSummary summary) {
+    List<String> notes = new ArrayList<>();
+    if (summary.weighted() != null) {
+      notes.add(
+          "The run has class or sample weights, which these scores ignore. The weighted loss is %s, and %s for a constant prediction."
+              .formatted(
+                  NumberFormats.precise(summary.weighted().loss()),
+                  NumberFormats.precise(summary.weighted().lossOfConstant())));
+    }
+    if (run.privacy().isEnabled()) {
+      notes.add(
+          "Under DP-SGD, the report has no training loss and no figures of single rows or columns.");
+    }
+    return notes;
+  }
+
+  /**
+   * Returns null if the measurement would take too long. A simulation counts work instead of time,
+   * so that its report depends only on its seed.
+   */
+  private ColumnImportances importances(float[] theta, boolean isRealTime, RunSummary summary) {
+    try (PermutationImportance importance =
+        new PermutationImportance(
+            assembly.model(),
+            theta,
+            assembly.data().schema(),
+            assembly.data().test(),
+            PermutationImportance.SEED)) {
+      double passCost = importance.rows();
+      double spent =
+          (double) PASSES_PER_STEP
+              * summary.updates().total()
+              * run.steps().perUpdate()
+              * run.steps().batch();
+      if (isRealTime) {
+        spent = clock.nanoTime() - startNs;
+        // The first pass also loads and compiles code.
+        importance.timePassNs(clock);
+        passCost = importance.timePassNs(clock);
+      }
+      return ImportanceBudget.allows(importance.passes(), passCost, spent)
+          ? importance.measure()
+          : null;
+    }
+  }
+}
