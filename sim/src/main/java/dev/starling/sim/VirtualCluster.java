@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.algorithm.custom.Metric;
 import dev.starling.gossiprate.Placement;
 import dev.starling.keys.Keys;
 import dev.starling.learning.DeadlineQueue;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.ObjDoubleConsumer;
 
 /**
  * The discrete-event simulator: an event queue, the network and churn. It runs the same {@link
@@ -74,6 +76,7 @@ public final class VirtualCluster implements AutoCloseable {
   private double stalenessSampleSum;
   private boolean haltWhenFinished;
   private Consumer<VirtualSlot> afterStep = slot -> {};
+  private ObjDoubleConsumer<Metric> metricSink = (metric, value) -> {};
 
   /**
    * Creates the learners by ascending id; {@link #start} starts their clocks at time 0.
@@ -146,6 +149,15 @@ public final class VirtualCluster implements AutoCloseable {
       }
     }
     return longest;
+  }
+
+  /** Passes to {@code sink} what a user's algorithm records on any learner, in any incarnation. */
+  public void sendMetricsTo(ObjDoubleConsumer<Metric> sink) {
+    metricSink = sink;
+  }
+
+  void onMetric(Metric metric, double value) {
+    metricSink.accept(metric, value);
   }
 
   /** Starts the clocks; call once. */

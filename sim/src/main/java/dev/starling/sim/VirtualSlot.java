@@ -128,6 +128,7 @@ final class VirtualSlot implements LearnerEffects {
 
   void occupy(Learner fresh) {
     learner = fresh;
+    fresh.sendMetricsTo(cluster::onMetric);
     placedNs = cluster.nowNs();
     host.take(fresh);
     host.record(log);

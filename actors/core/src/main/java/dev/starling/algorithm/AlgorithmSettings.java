@@ -34,6 +34,9 @@ public record AlgorithmSettings(
   /** The name of push gossip with {@link PrimalAveraging}. */
   public static final String PRIMAL_GOSSIP = "primal-gossip";
 
+  /** The beginning of the name of a user's algorithm, before the name of its class. */
+  public static final String CLASS_PREFIX = "class:";
+
   /** Gossip without compression. */
   public static final AlgorithmSettings GOSSIP =
       new AlgorithmSettings(
@@ -41,6 +44,11 @@ public record AlgorithmSettings(
 
   public AlgorithmSettings {
     values = List.copyOf(values);
+  }
+
+  /** Returns whether the algorithm is a user's class, of whose mixing Starling knows nothing. */
+  public boolean isCustom() {
+    return name.startsWith(CLASS_PREFIX);
   }
 
   /** Returns whether each learner keeps an {@link Anchor}. */

@@ -1,6 +1,8 @@
 package dev.starling.algorithm;
 
+import dev.starling.params.LayerRange;
 import dev.starling.topology.Topology;
+import java.util.List;
 
 /**
  * The arguments for creating one learner's instance of a synchronous algorithm.
@@ -9,6 +11,7 @@ import dev.starling.topology.Topology;
  * @param parameters length of θ
  * @param seed of the run, the same for all learners
  * @param self the learner's number in {@code topology}
+ * @param layers the layers of θ
  */
 public record RoundSetup(
     AlgorithmSettings settings,
@@ -16,4 +19,5 @@ public record RoundSetup(
     int parameters,
     long seed,
     int self,
-    Topology topology) {}
+    Topology topology,
+    List<LayerRange> layers) {}

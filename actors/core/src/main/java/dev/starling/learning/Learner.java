@@ -1,5 +1,7 @@
 package dev.starling.learning;
 
+import dev.starling.algorithm.custom.Metric;
+import dev.starling.algorithm.registry.LearnerContext;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameView;
@@ -25,6 +27,7 @@ import dev.starling.topology.Topology;
 import dev.starling.version.VersionVector;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.ObjDoubleConsumer;
 
 /**
  * One learner as a pure state machine: it trains its model on its local data on one clock, pushes
@@ -65,6 +68,9 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /** Null if the current model is evaluated. */
   private final ModelAverage average;
+
+  /** Null unless the algorithm is a user's class. */
+  private final LearnerContext customContext;
 
   private LearnerState state = LearnerState.CREATED;
 
@@ -124,6 +130,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     peers = parts.peers();
     silence = parts.silence();
     protocol = parts.protocol();
+    customContext = parts.customContext();
     average = ModelAverage.of(this.settings, currentModel());
   }
 
@@ -250,6 +257,7 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /** Handles the step timer: the next mini-batch is due, or the wait for a model has timed out. */
   public void onStep(long nowNs, LearnerEffects effects) {
+    showTime(nowNs);
     if (state == LearnerState.AWAITING_MODEL) {
       endAwaiting(nowNs, effects);
       return;
@@ -278,6 +286,7 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /** Handles the gossip timer: the next push is due, or the protocol's own timeout has fired. */
   public void onGossipTick(long nowNs, LearnerEffects effects) {
+    showTime(nowNs);
     if (protocol.keepsOwnTime()) {
       if (state != LearnerState.STOPPED && state != LearnerState.CLOSED && !isOut()) {
         protocol.onTick(nowNs, effects);
@@ -303,6 +312,7 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /** Handles a received frame, which is borrowed for the duration of this call. */
   public void onFrame(FrameView frame, long nowNs, LearnerEffects effects) {
+    showTime(nowNs);
     if (refuses(frame)) {
       return;
     }
@@ -355,6 +365,7 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /** Reports the outcome of the last send request. Called exactly once per request. */
   public void onPushSent(Offer outcome, long nowNs, LearnerEffects effects) {
+    showTime(nowNs);
     protocol.onSent(outcome, nowNs, effects);
     endRound(nowNs, effects);
     if (state == LearnerState.RUNNING) {
@@ -364,6 +375,7 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /** Replaces the set of reachable learners; {@code changed} is copied. */
   public void onPeersChanged(BitSet changed, long nowNs, LearnerEffects effects) {
+    showTime(nowNs);
     if (peers.change(changed)) {
       updates.onPeersChanged();
     }
@@ -382,6 +394,13 @@ public final class Learner implements LearnerView, AutoCloseable {
         .followExchanges(updateLength, plan.neighbours().length, settings.updates().behaviour());
     updates.follow(plan);
     gossip.follow(plan, nowNs, effects);
+  }
+
+  /** Passes the values that a user's algorithm records from now on to {@code sink}. */
+  public void sendMetricsTo(ObjDoubleConsumer<Metric> sink) {
+    if (customContext != null) {
+      customContext.sendMetricsTo(sink);
+    }
   }
 
   /** Stops the clocks. The model no longer changes, and every frame is rejected. */
@@ -559,6 +578,12 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   GossipProtocol protocol() {
     return protocol;
+  }
+
+  private void showTime(long nowNs) {
+    if (customContext != null) {
+      customContext.setElapsedNs(updates.elapsedNs(nowNs));
+    }
   }
 
   private void requireCreated() {

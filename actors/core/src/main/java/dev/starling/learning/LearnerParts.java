@@ -13,9 +13,11 @@ import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.AsyncSetup;
 import dev.starling.algorithm.async.CompressedPush;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.algorithm.registry.LearnerContext;
 import dev.starling.gossiprate.CapacityController;
 import dev.starling.learning.async.AsyncProtocol;
 import dev.starling.learning.async.CompressedPushProtocol;
+import dev.starling.learning.async.CustomPushProtocol;
 import dev.starling.learning.exchange.ExchangeProtocol;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.DivergenceGuard;
@@ -67,7 +69,8 @@ record LearnerParts(
     Averaging averaging,
     IncomingMoves moves,
     AdamOptimizer sharedAdam,
-    DivergenceGuard guard) {
+    DivergenceGuard guard,
+    LearnerContext customContext) {
 
   /**
    * Creates the components of a new learner. {@link Learner}'s constructors describe the
@@ -114,16 +117,7 @@ record LearnerParts(
 
     Averaging averaging = averagingOf(settings, task, topology, shared);
     Method method =
-        method(
-            settings,
-            task.parameters(),
-            seed,
-            incarnation,
-            topology,
-            versions,
-            peers,
-            shared,
-            averaging);
+        method(settings, task, seed, incarnation, topology, versions, peers, shared, averaging);
     ParameterVector theta =
         initialised(task, RandomStream.named(seed, "init", settings.commonInit() ? 0 : id));
     averaging.resetTo(theta);
@@ -191,7 +185,8 @@ record LearnerParts(
         averaging,
         new IncomingMoves(model, updates, task.runningVariances()),
         averaging.tracksPeers() && method.optimizer() instanceof AdamOptimizer adam ? adam : null,
-        guard);
+        guard,
+        LearnerContext.of(method.optimizer()).orElse(null));
   }
 
   void save(StateWriter out, long nowNs) {
@@ -268,7 +263,7 @@ record LearnerParts(
   /** Creates the optimizer or algorithm of a learner, paired with the protocol that serves it. */
   private static Method method(
       LearnerSettings settings,
-      int parameters,
+      LocalTask task,
       long seed,
       int incarnation,
       Topology topology,
@@ -277,7 +272,7 @@ record LearnerParts(
       SharedParts shared,
       Averaging averaging) {
     GossipSettings gossip = settings.gossip();
-    Optimizer local = settings.optimizer().create(parameters);
+    Optimizer local = settings.optimizer().create(task.parameters());
     Optional<AdamOptimizer> sharedAdam =
         averaging.tracksPeers() && local instanceof AdamOptimizer adam
             ? Optional.of(adam)
@@ -299,8 +294,7 @@ record LearnerParts(
       case COMPRESSED_PUSH -> {
         CompressedPush push =
             new CompressedPush(
-                asyncSetup(gossip, local, parameters, seed, incarnation, topology, versions),
-                averaging);
+                asyncSetup(gossip, local, task, seed, incarnation, topology, versions), averaging);
         yield new Method(
             push,
             false,
@@ -311,10 +305,19 @@ record LearnerParts(
                     model,
                     SecondMomentGossip.COMPRESSED_PERIOD));
       }
+      case CUSTOM_PUSH -> {
+        AsyncAlgorithm algorithm =
+            AlgorithmRegistry.create(
+                asyncSetup(gossip, local, task, seed, incarnation, topology, versions));
+        yield new Method(
+            algorithm,
+            false,
+            model -> new CustomPushProtocol(settings, algorithm, peers, model, incarnation));
+      }
       case ASYNCHRONOUS -> {
         AsyncAlgorithm algorithm =
             AlgorithmRegistry.create(
-                asyncSetup(gossip, local, parameters, seed, incarnation, topology, versions));
+                asyncSetup(gossip, local, task, seed, incarnation, topology, versions));
         yield new Method(
             algorithm,
             algorithm.correctsForSpeed(),
@@ -326,10 +329,11 @@ record LearnerParts(
                 new RoundSetup(
                     gossip.algorithm().orElseThrow(),
                     local,
-                    parameters,
+                    task.parameters(),
                     seed,
                     versions.owner(),
-                    topology));
+                    topology,
+                    task.layers()));
         yield new Method(
             algorithm,
             false,
@@ -346,7 +350,7 @@ record LearnerParts(
   private static AsyncSetup asyncSetup(
       GossipSettings gossip,
       Optimizer local,
-      int parameters,
+      LocalTask task,
       long seed,
       int incarnation,
       Topology topology,
@@ -354,12 +358,13 @@ record LearnerParts(
     return new AsyncSetup(
         gossip.algorithm().orElseThrow(),
         local,
-        parameters,
+        task.parameters(),
         seed,
         versions.owner(),
         incarnation,
         topology,
-        (learner, version) -> Version.behind(version, versions.of(learner)));
+        (learner, version) -> Version.behind(version, versions.of(learner)),
+        task.layers());
   }
 
   private static ParameterVector initialised(LocalTask task, RandomStream random) {

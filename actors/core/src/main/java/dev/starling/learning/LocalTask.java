@@ -2,10 +2,12 @@ package dev.starling.learning;
 
 import dev.starling.learning.mixing.FirstDraws;
 import dev.starling.learning.stage.MicroBatchScheduler;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.random.RandomStream;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +19,11 @@ public interface LocalTask {
 
   /** Returns the length of θ. */
   int parameters();
+
+  /** Returns the layers of θ; one for all of θ by default. */
+  default List<LayerRange> layers() {
+    return LayerRange.consecutive(parameters());
+  }
 
   /** Returns the number of samples in the partition, at least 1. */
   int samples();

@@ -134,7 +134,7 @@ final class StalenessBound {
     double target = settings.capacity().target();
     return switch (settings.gossip().protocol()) {
       case ROUNDS -> 0;
-      case PUSH, EXCHANGE, COMPRESSED_PUSH -> target == 0 ? 0 : Math.max(1, target);
+      case PUSH, EXCHANGE, COMPRESSED_PUSH, CUSTOM_PUSH -> target == 0 ? 0 : Math.max(1, target);
       // The staleness law of pushes: H(n − 1) over the messages per update, which are at least one.
       case ASYNCHRONOUS ->
           Math.max(1, StalenessLaw.harmonic(learners - 1))

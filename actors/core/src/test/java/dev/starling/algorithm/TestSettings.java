@@ -1,6 +1,7 @@
 package dev.starling.algorithm;
 
 import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.params.LayerRange;
 import dev.starling.topology.Topologies;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -52,6 +53,13 @@ public final class TestSettings {
   /** Returns the setup of a synchronous algorithm that is tested without a learner. */
   public static RoundSetup roundSetup(
       AlgorithmSettings settings, Optimizer local, int parameters, long seed) {
-    return new RoundSetup(settings, local, parameters, seed, 0, Topologies.parse("complete", 2, 0));
+    return new RoundSetup(
+        settings,
+        local,
+        parameters,
+        seed,
+        0,
+        Topologies.parse("complete", 2, 0),
+        LayerRange.consecutive(parameters));
   }
 }

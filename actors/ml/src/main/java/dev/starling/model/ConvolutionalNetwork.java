@@ -1,7 +1,9 @@
 package dev.starling.model;
 
 import dev.starling.data.HeapFullException;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
+import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
@@ -13,6 +15,7 @@ public abstract class ConvolutionalNetwork implements Model {
   private final int features;
   private final int maxBatch;
   private final int parameters;
+  private final List<LayerRange> layerRanges;
   private final ConvolutionBlock first;
   private final ConvolutionBlock second;
   private final Dense hidden;
@@ -41,6 +44,12 @@ public abstract class ConvolutionalNetwork implements Model {
         secondStart + ConvolutionBlock.parameters(shape.firstMaps(), shape.secondMaps());
     long lastStart = hiddenStart + (flattened + 1) * shape.hidden();
     parameters = Network.requireFewEnough(lastStart + Dense.parameters(shape.hidden(), classes));
+    layerRanges =
+        LayerRange.consecutive(
+            secondStart,
+            hiddenStart - secondStart,
+            lastStart - hiddenStart,
+            parameters - lastStart);
     long units = (long) shape.firstMaps() * middleSide * middleSide + flattened + classes;
     HeapFullException.requireArrays(
         units * maxBatch * Float.BYTES,
@@ -66,6 +75,11 @@ public abstract class ConvolutionalNetwork implements Model {
   @Override
   public int parameters() {
     return parameters;
+  }
+
+  @Override
+  public List<LayerRange> layerRanges() {
+    return layerRanges;
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.starling.model;
 
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
+import java.util.List;
 
 /**
  * A trainable model: a function with parameters θ, its loss, and the gradient of the loss. This is
@@ -36,6 +38,14 @@ public interface Model extends AutoCloseable {
    */
   default int[] ownParameters() {
     return new int[0];
+  }
+
+  /**
+   * Returns the layers for a user's algorithm, in order and covering θ; see {@link
+   * LayerRange#consecutive}. The default is one layer.
+   */
+  default List<LayerRange> layerRanges() {
+    return LayerRange.consecutive(parameters());
   }
 
   /**

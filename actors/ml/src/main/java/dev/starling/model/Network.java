@@ -1,10 +1,12 @@
 package dev.starling.model;
 
 import dev.starling.data.HeapFullException;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * A feed-forward network: an {@link InputBlock}, dense layers and a loss. The linear, logistic and
@@ -88,6 +90,14 @@ final class Network implements Model {
     return Arrays.stream(layers)
         .mapToLong(layer -> Dense.parameters(layer.inputs(), layer.outputs()))
         .toArray();
+  }
+
+  /** Counts the embeddings of all columns as one layer. */
+  @Override
+  public List<LayerRange> layerRanges() {
+    return LayerRange.consecutive(
+        LongStream.concat(LongStream.of(input.parameters()), Arrays.stream(layerParameters()))
+            .toArray());
   }
 
   /** Returns the layers in [{@code from}, {@code to}) as a pipeline stage. */

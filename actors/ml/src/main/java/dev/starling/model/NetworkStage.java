@@ -1,8 +1,11 @@
 package dev.starling.model;
 
 import dev.starling.learning.stage.StageNetwork;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
+import java.util.Arrays;
+import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
@@ -51,6 +54,14 @@ public final class NetworkStage implements StageNetwork {
     for (Dense layer : layers) {
       layer.initialise(theta, random);
     }
+  }
+
+  /** Returns the stage's layers, within its own slice. */
+  public List<LayerRange> layerRanges() {
+    return LayerRange.consecutive(
+        Arrays.stream(layers)
+            .mapToLong(layer -> Dense.parameters(layer.inputs(), layer.outputs()))
+            .toArray());
   }
 
   /** Returns the offset of the stage's slice in the whole network's θ. */

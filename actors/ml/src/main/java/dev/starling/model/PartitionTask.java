@@ -3,11 +3,13 @@ package dev.starling.model;
 import dev.starling.data.DataSet;
 import dev.starling.learning.LocalTask;
 import dev.starling.learning.mixing.FirstDraws;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -109,6 +111,11 @@ public final class PartitionTask implements LocalTask {
   @Override
   public int parameters() {
     return model.parameters();
+  }
+
+  @Override
+  public List<LayerRange> layers() {
+    return model.layerRanges();
   }
 
   @Override

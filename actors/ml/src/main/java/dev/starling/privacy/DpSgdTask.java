@@ -3,10 +3,12 @@ package dev.starling.privacy;
 import dev.starling.data.DataSet;
 import dev.starling.learning.LocalTask;
 import dev.starling.model.ClippedGradientSum;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.random.RandomStream;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -56,6 +58,11 @@ public final class DpSgdTask implements LocalTask {
   @Override
   public int parameters() {
     return plain.parameters();
+  }
+
+  @Override
+  public List<LayerRange> layers() {
+    return plain.layers();
   }
 
   @Override

@@ -187,6 +187,7 @@ final class ControlRules {
             && in.isDefault(NETWORK_BANDWIDTH)
             && in.isDefault(FAULTS_EGRESS);
     if (in.algorithm().timing() != Timing.GOSSIP
+        || in.algorithm().isCustom()
         || in.algorithm().has(Capability.PAIRWISE_EXCHANGE)
         || !in.is(PROTOCOL, "push")
         || !(compression.equals(Compressors.NONE) || replacesCompression)) {

@@ -124,7 +124,7 @@ final class DescriptionReader {
       throw settings.refused(
           AlgorithmKeys.NAME, "needs the training loss, which DP-SGD (privacy.epsilon) withholds");
     }
-    if (run.gossip().isByUpdates()) {
+    if (run.gossip().isByUpdates() || algorithm.values().isCustom()) {
       settings.checked(
           AlgorithmKeys.NAME, () -> algorithm.spec().requireFits(topology, algorithm.values()));
     }
@@ -294,7 +294,9 @@ final class DescriptionReader {
 
   private AlgorithmSettings algorithm() {
     String name = algorithm.spec().name();
-    if (algorithm.spec().timing() == Timing.GOSSIP) {
+    if (algorithm.spec().timing() == Timing.GOSSIP && algorithm.values().isCustom()) {
+      requirePlainPushes("always pushes, and mixes in its own onMessage");
+    } else if (algorithm.spec().timing() == Timing.GOSSIP) {
       requireDefault(
           "algorithm.mixing",
           RobustRules.NONE,
@@ -313,20 +315,21 @@ final class DescriptionReader {
       if (!algorithm.values().keepsAverage()) {
         return AlgorithmSettings.GOSSIP.compressedBy(algorithm.values().compression());
       }
-      requirePlainPushes();
+      requirePlainPushes("always pushes and mixes with the weight 0.5");
     }
     return algorithm.values();
   }
 
-  /** Refuses the options of plain gossip that anchored and primal gossip do not have. */
-  private void requirePlainPushes() {
+  /** Refuses the options of plain gossip that the other kinds of push gossip do not have. */
+  private void requirePlainPushes(String reason) {
     for (Key<?> key : RunRules.PLAIN_GOSSIP_KEYS) {
       if (!settings.isDefault(key)) {
         throw settings.refused(
             key.name(),
             algorithm.spec().name()
-                + " always pushes and mixes with the weight 0.5; remove this option, or"
-                + " use --algorithm gossip");
+                + " "
+                + reason
+                + "; remove this option, or use --algorithm gossip");
       }
     }
   }

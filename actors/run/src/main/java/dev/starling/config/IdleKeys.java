@@ -1,5 +1,8 @@
 package dev.starling.config;
 
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.util.ArrayList;
@@ -26,20 +29,6 @@ final class IdleKeys {
           new Rule("clock.compute-delay", "clock.kind", "paced"),
           new Rule("clock.lead", "clock.kind", "natural"),
           new Rule("clock.spare-slow-nodes", "clock.kind", "natural"),
-          new Rule(
-              "gossip.rate",
-              "algorithm.name",
-              "anchored-gossip",
-              "primal-gossip",
-              "gossip",
-              "exchange"),
-          new Rule(
-              "gossip.staleness-target",
-              "algorithm.name",
-              "anchored-gossip",
-              "primal-gossip",
-              "gossip",
-              "exchange"),
           new Rule("gossip.mixing", "algorithm.name", "gossip"),
           new Rule("gossip.protocol", "algorithm.name", "gossip", "exchange"),
           new Rule("data.validation", "data.placement", "shared"),
@@ -112,12 +101,24 @@ final class IdleKeys {
   }
 
   /** Returns one line for each key that is set but disabled by another key. */
-  static List<IdleKey> warnings(Settings settings) {
+  static List<IdleKey> warnings(Settings settings, AlgorithmSpec algorithm) {
     boolean isOpportunistic = !List.of("law", "fixed").contains(settings.text("gossip.capacity"));
     List<IdleKey> lines = new ArrayList<>();
     Stream.concat(RULES.stream(), Stream.of(TARGET_BESIDE_RATE).filter(rule -> isOpportunistic))
         .flatMap(rule -> rule.warning(settings))
         .forEach(lines::add);
+    if (algorithm.timing() != Timing.GOSSIP) {
+      String reason =
+          "algorithm.name is %s, not %s"
+              .formatted(
+                  algorithm.name(),
+                  algorithm.isCustom()
+                      ? "a class that implements GossipAlgorithm"
+                      : String.join(" or ", AlgorithmRegistry.names(Timing.GOSSIP)));
+      Stream.of("gossip.rate", "gossip.staleness-target")
+          .filter(key -> isSet(key, settings))
+          .forEach(key -> lines.add(settings.idle(key, reason)));
+    }
     if (isSet(MAX_STALENESS, settings) && pushes(settings)) {
       lines.add(
           settings.idle(

@@ -308,7 +308,8 @@ public final class RunConfig {
 
   /** Returns one line for each key that is set but disabled by another key. */
   public List<String> warnings() {
-    return Stream.concat(IdleKeys.warnings(settings).stream(), algorithm.warnings().stream())
+    return Stream.concat(
+            IdleKeys.warnings(settings, algorithm.spec()).stream(), algorithm.warnings().stream())
         .map(IdleKey::warning)
         .toList();
   }
@@ -357,7 +358,7 @@ public final class RunConfig {
   /** Returns the keys of {@link #warnings} and of {@link #warningsInVirtualTime}. */
   public List<IdleKey> idleInVirtualTime() {
     return Stream.of(
-            IdleKeys.warnings(settings),
+            IdleKeys.warnings(settings, algorithm.spec()),
             algorithm.warnings(),
             IdleKeys.warningsInVirtualTime(settings))
         .flatMap(List::stream)

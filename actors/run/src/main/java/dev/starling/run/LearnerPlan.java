@@ -51,6 +51,9 @@ final class LearnerPlan {
           GossipSettings.rounds(algorithm.attacking(attack)).withTimeoutNs(timeoutNs);
       case ASYNCHRONOUS -> GossipSettings.asynchronous(algorithm.attacking(attack));
       case GOSSIP -> {
+        if (algorithm.isCustom()) {
+          yield GossipSettings.customPush(algorithm.attacking(attack));
+        }
         if (gossip.isCompressedPush()) {
           yield GossipSettings.compressedPush(algorithm);
         }

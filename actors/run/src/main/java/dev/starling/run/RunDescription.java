@@ -153,7 +153,7 @@ public record RunDescription(
       throw new IllegalArgumentException(
           "faults.attack names learner " + attacks.highest() + ": they are 0 to " + (learners - 1));
     }
-    if (attacks.highest() >= 0 && !gossip.isByUpdates()) {
+    if (attacks.highest() >= 0 && !gossip.isByUpdates() && !gossip.algorithm().isCustom()) {
       throw new IllegalArgumentException(
           "faults.attack requires an algorithm that mixes after updates, such as swift or dsgd; "
               + gossip.algorithmName()

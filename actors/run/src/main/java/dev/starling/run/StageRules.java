@@ -1,6 +1,5 @@
 package dev.starling.run;
 
-import dev.starling.algorithm.AlgorithmSettings.Timing;
 import java.util.List;
 
 /** Rejects settings that are incompatible with pipeline stages. Stateless. */
@@ -38,7 +37,10 @@ final class StageRules {
         stages,
         "a run without churn: no churn.events and churn.trace");
     require(
-        gossip.algorithm().timing() != Timing.ASYNCHRONOUS && !gossip.algorithm().keepsAverage(),
+        gossip.isInRounds()
+            || !(gossip.isByUpdates()
+                || gossip.algorithm().isCustom()
+                || gossip.algorithm().keepsAverage()),
         stages,
         "--algorithm gossip, or a synchronous one such as local-sgd");
   }

@@ -7,8 +7,10 @@ import dev.starling.learning.stage.StagePlace;
 import dev.starling.learning.stage.StageSamples;
 import dev.starling.model.DenseRows;
 import dev.starling.model.NetworkStage;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
+import java.util.List;
 import java.util.Optional;
 
 /** The local task of a learner that holds one pipeline stage. Not thread-safe. */
@@ -41,6 +43,11 @@ final class StagedTask implements LocalTask {
   @Override
   public int parameters() {
     return network.parameters();
+  }
+
+  @Override
+  public List<LayerRange> layers() {
+    return network.layerRanges();
   }
 
   @Override

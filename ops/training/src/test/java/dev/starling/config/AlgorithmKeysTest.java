@@ -141,7 +141,7 @@ class AlgorithmKeysTest {
   @Test
   void shouldRefuseAnotherTypeWithoutInitializingIt() {
     assertThatThrownBy(() -> set("algorithm.name=class:" + NoAlgorithm.class.getName()))
-        .hasMessageContaining("must implement either");
+        .hasMessageContaining("must implement exactly one of");
     assertThat(IS_INITIALIZED).isFalse();
   }
 

@@ -3,6 +3,7 @@ package dev.starling.sim.experiment;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Parses an experiment from HOCON, and rejects unknown keys and values with file, line and key. Not
@@ -151,7 +153,9 @@ public final class ExperimentFile {
   private Experiment experiment() {
     file.requireKnown(file.root(), KEYS, "");
     SweepEngine engine =
-        engines.get(file.choice("engine", "staleness", List.copyOf(engines.keySet())));
+        engines
+            .get(file.choice("engine", "staleness", List.copyOf(engines.keySet())))
+            .withMetricsOf(algorithmNames(), file::place);
     List<SweptFigure> figures = figures(engine);
     boolean reportsRefusals = file.choice("refusals", "end", List.of("end", "told")).equals("told");
     SweepPoints made =
@@ -189,6 +193,18 @@ public final class ExperimentFile {
                     .setOriginComments(false)
                     .setJson(false)
                     .setFormatted(true)));
+  }
+
+  /** Returns every value of {@code algorithm.name} in the sweep, the arms and the from blocks. */
+  private List<ConfigValue> algorithmNames() {
+    List<ConfigObject> blocks =
+        new ArrayList<>(List.of(file.object(file.optional("sweep"), "sweep")));
+    blocks.addAll(file.blocks("arms", List.of()));
+    blocks.addAll(file.blocks("from", List.of()));
+    return blocks.stream()
+        .flatMap(block -> Stream.ofNullable(ExperimentText.leaves(block, "").get("algorithm.name")))
+        .flatMap(value -> ExperimentText.entries(value).stream())
+        .toList();
   }
 
   /** Returns the number of learners, unless it is fixed and another positive number is swept. */
@@ -250,7 +266,7 @@ public final class ExperimentFile {
       if (metrics.contains(metric)) {
         return "needs engine = " + other.getKey();
       }
-      if (!other.getValue().equals(chosen)) {
+      if (other.getValue().getClass() != chosen.getClass()) {
         advice.append(
             "; or, with engine = %s, one of %s"
                 .formatted(other.getKey(), String.join(", ", metrics)));

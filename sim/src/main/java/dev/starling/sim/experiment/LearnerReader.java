@@ -51,7 +51,8 @@ final class LearnerReader {
     lambda = number("gossip.rate", learners, Double.NaN);
   }
 
-  LearnerTrial trial(TrialHost host, List<LearnerFigure> wanted, long seed) {
+  LearnerTrial trial(
+      TrialHost host, List<LearnerFigure> wanted, List<CustomFigure> customFigures, long seed) {
     Map<String, String> texts = new LinkedHashMap<>();
     settings.forEach((key, value) -> texts.put(key, text(key, value)));
     requireOneNamePerSetting(texts);
@@ -78,7 +79,7 @@ final class LearnerReader {
               condition(texts.getOrDefault("algorithm.name", "gossip")),
               host.behaviour(),
               number(LearnerSweep.TARGET_ACCURACY, learners, lambda, 0));
-      LearnerTrial trial = new LearnerTrial(host, plan, texts);
+      LearnerTrial trial = new LearnerTrial(host, plan, texts, customFigures);
       trial.check(seed);
       return trial;
     } catch (IllegalArgumentException e) {

@@ -3,8 +3,11 @@ package dev.starling.sim.experiment;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
+import dev.starling.algorithm.custom.Metric;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.config.AlgorithmKeys;
+import dev.starling.config.RunConfigException;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.nio.file.Path;
@@ -13,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -44,9 +48,15 @@ final class LearnerSweep implements SweepEngine {
           TARGET_ACCURACY, "test accuracy that the worst learner must reach");
 
   private final TrialHost host;
+  private final List<CustomFigure> customFigures;
 
   LearnerSweep(TrialHost host) {
+    this(host, List.of());
+  }
+
+  private LearnerSweep(TrialHost host, List<CustomFigure> customFigures) {
     this.host = host;
+    this.customFigures = customFigures;
   }
 
   @Override
@@ -114,7 +124,43 @@ final class LearnerSweep implements SweepEngine {
 
   @Override
   public List<SweptFigure> figures() {
-    return List.of(LearnerFigure.values());
+    return Stream.<SweptFigure>concat(Arrays.stream(LearnerFigure.values()), customFigures.stream())
+        .toList();
+  }
+
+  /** Classes that declare the same name share the metric, under the first one's title. */
+  @Override
+  public SweepEngine withMetricsOf(
+      List<ConfigValue> algorithmNames, Function<ConfigOrigin, String> place) {
+    Map<String, CustomFigure> found = new TreeMap<>();
+    for (ConfigValue value : algorithmNames) {
+      String name = ExperimentText.text(value);
+      List<Metric> metrics;
+      try {
+        metrics = AlgorithmRegistry.find(name).map(AlgorithmSpec::metrics).orElse(List.of());
+      } catch (IllegalArgumentException unusable) {
+        // The points of this algorithm are refused, with this reason.
+        continue;
+      }
+      for (Metric metric : metrics) {
+        CustomFigure figure = new CustomFigure(metric.name(), metric.title());
+        if (isTaken(figure.column())) {
+          throw new RunConfigException(
+              "%s%s declares the metric %s, but the results already have such a column; rename it"
+                  .formatted(place.apply(value.origin()), name, metric.name()));
+        }
+        found.putIfAbsent(metric.name(), figure);
+      }
+    }
+    return new LearnerSweep(host, List.copyOf(found.values()));
+  }
+
+  private boolean isTaken(String column) {
+    return List.of("arm", "seed", "theory_kind").contains(column)
+        || column.endsWith("_theory")
+        || column.startsWith("algorithm_")
+        || Arrays.stream(LearnerFigure.values()).anyMatch(figure -> figure.column().equals(column))
+        || known().stream().anyMatch(key -> new RunKey(key, "").column().equals(column));
   }
 
   @Override
@@ -128,6 +174,7 @@ final class LearnerSweep implements SweepEngine {
             .trial(
                 host,
                 Arrays.stream(LearnerFigure.values()).filter(wanted::contains).toList(),
+                customFigures,
                 seed);
     return trial;
   }

@@ -16,13 +16,17 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A simulated training run, with gossip or with one of its baselines. Immutable and thread-safe.
  *
  * @param settings the values by key, as the tables show them
+ * @param customFigures the engine's metrics that follow those of {@link LearnerFigure}
  */
-record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings) implements Trial {
+record LearnerTrial(
+    TrialHost host, TrialPlan plan, Map<String, String> settings, List<CustomFigure> customFigures)
+    implements Trial {
   private static final int FIGURES = LearnerFigure.values().length;
   private static final ProgressListener UNHEARD = share -> {};
 
@@ -94,7 +98,7 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     return new TrialResult(
         StalenessTheory.Kind.EXACT,
         List.of(),
-        boxed(measured.figures()),
+        row(measured.figures(), measured.customMetrics()),
         theories(seed),
         measured.curve());
   }
@@ -104,7 +108,7 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     double[] unmeasured = new double[FIGURES];
     Arrays.fill(unmeasured, Double.NaN);
     return new TrialResult(
-        StalenessTheory.Kind.EXACT, List.of(), boxed(unmeasured), theories(seed));
+        StalenessTheory.Kind.EXACT, List.of(), row(unmeasured, Map.of()), theories(seed));
   }
 
   @Override
@@ -193,9 +197,9 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     if (plan.method() != TrialMethod.GOSSIP) {
       double[] silent = new double[FIGURES];
       Arrays.fill(silent, Double.NaN);
-      return boxed(silent);
+      return row(silent, Map.of());
     }
-    return boxed(host.theory(plan, seed));
+    return row(host.theory(plan, seed), Map.of());
   }
 
   private double[] baseline(long seed) {
@@ -237,7 +241,11 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     return scores;
   }
 
-  private static List<Double> boxed(double[] values) {
-    return Arrays.stream(values).boxed().toList();
+  /** Returns values in the order of the engine's metrics. */
+  private List<Double> row(double[] builtIn, Map<String, Double> custom) {
+    return Stream.concat(
+            Arrays.stream(builtIn).boxed(),
+            customFigures.stream().map(figure -> custom.getOrDefault(figure.key(), Double.NaN)))
+        .toList();
   }
 }

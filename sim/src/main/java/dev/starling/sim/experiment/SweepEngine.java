@@ -39,6 +39,16 @@ public interface SweepEngine {
 
   List<SweptFigure> figures();
 
+  /**
+   * Returns this engine with the further metrics that the algorithms of a file declare.
+   *
+   * @throws RunConfigException with location and key, if such a metric's name is taken
+   */
+  default SweepEngine withMetricsOf(
+      List<ConfigValue> algorithmNames, Function<ConfigOrigin, String> place) {
+    return this;
+  }
+
   /** Returns the diagnostic columns that a row has in addition to its metrics. */
   default List<SweepCheck> checks() {
     return List.of();

@@ -24,7 +24,10 @@ import dev.starling.sim.experiment.TrialPlan;
 import dev.starling.summary.Settling;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -44,6 +47,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   private final boolean followsDecay;
   private final boolean followsSettling;
   private final List<MetricsRow> rows = new ArrayList<>();
+  private final Map<String, DoubleSummaryStatistics> recorded = new HashMap<>();
 
   /** Null if no metric needs it. */
   private final TargetProbe target;
@@ -79,6 +83,21 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   @Override
   public void onPlaced(VirtualCluster cluster) {
     placement = cluster.placement().orElse(null);
+    cluster.sendMetricsTo(
+        (metric, value) -> {
+          if (cluster.nowNs() / NANOS >= plan.burnInSeconds() && !Double.isNaN(value)) {
+            recorded
+                .computeIfAbsent(metric.name(), name -> new DoubleSummaryStatistics())
+                .accept(value);
+          }
+        });
+  }
+
+  /** Returns the mean of each metric that a user's algorithm has recorded, by name. */
+  Map<String, Double> customMetrics() {
+    Map<String, Double> means = new HashMap<>();
+    recorded.forEach((name, values) -> means.put(name, values.getAverage()));
+    return means;
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.starling.sim.experiment.TrialHost;
 import dev.starling.sim.experiment.TrialMeasurement;
 import dev.starling.sim.experiment.TrialPlan;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -118,11 +119,15 @@ public final class VirtualTrials implements TrialHost {
     double[] mean = new double[LearnerFigure.values().length];
     DecayProbe decay = new DecayProbe();
     LearningCurve curve = LearningCurve.NONE;
+    Map<String, Double> custom = new HashMap<>();
     for (int k = 0; k < plan.repeats(); k++) {
       Measured one = run(plan, plan.seed(seed, k), decay);
       if (k == 0) {
         curve = one.curve();
+        one.customMetrics().keySet().forEach(name -> custom.put(name, 0.0));
       }
+      custom.replaceAll(
+          (name, sum) -> sum + one.customMetrics().getOrDefault(name, Double.NaN) / plan.repeats());
       for (int i = 0; i < mean.length; i++) {
         mean[i] += one.figures()[i] / plan.repeats();
       }
@@ -130,7 +135,7 @@ public final class VirtualTrials implements TrialHost {
     if (plan.figures().contains(LearnerFigure.DECAY)) {
       mean[LearnerFigure.DECAY.ordinal()] = decay.rate();
     }
-    return new TrialMeasurement(mean, curve);
+    return new TrialMeasurement(mean, curve, custom);
   }
 
   private Measured run(TrialPlan plan, long seed, DecayProbe decay) {
@@ -195,7 +200,11 @@ public final class VirtualTrials implements TrialHost {
    * @param testLoss the worst learner's loss on the test set
    */
   private record Measured(
-      double[] figures, double validationLoss, double testLoss, LearningCurve curve) {}
+      double[] figures,
+      double validationLoss,
+      double testLoss,
+      LearningCurve curve,
+      Map<String, Double> customMetrics) {}
 
   /** Runs {@code plan} without its metrics, whose probes can take longer than the training. */
   private static double validationLoss(TrialPlan plan, long seed) {
@@ -225,7 +234,11 @@ public final class VirtualTrials implements TrialHost {
               .max()
               .orElse(Double.POSITIVE_INFINITY);
       return new Measured(
-          observer.figures(outcome), worst, TrialObserver.worstLoss(outcome), observer.curve());
+          observer.figures(outcome),
+          worst,
+          TrialObserver.worstLoss(outcome),
+          observer.curve(),
+          observer.customMetrics());
     }
   }
 

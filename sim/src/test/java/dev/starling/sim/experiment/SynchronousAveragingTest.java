@@ -49,6 +49,6 @@ class SynchronousAveragingTest {
     TrialPlan plan =
         new TrialPlan(
             run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null, Behaviour.LATEST, 0);
-    return new LearnerTrial(new VirtualTrials(), plan, Map.of());
+    return new LearnerTrial(new VirtualTrials(), plan, Map.of(), List.of());
   }
 }

@@ -34,8 +34,7 @@ public final class AgeAware extends AsyncAlgorithm {
 
   @Override
   public void take(ParameterVector theta, int source, Contents message, Outbox out) {
-    double age = Math.max(message.lag(), (double) updatesSince(source, message.version()));
-    mean.add(message, StrictMath.exp(-age / lifetime), theta);
+    mean.add(message, StrictMath.exp(-ageOf(source, message) / lifetime), theta);
   }
 
   @Override

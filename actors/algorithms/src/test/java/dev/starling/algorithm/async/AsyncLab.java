@@ -5,6 +5,7 @@ import dev.starling.algorithm.SgdOptimizer;
 import dev.starling.algorithm.TestSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.StateBuffer;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import dev.starling.topology.Topologies;
@@ -230,7 +231,8 @@ final class AsyncLab implements AutoCloseable {
             learner,
             incarnation,
             topology,
-            (other, version) -> FIRST + updates[other] - Version.count(version)));
+            (other, version) -> FIRST + updates[other] - Version.count(version),
+            LayerRange.consecutive(gradient.length())));
   }
 
   private long version(int source, long age) {

@@ -7,6 +7,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.SgdOptimizer;
 import dev.starling.algorithm.TestSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.params.LayerRange;
 import dev.starling.topology.Topologies;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,8 @@ class AsyncMixingTest {
               0,
               0,
               Topologies.parse("ring", 3, 0),
-              (learner, version) -> 0);
+              (learner, version) -> 0,
+              LayerRange.consecutive(parameters));
       try (AsyncAlgorithm algorithm = AlgorithmRegistry.create(setup)) {
         int end = 0;
         for (int part = 0; part < algorithm.kinds(); part++) {

@@ -232,6 +232,14 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
     return ages.updatesSince(learner, version);
   }
 
+  /**
+   * Returns the age of a message on a logical clock, in updates: its {@link Contents#lag}, but at
+   * least the updates that its source is known to have made since. Requires {@link #needsLag}.
+   */
+  protected final double ageOf(int source, Contents message) {
+    return Math.max(message.lag(), (double) updatesSince(source, message.version()));
+  }
+
   /** Creates per-peer storage that is saved and freed with the algorithm. */
   protected final PeerVectors peerVectors() {
     return saved(new PeerVectors(parameters()));

@@ -3,7 +3,9 @@ package dev.starling.algorithm.async;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.compress.Compressors;
+import dev.starling.params.LayerRange;
 import dev.starling.topology.Topology;
+import java.util.List;
 
 /**
  * The arguments for creating one learner's instance of an asynchronous algorithm.
@@ -14,6 +16,7 @@ import dev.starling.topology.Topology;
  * @param self the learner's index in {@code topology}
  * @param incarnation above 0 for a learner that has restarted
  * @param ages estimates the staleness of received models
+ * @param layers the layers of θ
  */
 public record AsyncSetup(
     AlgorithmSettings settings,
@@ -23,7 +26,8 @@ public record AsyncSetup(
     int self,
     int incarnation,
     Topology topology,
-    Ages ages) {
+    Ages ages,
+    List<LayerRange> layers) {
   /** Returns a copy without compression, for an algorithm that compresses its own messages. */
   AsyncSetup unpacked() {
     return new AsyncSetup(
@@ -34,6 +38,7 @@ public record AsyncSetup(
         self,
         incarnation,
         topology,
-        ages);
+        ages,
+        layers);
   }
 }

@@ -1,10 +1,13 @@
 package dev.starling.algorithm.custom;
 
 import dev.starling.algorithm.Setting;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
+import java.util.List;
 
 /**
- * What Starling gives one learner's instance of a {@link CustomAlgorithm}. May be kept.
+ * What Starling gives one learner's instance of a {@link CustomAlgorithm}. May be kept. The default
+ * methods let a context in a test leave out what its class does not use.
  *
  * <p><b>Experimental:</b> may change between releases.
  */
@@ -38,4 +41,42 @@ public interface AlgorithmContext {
    * checkpoints, zeroes it when the learner's model is replaced, and frees it.
    */
   ParameterVector newVector();
+
+  /**
+   * Returns the layers that have parameters, in their order in the model, which they cover without
+   * gaps. A model of a user's class counts as one layer, unless it declares its layers.
+   */
+  default List<LayerRange> layers() {
+    return List.of();
+  }
+
+  /**
+   * Returns the mean loss of the learner's latest mini-batch, before the step on it. The loss is
+   * NaN until the first step after a start or a restart, and 0 under DP-SGD, which withholds it.
+   */
+  default double loss() {
+    return Double.NaN;
+  }
+
+  /** Returns the time since the run began, which in a simulation is virtual time. */
+  default double seconds() {
+    return 0;
+  }
+
+  /**
+   * Returns the age of the message that {@code onMessage} is handling, in updates and at least 0;
+   * NaN outside that method. The age is the number of updates per learner by which the receiver's
+   * model is ahead of the sender's when it wrote the message, or the updates that the sender is
+   * known to have made since, if those are more. It grows with latency, and needs no synchronized
+   * clocks.
+   */
+  default double messageAge() {
+    return Double.NaN;
+  }
+
+  /**
+   * Records one value of a metric that the class declares. Only experiments keep the values, and
+   * they skip NaN.
+   */
+  default void record(Metric metric, double value) {}
 }

@@ -3,7 +3,8 @@ package dev.starling.algorithm.custom;
 import dev.starling.params.ParameterVector;
 
 /**
- * A user's algorithm in which a learner sends after each of its updates and waits for no peer.
+ * A user's algorithm in which a learner sends after each of its updates and waits for no peer. No
+ * staleness target applies to it, as one does to a {@link GossipAlgorithm}.
  *
  * <p>A message is one vector as long as the model. It may be lost or late. It is never delivered
  * twice, in part, or after a newer one from the same sender.
@@ -21,7 +22,9 @@ public interface AsynchronousAlgorithm extends CustomAlgorithm {
   /**
    * Handles a message, usually by mixing it into the model.
    *
-   * @param staleness updates that the sender is known to have made since it wrote the message
+   * @param staleness updates that the sender is known to have made since it wrote the message. Only
+   *     other learners can make these known, so {@link AlgorithmContext#messageAge} is the measure
+   *     that includes latency.
    */
   void onMessage(ParameterVector model, ParameterVector message, int sender, long staleness);
 

@@ -7,13 +7,13 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * The methods that {@link AsynchronousAlgorithm} and {@link SynchronousAlgorithm} share; implement
- * one of those two.
+ * The methods that {@link GossipAlgorithm}, {@link AsynchronousAlgorithm} and {@link
+ * SynchronousAlgorithm} share; implement one of those three.
  *
  * <p>The class must be public, with a public constructor that takes an {@link AlgorithmContext}.
- * Each of its {@code public static final} {@link Setting} fields becomes a configuration key. Every
- * learner has its own instance, which one thread at a time calls. Vectors passed to a method are
- * valid only during the call.
+ * Each of its {@code public static final} {@link Setting} fields becomes a configuration key, and
+ * each such {@link Metric} field a metric of experiments. Every learner has its own instance, which
+ * one thread at a time calls. Vectors passed to a method are valid only during the call.
  *
  * <p><b>Experimental:</b> may change between releases.
  */

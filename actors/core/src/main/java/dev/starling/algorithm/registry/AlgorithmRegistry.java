@@ -1,5 +1,6 @@
 package dev.starling.algorithm.registry;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundSetup;
@@ -47,7 +48,7 @@ public final class AlgorithmRegistry {
    * @throws IllegalArgumentException if the name is of a class that is missing or unusable
    */
   public static Optional<AlgorithmSpec> find(String name) {
-    if (name.startsWith(CustomAlgorithmLoader.PREFIX)) {
+    if (name.startsWith(AlgorithmSettings.CLASS_PREFIX)) {
       return Optional.of(CustomAlgorithmLoader.load(name));
     }
     return BUILT_IN.stream()
@@ -70,7 +71,10 @@ public final class AlgorithmRegistry {
     return get(setup.settings().name()).create(setup);
   }
 
-  /** Creates one learner's instance of an asynchronous algorithm, which the caller must close. */
+  /**
+   * Creates one learner's instance of an asynchronous algorithm or of a user's gossip, which the
+   * caller must close.
+   */
   public static AsyncAlgorithm create(AsyncSetup setup) {
     return get(setup.settings().name()).create(setup);
   }

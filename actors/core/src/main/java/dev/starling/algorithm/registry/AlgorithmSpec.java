@@ -9,6 +9,7 @@ import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.AsyncSetup;
 import dev.starling.algorithm.compress.Compressors;
+import dev.starling.algorithm.custom.Metric;
 import dev.starling.algorithm.robust.Attacks;
 import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.topology.MixingRounds;
@@ -57,6 +58,7 @@ public final class AlgorithmSpec {
   private List<Capability> capabilities = List.of();
   private String defaultCompression = Compressors.NONE;
   private List<Setting> settings = List.of();
+  private List<Metric> metrics = List.of();
   private Setting mixingPeriod;
   private Consumer<AlgorithmSettings> constraint = values -> {};
   private BiFunction<Integer, AlgorithmSettings, MixingRounds> ownGraph;
@@ -71,6 +73,14 @@ public final class AlgorithmSpec {
 
   static AlgorithmSpec gossip(String name, String summary) {
     return new AlgorithmSpec(name, Timing.GOSSIP, summary);
+  }
+
+  /** Declares gossip whose messages an instance writes and mixes, in place of the learner. */
+  static AlgorithmSpec gossip(
+      String name, String summary, Function<AsyncSetup, AsyncAlgorithm> factory) {
+    AlgorithmSpec spec = gossip(name, summary);
+    spec.asynchronousFactory = factory;
+    return spec;
   }
 
   static AlgorithmSpec asynchronous(
@@ -130,6 +140,11 @@ public final class AlgorithmSpec {
     return this;
   }
 
+  AlgorithmSpec withMetrics(List<Metric> declared) {
+    metrics = List.copyOf(declared);
+    return this;
+  }
+
   /** Names the setting that counts the updates between two mixings of an asynchronous learner. */
   AlgorithmSpec mixesEvery(Setting period) {
     mixingPeriod = period;
@@ -150,6 +165,11 @@ public final class AlgorithmSpec {
 
   public String name() {
     return name;
+  }
+
+  /** Returns whether the algorithm is a user's class. */
+  public boolean isCustom() {
+    return name.startsWith(AlgorithmSettings.CLASS_PREFIX);
   }
 
   /** Returns the other names that select this algorithm. */
@@ -198,6 +218,11 @@ public final class AlgorithmSpec {
 
   public List<Setting> settings() {
     return settings;
+  }
+
+  /** Returns the metrics that a user's class records. */
+  public List<Metric> metrics() {
+    return metrics;
   }
 
   /** Finds a setting by its name or its alias. */
@@ -288,7 +313,7 @@ public final class AlgorithmSpec {
 
   /**
    * Refuses a graph, an aggregation rule, a compression or a combination of settings that a
-   * synchronous or asynchronous algorithm cannot work with.
+   * synchronous or asynchronous algorithm, or a user's class, cannot work with.
    *
    * @return this
    * @throws IllegalArgumentException with the reason and an alternative
@@ -352,19 +377,19 @@ public final class AlgorithmSpec {
   }
 
   RoundAlgorithm create(RoundSetup setup) {
-    requireTiming(Timing.SYNCHRONOUS);
+    requireFactory(synchronousFactory, Timing.SYNCHRONOUS);
     constraint.accept(setup.settings());
     return synchronousFactory.apply(setup);
   }
 
   AsyncAlgorithm create(AsyncSetup setup) {
-    requireTiming(Timing.ASYNCHRONOUS);
+    requireFactory(asynchronousFactory, Timing.ASYNCHRONOUS);
     constraint.accept(setup.settings());
     return asynchronousFactory.apply(setup);
   }
 
-  private void requireTiming(Timing expected) {
-    if (timing != expected) {
+  private void requireFactory(Function<?, ?> factory, Timing expected) {
+    if (factory == null) {
       throw new IllegalArgumentException(name + " is " + timing + " here, not " + expected);
     }
   }

@@ -1,14 +1,19 @@
 package dev.starling.algorithm.registry;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.GraphRequirement;
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.custom.AlgorithmContext;
 import dev.starling.algorithm.custom.AsynchronousAlgorithm;
+import dev.starling.algorithm.custom.GossipAlgorithm;
+import dev.starling.algorithm.custom.Metric;
 import dev.starling.algorithm.custom.SynchronousAlgorithm;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,10 +21,12 @@ import java.util.function.Function;
 
 /** Builds the declaration of a user's algorithm from its class. Thread-safe. */
 final class CustomAlgorithmLoader {
-  static final String PREFIX = "class:";
 
   private static final String SUMMARY = "a user's class";
   private static final Map<String, AlgorithmSpec> LOADED = new ConcurrentHashMap<>();
+
+  private static final List<Class<?>> KINDS =
+      List.of(GossipAlgorithm.class, AsynchronousAlgorithm.class, SynchronousAlgorithm.class);
 
   private CustomAlgorithmLoader() {}
 
@@ -32,7 +39,7 @@ final class CustomAlgorithmLoader {
     AlgorithmSpec spec = LOADED.get(name);
     if (spec == null) {
       // Not computeIfAbsent: the user's static initializer runs in here.
-      spec = declare(name, name.substring(PREFIX.length()));
+      spec = declare(name, name.substring(AlgorithmSettings.CLASS_PREFIX.length()));
       LOADED.putIfAbsent(name, spec);
     }
     return spec;
@@ -42,7 +49,9 @@ final class CustomAlgorithmLoader {
     try {
       // The name may come over the network, so no code of the class runs until its type is known.
       Class<?> type = Class.forName(className, false, CustomAlgorithmLoader.class.getClassLoader());
-      return specOf(name, type).withSettings(settingsOf(type));
+      return specOf(name, type)
+          .withSettings(constantsOf(type, Setting.class, Setting::name).toArray(Setting[]::new))
+          .withMetrics(constantsOf(type, Metric.class, Metric::name));
     } catch (ClassNotFoundException e) {
       throw new IllegalArgumentException(
           "the algorithm class '%s' is not on the class path; give its name with the package, and"
@@ -56,16 +65,18 @@ final class CustomAlgorithmLoader {
   }
 
   private static AlgorithmSpec specOf(String name, Class<?> type) {
-    boolean isAsynchronous = AsynchronousAlgorithm.class.isAssignableFrom(type);
-    if (isAsynchronous == SynchronousAlgorithm.class.isAssignableFrom(type)) {
+    if (KINDS.stream().filter(kind -> kind.isAssignableFrom(type)).count() != 1) {
       throw new IllegalArgumentException(
-          "%s must implement either %s or %s"
+          "%s must implement exactly one of %s"
               .formatted(
-                  type.getName(),
-                  AsynchronousAlgorithm.class.getName(),
-                  SynchronousAlgorithm.class.getName()));
+                  type.getName(), String.join(", ", KINDS.stream().map(Class::getName).toList())));
     }
-    if (isAsynchronous) {
+    if (GossipAlgorithm.class.isAssignableFrom(type)) {
+      var factory = factoryOf(type.asSubclass(GossipAlgorithm.class));
+      return AlgorithmSpec.gossip(name, SUMMARY, setup -> new GossipAdapter(setup, factory))
+          .sends("log n", AlgorithmSpec.MeanPreservation.UNKNOWN);
+    }
+    if (AsynchronousAlgorithm.class.isAssignableFrom(type)) {
       var factory = factoryOf(type.asSubclass(AsynchronousAlgorithm.class));
       return AlgorithmSpec.asynchronous(
           name, SUMMARY, setup -> new AsynchronousAdapter(setup, factory));
@@ -98,25 +109,28 @@ final class CustomAlgorithmLoader {
     }
   }
 
-  /** Returns the public static settings, by name since reflection promises no order. */
-  private static Setting[] settingsOf(Class<?> type) {
-    Map<String, Setting> settings = new TreeMap<>();
+  /** Returns the public static fields of a type, by name since reflection promises no order. */
+  private static <T> List<T> constantsOf(Class<?> type, Class<T> kind, Function<T, String> nameOf) {
+    Map<String, T> constants = new TreeMap<>();
     for (Field field : type.getFields()) {
-      if (field.getType() == Setting.class && Modifier.isStatic(field.getModifiers())) {
-        Setting setting = read(field);
-        if (settings.put(setting.name(), setting) != null) {
+      if (field.getType() == kind && Modifier.isStatic(field.getModifiers())) {
+        T constant = kind.cast(read(field));
+        String name = nameOf.apply(constant);
+        if (constants.put(name, constant) != null) {
           throw new IllegalArgumentException(
-              type.getName() + " declares the setting " + setting.name() + " twice");
+              "%s declares the %s %s twice"
+                  .formatted(type.getName(), kind.getSimpleName().toLowerCase(Locale.ROOT), name));
         }
       }
     }
-    return settings.values().toArray(Setting[]::new);
+    return List.copyOf(constants.values());
   }
 
-  private static Setting read(Field field) {
+  private static Object read(Field field) {
     try {
-      if (field.get(null) instanceof Setting setting) {
-        return setting;
+      Object value = field.get(null);
+      if (value != null) {
+        return value;
       }
       throw new IllegalArgumentException(field + " must not be null");
     } catch (IllegalAccessException e) {

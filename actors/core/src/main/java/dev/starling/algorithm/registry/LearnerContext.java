@@ -3,29 +3,80 @@ package dev.starling.algorithm.registry;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.LocalAlgorithm;
 import dev.starling.algorithm.NeighbourDraw;
+import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.custom.AlgorithmContext;
+import dev.starling.algorithm.custom.Metric;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.topology.Topology;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ObjDoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The {@link AlgorithmContext} of one learner. Used by one thread. */
-final class LearnerContext implements AlgorithmContext {
+/**
+ * The {@link AlgorithmContext} of one learner. The learner supplies the time, and the adapter the
+ * loss and the age. Used by one thread.
+ */
+public final class LearnerContext implements AlgorithmContext {
   private final AlgorithmSettings settings;
   private final Topology topology;
   private final int learner;
   private final long seed;
+  private final List<LayerRange> layers;
+  private final List<Metric> metrics;
+
+  private ObjDoubleConsumer<Metric> metricSink = (metric, value) -> {};
+  private long elapsedNs;
+  private double loss = Double.NaN;
+  private double messageAge = Double.NaN;
 
   /** Null outside the user's constructor: a checkpoint's layout depends on the vectors. */
   private Supplier<ParameterVector> allocator;
 
-  LearnerContext(AlgorithmSettings settings, Topology topology, int learner, long seed) {
+  LearnerContext(
+      AlgorithmSettings settings,
+      Topology topology,
+      int learner,
+      long seed,
+      List<LayerRange> layers) {
     this.settings = settings;
     this.topology = topology;
     this.learner = learner;
     this.seed = seed;
+    this.layers = layers;
+    metrics = AlgorithmRegistry.get(settings.name()).metrics();
+  }
+
+  /** Returns the context of a learner's algorithm; empty unless that is a user's class. */
+  public static Optional<LearnerContext> of(Optimizer algorithm) {
+    if (algorithm instanceof MessageAdapter<?> adapter) {
+      return Optional.of(adapter.context());
+    }
+    return algorithm instanceof SynchronousAdapter adapter
+        ? Optional.of(adapter.context())
+        : Optional.empty();
+  }
+
+  /** Sets the time since the run began. */
+  public void setElapsedNs(long changed) {
+    elapsedNs = changed;
+  }
+
+  /** Passes the values that the class records from now on to {@code sink}. */
+  public void sendMetricsTo(ObjDoubleConsumer<Metric> sink) {
+    metricSink = sink;
+  }
+
+  void setLoss(double changed) {
+    loss = changed;
+  }
+
+  void setMessageAge(double changed) {
+    messageAge = changed;
   }
 
   /**
@@ -104,5 +155,34 @@ final class LearnerContext implements AlgorithmContext {
       throw new IllegalStateException("newVector() may be called only in the constructor");
     }
     return allocator.get();
+  }
+
+  @Override
+  public List<LayerRange> layers() {
+    return layers;
+  }
+
+  @Override
+  public double loss() {
+    return loss;
+  }
+
+  @Override
+  public double seconds() {
+    return elapsedNs / 1e9;
+  }
+
+  @Override
+  public double messageAge() {
+    return messageAge;
+  }
+
+  @Override
+  public void record(Metric metric, double value) {
+    if (!metrics.contains(metric)) {
+      throw new IllegalArgumentException(
+          "the metric " + metric.name() + " must be a public static final field of the class");
+    }
+    metricSink.accept(metric, value);
   }
 }

@@ -13,6 +13,7 @@ import java.util.function.Function;
 
 /** Runs a user's {@link SynchronousAlgorithm} like a built-in one. */
 final class SynchronousAdapter extends RoundAlgorithm {
+  private final LearnerContext context;
   private final SynchronousAlgorithm delegate;
   private final int period;
   private final List<RoundMixing> withNeighbours = mixingAmong(RoundMixing.Among.NEIGHBOURS);
@@ -21,15 +22,20 @@ final class SynchronousAdapter extends RoundAlgorithm {
   SynchronousAdapter(
       RoundSetup setup, Function<AlgorithmContext, ? extends SynchronousAlgorithm> constructor) {
     super(setup);
-    delegate =
-        new LearnerContext(setup.settings(), setup.topology(), setup.self(), setup.seed())
-            .construct(constructor, this, this::vector);
+    context =
+        new LearnerContext(
+            setup.settings(), setup.topology(), setup.self(), setup.seed(), setup.layers());
+    delegate = context.construct(constructor, this, this::vector);
     period = delegate.syncPeriod();
     if (period < 1) {
       close();
       throw new IllegalArgumentException(
           delegate.getClass().getName() + ".syncPeriod must be at least 1, was " + period);
     }
+  }
+
+  LearnerContext context() {
+    return context;
   }
 
   private List<RoundMixing> mixingAmong(RoundMixing.Among among) {
@@ -54,6 +60,11 @@ final class SynchronousAdapter extends RoundAlgorithm {
   }
 
   @Override
+  public void observe(double loss) {
+    context.setLoss(loss);
+  }
+
+  @Override
   protected void move(ParameterVector theta, ParameterVector gradient, double size) {
     delegate.step(theta, gradient, size, local());
   }
@@ -61,6 +72,7 @@ final class SynchronousAdapter extends RoundAlgorithm {
   @Override
   public void reset() {
     super.reset();
+    context.setLoss(Double.NaN);
     delegate.reset();
   }
 

@@ -3,37 +3,29 @@ package dev.starling.learning.async;
 import dev.starling.algorithm.async.CompressedPush;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.LinkBudget;
-import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.mixing.GossipProcess;
-import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.learning.settings.LearnerSettings;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import java.util.Arrays;
 
 /**
- * Push gossip with compressed models. The gossip clock and its rate policy schedule the pushes.
- * They travel as {@link AsyncProtocol} messages, because a compressed model is usable only when
- * complete. A few pushes may queue for the link; they are written when they leave, so queueing does
- * not make them stale. A restarted learner measures its link again. Used by one thread.
+ * Push gossip with compressed models. A compressed model is usable only when complete. A few pushes
+ * may queue for the link; they are written when they leave, so queueing does not make them stale. A
+ * restarted learner measures its link again. Used by one thread.
  */
-public final class CompressedPushProtocol implements GossipProtocol {
+public final class CompressedPushProtocol extends ClockedMessageProtocol {
   /** Maximum number of queued pushes; further ticks count as busy. */
   private static final int MOST_WAITING = 6;
 
-  private final AsyncProtocol messages;
-  private final AsyncSender sender;
-  private final MixedModel model;
   private final CompressedPush algorithm;
   private final int[] kinds;
   private final LinkBudget budget;
   private final boolean slowsUpdates;
-  private boolean isAsking;
+
   private long leavingSinceNs;
 
   public CompressedPushProtocol(
@@ -42,25 +34,13 @@ public final class CompressedPushProtocol implements GossipProtocol {
       LivePeers peers,
       MixedModel model,
       int incarnation) {
-    this.model = model;
+    super(settings, algorithm, peers, model, incarnation);
     this.algorithm = algorithm;
     algorithm.beginWith(model.theta());
-    messages = new AsyncProtocol(settings, algorithm, peers, model, incarnation);
-    sender = messages.sender();
     kinds = algorithm.choices();
     budget = new LinkBudget(Arrays.stream(kinds).map(algorithm::endOf).toArray());
     // Slowing the updates does not lower a fixed gossip rate.
     slowsUpdates = algorithm.isAdaptive() && settings.capacity() instanceof CapacitySettings.Law;
-  }
-
-  @Override
-  public boolean keepsOwnTime() {
-    return isAsking;
-  }
-
-  @Override
-  public boolean isBroken() {
-    return messages.isBroken();
   }
 
   /**
@@ -75,29 +55,6 @@ public final class CompressedPushProtocol implements GossipProtocol {
   @Override
   public boolean isSending() {
     return isJammed();
-  }
-
-  @Override
-  public long sequence() {
-    return messages.sequence();
-  }
-
-  @Override
-  public void onStart(boolean isFinished, long nowNs, LearnerEffects effects) {
-    isAsking = false;
-    // The gossip clock keeps running after the last update.
-    messages.onStart(false, nowNs, effects);
-  }
-
-  @Override
-  public void onModelLost(long nowNs, LearnerEffects effects) {
-    isAsking = true;
-    messages.onModelLost(nowNs, effects);
-  }
-
-  @Override
-  public void onTick(long nowNs, LearnerEffects effects) {
-    messages.onTick(nowNs, effects);
   }
 
   @Override
@@ -133,11 +90,6 @@ public final class CompressedPushProtocol implements GossipProtocol {
   }
 
   @Override
-  public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
-    return messages.onFrame(frame, replacing, nowNs, effects);
-  }
-
-  @Override
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
     if (sender.leaving().isPush() && outcome != Offer.SENT) {
       algorithm.onUnsent(sender.leaving().target());
@@ -155,31 +107,6 @@ public final class CompressedPushProtocol implements GossipProtocol {
     }
     leavingSinceNs = nowNs;
     messages.onSent(outcome, nowNs, effects);
-  }
-
-  @Override
-  public void onPeersChanged(LivePeers peers, long nowNs, LearnerEffects effects) {
-    messages.onPeersChanged(peers, nowNs, effects);
-  }
-
-  @Override
-  public void abandonAll() {
-    messages.abandonAll();
-  }
-
-  @Override
-  public void save(StateWriter out) {
-    messages.save(out);
-  }
-
-  @Override
-  public void restore(StateReader in) {
-    messages.restore(in);
-  }
-
-  @Override
-  public void close() {
-    messages.close();
   }
 
   private boolean isJammed() {

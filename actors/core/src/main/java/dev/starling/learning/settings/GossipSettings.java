@@ -61,6 +61,11 @@ public record GossipSettings(
     return following(Protocol.ASYNCHRONOUS, algorithm).withTimeoutNs(MODEL_REQUEST_TIMEOUT_NS);
   }
 
+  /** Returns settings for push gossip by the user's class that {@code algorithm} names. */
+  public static GossipSettings customPush(AlgorithmSettings algorithm) {
+    return following(Protocol.CUSTOM_PUSH, algorithm).withTimeoutNs(MODEL_REQUEST_TIMEOUT_NS);
+  }
+
   /** Returns settings for push gossip with the compression that {@code algorithm} names. */
   public static GossipSettings compressedPush(AlgorithmSettings algorithm) {
     return new GossipSettings(
@@ -103,6 +108,8 @@ public record GossipSettings(
     /** Each learner sends after its updates and never waits. See {@link AsyncAlgorithm}. */
     ASYNCHRONOUS,
     /** Push gossip that sends compressed differences instead of models. */
-    COMPRESSED_PUSH
+    COMPRESSED_PUSH,
+    /** Push gossip whose messages a user's class writes and mixes. */
+    CUSTOM_PUSH
   }
 }

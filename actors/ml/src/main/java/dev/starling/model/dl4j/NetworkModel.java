@@ -3,6 +3,7 @@ package dev.starling.model.dl4j;
 import dev.starling.data.DataSchema;
 import dev.starling.model.Batch;
 import dev.starling.model.LibraryModel;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.io.IOException;
@@ -74,6 +75,15 @@ final class NetworkModel implements LibraryModel {
   @Override
   public int parameters() {
     return Math.toIntExact(parameters.length());
+  }
+
+  @Override
+  public List<LayerRange> layerRanges() {
+    return LayerRange.consecutive(
+        layered.inOrder().stream()
+            .mapToLong(
+                part -> part.paramTable(false).values().stream().mapToLong(INDArray::length).sum())
+            .toArray());
   }
 
   @Override

@@ -91,6 +91,7 @@ public final class AlgorithmsText {
       lines.add("Also known as " + String.join(", ", spec.aliases()) + ".");
     }
     lines.addAll(settingLines(spec));
+    spec.metrics().forEach(each -> lines.add("Metric " + each.name() + ": " + each.title()));
     return lines;
   }
 

@@ -1,0 +1,42 @@
+package dev.starling.algorithm.registry;
+
+import dev.starling.algorithm.async.AsyncSetup;
+import dev.starling.algorithm.async.Contents;
+import dev.starling.algorithm.async.Outbox;
+import dev.starling.algorithm.custom.AlgorithmContext;
+import dev.starling.algorithm.custom.GossipAlgorithm;
+import dev.starling.params.ParameterVector;
+import java.util.function.Function;
+
+/** Runs a user's {@link GossipAlgorithm}, whose messages the gossip clock triggers. */
+final class GossipAdapter extends MessageAdapter<GossipAlgorithm> {
+  GossipAdapter(
+      AsyncSetup setup, Function<AlgorithmContext, ? extends GossipAlgorithm> constructor) {
+    super(setup, constructor);
+  }
+
+  @Override
+  public boolean isPush(int kind) {
+    return true;
+  }
+
+  @Override
+  protected void share(long update, Outbox out) {
+    // An update triggers no message.
+  }
+
+  @Override
+  protected void write(int target, ParameterVector theta, Contents message) {
+    delegate().writeMessage(theta, message.vector(), target);
+  }
+
+  @Override
+  void deliver(ParameterVector theta, int source, Contents message) {
+    delegate().onMessage(theta, message.vector(), source, context().messageAge());
+  }
+
+  @Override
+  protected void finish(ParameterVector theta, long update) {
+    delegate().afterUpdate(theta, update);
+  }
+}

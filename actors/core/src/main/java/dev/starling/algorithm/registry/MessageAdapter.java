@@ -1,0 +1,84 @@
+package dev.starling.algorithm.registry;
+
+import dev.starling.algorithm.async.AsyncAlgorithm;
+import dev.starling.algorithm.async.AsyncSetup;
+import dev.starling.algorithm.async.Contents;
+import dev.starling.algorithm.async.Outbox;
+import dev.starling.algorithm.custom.AlgorithmContext;
+import dev.starling.algorithm.custom.CustomAlgorithm;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import java.util.function.Function;
+
+/** The part of an adapter that the two kinds of users' classes without rounds share. */
+abstract class MessageAdapter<T extends CustomAlgorithm> extends AsyncAlgorithm {
+  private final LearnerContext context;
+  private final T delegate;
+
+  MessageAdapter(AsyncSetup setup, Function<AlgorithmContext, ? extends T> constructor) {
+    super(setup);
+    context =
+        new LearnerContext(
+            setup.settings(), setup.topology(), setup.self(), setup.seed(), setup.layers());
+    delegate = context.construct(constructor, this, this::vector);
+  }
+
+  final LearnerContext context() {
+    return context;
+  }
+
+  final T delegate() {
+    return delegate;
+  }
+
+  /** Calls the class's {@code onMessage}, while the context has the message's age. */
+  abstract void deliver(ParameterVector theta, int source, Contents message);
+
+  @Override
+  public final boolean needsLag() {
+    return true;
+  }
+
+  @Override
+  protected final void take(ParameterVector theta, int source, Contents message, Outbox out) {
+    context.setMessageAge(ageOf(source, message));
+    deliver(theta, source, message);
+    context.setMessageAge(Double.NaN);
+  }
+
+  /** Keeps θ, because only the user's algorithm knows what its messages hold. */
+  @Override
+  protected final boolean adopt(ParameterVector theta, Contents message) {
+    return true;
+  }
+
+  @Override
+  public final void observe(double loss) {
+    context.setLoss(loss);
+  }
+
+  @Override
+  protected final void move(ParameterVector theta, ParameterVector gradient, double size) {
+    delegate.step(theta, gradient, size, local());
+  }
+
+  @Override
+  public final void reset() {
+    super.reset();
+    context.setLoss(Double.NaN);
+    delegate.reset();
+  }
+
+  @Override
+  public final void save(StateWriter out) {
+    super.save(out);
+    delegate.save(out);
+  }
+
+  @Override
+  public final void restore(StateReader in) {
+    super.restore(in);
+    delegate.restore(in);
+  }
+}
