@@ -16,6 +16,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.sites.KnownSites;
+import dev.starling.ops.sites.RunningSite;
 import dev.starling.policy.SitePolicy;
 import dev.starling.random.RandomStream;
 import dev.starling.site.Answer;
@@ -193,7 +194,8 @@ final class Federation implements AutoCloseable {
   /** Starts a site that states this version of Starling. */
   void start(String site, String version) {
     List<HostPort> seeds = nodes.isEmpty() ? List.of() : List.of(HostPort.parse(contact(), 0));
-    SiteDirectory directory = new SiteDirectory(of(site), SystemEpochClock.INSTANCE);
+    SiteDirectory directory =
+        new SiteDirectory(of(site), SystemEpochClock.INSTANCE, RunningSite.EXPORTS);
     nodes.put(
         site,
         new SiteNode(

@@ -43,9 +43,13 @@ public final class LocalOnlyBaseline {
     }
   }
 
-  /** Trains learner {@code id} until its own plateau or for {@code updates}, and returns its θ. */
+  /**
+   * Trains learner {@code id} as its owner would alone, and returns its θ: its steps are not scaled
+   * by its share of the rows, and it ends on its own plateau or after {@code updates}.
+   */
   public float[] model(int id, long updates) {
-    LearnerSettings settings = settingsOf(id);
+    LearnerSettings settings =
+        settingsOf(id).withObjective(new Objective(false, 0, Objective.DEFAULT_SCALE_CAP));
     try (Workspace workspace = assembly.newWorkspace();
         Learner learner = assembly.newBaselineLearner(id, settings, workspace)) {
       new StandaloneHost(settings.updates().pace().isPaced(), seconds)

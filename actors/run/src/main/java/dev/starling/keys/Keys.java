@@ -102,7 +102,7 @@ public final class Keys {
       choice("run.keep-best", "auto", "on", "off")
           .help(
               "Whether the run saves the model with the lowest validation loss instead of the last one.",
-              "The initial model competes too. Not available with DP-SGD, sites or pipeline stages.")
+              "The initial model competes too. Not available with DP-SGD or pipeline stages, and among sites only with tabular.")
           .auto(
               "off",
               "on for a table without a stated length or run.until, if the run has 10,000 training rows, run.from or steps.schedule = plateau");
@@ -178,7 +178,9 @@ public final class Keys {
           .help(
               "Version of the learners' rules that have no key of their own.",
               "A stored run keeps its version; a run directory without this key means 5. The manual's page on compatibility describes the versions.")
-          .auto(Behaviour.LATEST.toString(), "the latest version, or 6 among sites");
+          .auto(
+              Behaviour.LATEST.toString(),
+              "the latest version, or among sites 6, and 8 with tabular");
 
   // data
 
@@ -595,7 +597,7 @@ public final class Keys {
       choice("gossip.between-machines", "auto", "auto", "exchange", "push")
           .help(
               "How machines communicate under gossip.control.",
-              "exchange: they average in pairs as fast as the link allows and correct their drift, and learners wait only for gossip.max-staleness. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip and primal-gossip with a natural clock, except among sites, with DP-SGD or divergence.recovery = stay-out, and if steps.atomic, a clock.lead above 0 or, for anchored-gossip, steps.tau is set.");
+              "exchange: they average in pairs as fast as the link allows and correct their drift, and learners wait only for gossip.max-staleness. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip and primal-gossip with a natural clock, except among sites without tabular, with DP-SGD or divergence.recovery = stay-out, and if steps.atomic, a clock.lead above 0 or, for anchored-gossip, steps.tau is set.");
 
   public static final Key<Double> MAX_STALENESS =
       number("gossip.max-staleness", "auto", "[1, inf)")

@@ -1,5 +1,8 @@
 package dev.starling.federation;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+
 /**
  * The result of a run at one site.
  *
@@ -12,7 +15,9 @@ package dev.starling.federation;
  * @param modelSha256 the {@link SiteRequest#digest} of the final model; empty if it is withheld, or
  *     the report is of Starling 0.4. A small model can be found from its hash by search, so {@link
  *     #released} and {@link #underPrivacy} remove the hash
+ * @param benefit one, if the site has a final model; those two methods remove it too
  */
+@RecordBuilder
 public record SiteReport(
     String site,
     int trainRows,
@@ -22,7 +27,9 @@ public record SiteReport(
     boolean isDataChanged,
     String note,
     PrivacySpent privacy,
-    @AddedKey String modelSha256) {
+    @AddedKey String modelSha256,
+    @AddedKey List<Benefit> benefit)
+    implements SiteReportBuilder.With {
 
   /** Creates the report of a run without differential privacy. */
   public SiteReport(
@@ -33,17 +40,17 @@ public record SiteReport(
       TestScore alone,
       boolean isDataChanged,
       String note) {
-    this(site, trainRows, steps, together, alone, isDataChanged, note, PrivacySpent.NONE, "");
-  }
-
-  public SiteReport withPrivacy(PrivacySpent spent) {
-    return new SiteReport(
-        site, trainRows, steps, together, alone, isDataChanged, note, spent, modelSha256);
-  }
-
-  public SiteReport withModelSha256(String sha256) {
-    return new SiteReport(
-        site, trainRows, steps, together, alone, isDataChanged, note, privacy, sha256);
+    this(
+        site,
+        trainRows,
+        steps,
+        together,
+        alone,
+        isDataChanged,
+        note,
+        PrivacySpent.NONE,
+        "",
+        List.of());
   }
 
   /**
@@ -62,7 +69,8 @@ public record SiteReport(
         isDataChanged && releasesWarnings,
         note,
         privacy,
-        "");
+        "",
+        List.of());
   }
 
   /**
@@ -82,7 +90,8 @@ public record SiteReport(
           isDataChanged,
           "scores withheld",
           privacy,
-          "");
+          "",
+          List.of());
     }
     TestScore shown = together.ofAtLeast(minCount);
     String reason = note;
@@ -100,6 +109,7 @@ public record SiteReport(
         isDataChanged,
         reason,
         privacy,
-        "");
+        "",
+        List.of());
   }
 }

@@ -154,6 +154,7 @@ public final class SiteReportJson {
     put(json, "together", report.together());
     put(json, "alone", report.alone());
     PrivacySpent spent = report.privacy();
+    report.benefit().forEach(benefit -> put(json, benefit, spent.isPrivate()));
     if (spent.isPrivate()) {
       ObjectNode privacy = json.putObject("privacy");
       privacy.put("epsilonSpent", spent.epsilon()).put("delta", spent.delta());
@@ -166,6 +167,30 @@ public final class SiteReportJson {
     }
     if (!report.note().isEmpty()) {
       json.put("note", report.note());
+    }
+  }
+
+  private static void put(ObjectNode json, Benefit benefit, boolean isPrivateRun) {
+    put(json, "start", benefit.start());
+    put(json, benefit.verdict(), "the shared model");
+    if (!benefit.choice().isEmpty()) {
+      ObjectNode personal = json.putObject("personal").put("model", benefit.choice());
+      put(personal, "scores", benefit.personal());
+      put(personal, benefit.personalVerdict(), "the personal model");
+      if (isPrivateRun) {
+        personal.put("note", Benefit.NOT_PRIVATE);
+      }
+    }
+  }
+
+  private static void put(ObjectNode parent, Verdict verdict, String model) {
+    if (verdict.isPresent()) {
+      ObjectNode json = parent.putObject("verdict").put("outcome", verdict.outcome().label());
+      json.put("text", verdict.text(model)).put("rows", verdict.rows());
+      json.put("set", verdict.isOnTestRows() ? "test" : "validation");
+      put(json, "gain", verdict.gain());
+      put(json, "gainLow", verdict.gain() - verdict.margin());
+      put(json, "gainHigh", verdict.gain() + verdict.margin());
     }
   }
 

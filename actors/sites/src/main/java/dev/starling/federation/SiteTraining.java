@@ -5,10 +5,12 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.schema.SiteData;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.DpSgdPlan;
 import dev.starling.privacy.StepAccount;
 import dev.starling.random.RandomStream;
+import dev.starling.run.LearningRates;
 import dev.starling.run.PrivacyPlans;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -16,9 +18,11 @@ import dev.starling.saved.ModelDescription;
 import dev.starling.saved.SavedModel;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -37,6 +41,7 @@ public final class SiteTraining {
   private final DataSplit split;
   private final Optional<DataSet> test;
   private final boolean isValidated;
+  private final long splitSeed;
   private final LongSupplier seeds;
   private final Optional<PrivacyPlans> privacyPlans;
   private final AtomicLong steps = new AtomicLong();
@@ -59,6 +64,7 @@ public final class SiteTraining {
     this.run = run;
     this.model = model;
     this.seeds = seeds;
+    this.splitSeed = splitSeed;
     this.privacyPlans = privacyPlans.map(this::counting);
     test = data.test();
     isValidated = validationRows > 0;
@@ -128,12 +134,12 @@ public final class SiteTraining {
    * @param theta the learner's first θ; empty to let the model initialize it
    */
   public RunAssembly assembly(float[] theta) {
-    return assembly(run, theta, privacyPlans.isPresent() ? () -> {} : steps::incrementAndGet);
+    return assembly(theta, privacyPlans.isPresent() ? () -> {} : steps::incrementAndGet);
   }
 
-  private RunAssembly assembly(RunDescription description, float[] theta, Runnable onStep) {
+  private RunAssembly assembly(float[] theta, Runnable onStep) {
     return RunAssembly.ofSite(
-        description,
+        run,
         split,
         model.embeddings(),
         theta.length == 0
@@ -158,34 +164,125 @@ public final class SiteTraining {
   }
 
   /**
-   * Evaluates the final model, and beside it the local-only baseline, which is trained here for as
-   * many steps as the site made in the run and then discarded. Blocks.
+   * Trains the local-only baseline, from a new model also in a run with a start model. It makes as
+   * many steps as the site has, or else ends on its own plateau. Blocks.
+   *
+   * @param made the site's progress at the end of the run
+   */
+  public float[] localOnly(SiteProgress made) {
+    if (run.validatesBySteps() && !isValidated) {
+      return heldOut().localOnly(made);
+    }
+    long updates =
+        run.endsOnPlateau() && run.limits().updates() > 0
+            ? run.limits().updates()
+            : made.steps() / run.steps().perUpdate();
+    return new LocalOnlyBaseline(assembly(new float[0], () -> {}), made.elapsedNs() / 1e9)
+        .model(0, updates);
+  }
+
+  /** Returns the same rows, of which some are held out also if the run has held out none. */
+  private SiteTraining heldOut() {
+    if (isValidated) {
+      return this;
+    }
+    DataSet all = split.train();
+    return new SiteTraining(
+        run,
+        model,
+        new SiteData(all, test, List.of(), List.of()),
+        Math.max(1, all.size() / VALIDATION_EVERY),
+        splitSeed,
+        seeds,
+        privacyPlans);
+  }
+
+  /**
+   * Evaluates the final model and the local-only baseline on the test rows, if there are any.
    *
    * @param start the run's initial θ; empty for none
-   * @param stepsMade the site's steps in the run, also before restarts
+   * @param localOnly gives the baseline
    */
   public SiteReport report(
       String site,
       float[] start,
       float[] theta,
+      Supplier<float[]> localOnly,
       long stepsMade,
-      double seconds,
       boolean isDataChanged) {
-    int rows = split.train().size();
+    SiteReport report =
+        new SiteReport(
+            site,
+            split.train().size(),
+            stepsMade,
+            TestScore.NONE,
+            TestScore.NONE,
+            isDataChanged,
+            "no test.csv");
     if (test.isEmpty()) {
-      return new SiteReport(
-          site, rows, stepsMade, TestScore.NONE, TestScore.NONE, isDataChanged, "no test.csv");
+      return report.withBenefit(List.of(Benefit.NONE));
     }
-    long updates = stepsMade / run.steps().perUpdate();
-    RunAssembly isolated = assembly(run, start, () -> {});
-    float[] alone = new LocalOnlyBaseline(isolated, seconds).model(0, updates);
-    return new SiteReport(
-        site,
-        rows,
-        stepsMade,
-        TestScore.of(model, theta, test.get()),
-        TestScore.of(model, alone, test.get()),
-        isDataChanged,
-        "");
+    float[] alone = localOnly.get();
+    Benefit benefit =
+        Benefit.NONE
+            .withStart(start.length == 0 ? TestScore.NONE : TestScore.of(model, start, test.get()))
+            .withVerdict(Verdict.of(model, theta, alone, test.get(), true));
+    return report
+        .with()
+        .together(TestScore.of(model, theta, test.get()))
+        .alone(TestScore.of(model, alone, test.get()))
+        .note("")
+        .benefit(List.of(benefit))
+        .build();
+  }
+
+  /**
+   * Fine-tunes the shared model, and lets the validation rows choose the personal one. Blocks.
+   *
+   * @param alone the result of {@link #localOnly}
+   */
+  public PersonalModel personal(float[] shared, float[] alone, SiteProgress made) {
+    SiteTraining choosing = heldOut();
+    OptimizerSettings optimizer = run.steps().optimizer();
+    float[] tuned =
+        FineTuning.of(
+            model,
+            shared,
+            choosing.split,
+            run.steps().batch(),
+            optimizer.rule() == OptimizerSettings.Rule.ADAM
+                ? optimizer.schedule().initialRate()
+                : LearningRates.plainDefault(OptimizerSettings.Rule.ADAM, true),
+            RandomStream.named(seeds.getAsLong(), "data-order", 0));
+    PersonalModel chosen =
+        PersonalModel.choose(
+            model,
+            shared,
+            List.of(
+                new PersonalModel(PersonalModel.Kind.FINE_TUNED, tuned),
+                new PersonalModel(PersonalModel.Kind.LOCAL_ONLY, unseenByValidation(alone, made))),
+            choosing.split.validation());
+    return chosen.kind() == PersonalModel.Kind.LOCAL_ONLY
+        ? new PersonalModel(chosen.kind(), alone)
+        : chosen;
+  }
+
+  /** Returns a baseline that has not trained on the rows of {@link #heldOut}. */
+  private float[] unseenByValidation(float[] alone, SiteProgress made) {
+    return isValidated || run.validatesBySteps() ? alone : heldOut().localOnly(made);
+  }
+
+  /** Adds the personal model's results. A site without test rows gets its verdict only now. */
+  public Benefit completed(
+      Benefit known, float[] shared, float[] alone, PersonalModel personal, SiteProgress made) {
+    Benefit named = known.withChoice(personal.kind().label());
+    if (test.isEmpty()) {
+      DataSet rows = heldOut().split.validation();
+      return named.withVerdict(
+          Verdict.of(model, shared, unseenByValidation(alone, made), rows, false));
+    }
+    return named
+        .withPersonal(TestScore.of(model, personal.theta(), test.get()))
+        .withPersonalVerdict(Verdict.of(model, personal.theta(), alone, test.get(), true));
   }
 }

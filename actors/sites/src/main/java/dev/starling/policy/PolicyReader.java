@@ -47,6 +47,7 @@ final class PolicyReader {
           release.statistics = true
           release.scores = true
           release.evaluation = false
+          release.verdict = false
           require-approval = false
           privacy.public = []
           """);
@@ -137,6 +138,7 @@ final class PolicyReader {
         flag("release.statistics"),
         flag("release.scores"),
         flag("release.evaluation"),
+        flag("release.verdict"),
         flag("require-approval"),
         budget(),
         declaredPublic(),

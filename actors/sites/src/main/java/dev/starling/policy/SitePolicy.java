@@ -22,6 +22,7 @@ import java.util.Set;
  * @param minCount least number of rows behind a released category, and of each class behind a
  *     released AUC
  * @param releasesEvaluation whether a submitter may have a model of its own scored on the test rows
+ * @param releasesVerdict whether the verdict and the personal model's scores may leave
  * @param requiresApproval whether the site's owner must approve each request by hand
  * @param budget privacy budget of all runs together; if present, every run uses DP-SGD
  * @param declaredPublic figures that may leave without noise, even under differential privacy
@@ -41,6 +42,7 @@ public record SitePolicy(
     boolean releasesStatistics,
     boolean releasesScores,
     boolean releasesEvaluation,
+    boolean releasesVerdict,
     boolean requiresApproval,
     Optional<Budget> budget,
     Set<Release> declaredPublic,

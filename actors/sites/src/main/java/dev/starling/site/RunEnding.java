@@ -4,10 +4,14 @@ import dev.starling.federation.SitePrivacy;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
 import dev.starling.federation.TestScore;
+import dev.starling.federation.Verdict;
 import dev.starling.saved.ModelDescription;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.slf4j.event.Level;
 
 /** Evaluates the final model of a run at a site, and writes the site's results. Stateless. */
 final class RunEnding {
@@ -19,9 +23,10 @@ final class RunEnding {
    *
    * @param saved has an end
    * @param admitted supplies the site's rows, or throws
+   * @return the local-only baseline; empty if none was needed
    * @throws UncheckedIOException if the disk fails; the call can be repeated
    */
-  static void write(
+  static Optional<float[]> write(
       Site site,
       SiteFaults faults,
       RunFiles.Header header,
@@ -31,9 +36,10 @@ final class RunEnding {
     String runId = header.request().runId();
     SavedRun last = saved;
     SiteReport report;
+    AtomicReference<float[]> alone = new AtomicReference<>();
     try {
       last = noteData(site, runId, saved, site.disk().dataHash());
-      report = evaluate(site, header, last, admitted.get());
+      report = evaluate(site, header, last, admitted.get(), alone);
     } catch (RuntimeException | OutOfMemoryError thrown) {
       report = withoutScores(site, last, 0, faults.of(runId, header.submitter(), thrown).text());
     }
@@ -49,10 +55,24 @@ final class RunEnding {
     files.save(last);
     site.audit().ended(runId, last.end().name().toLowerCase(Locale.ROOT));
     site.log().info("run {} has ended: the site's results are in runs/{}", runId, runId);
+    report.benefit().forEach(benefit -> logVerdict(site, runId, benefit.verdict()));
+    return Optional.ofNullable(alone.get());
+  }
+
+  static void logVerdict(Site site, String runId, Verdict verdict) {
+    if (verdict.isPresent()) {
+      site.log()
+          .atLevel(verdict.outcome() == Verdict.Outcome.HARMED ? Level.WARN : Level.INFO)
+          .log("run {}: {}", runId, verdict.text("the shared model"));
+    }
   }
 
   private static SiteReport evaluate(
-      Site site, RunFiles.Header header, SavedRun saved, AdmittedRun admitted) {
+      Site site,
+      RunFiles.Header header,
+      SavedRun saved,
+      AdmittedRun admitted,
+      AtomicReference<float[]> alone) {
     float[] theta = saved.result().theta();
     if (theta.length == 0) {
       return withoutScores(site, saved, admitted.rows(), "no model");
@@ -63,8 +83,8 @@ final class RunEnding {
             site.name(),
             header.request().start(),
             theta,
+            () -> alone.updateAndGet(none -> admitted.training().localOnly(saved.progress())),
             saved.progress().steps(),
-            saved.progress().elapsedNs() / 1e9,
             saved.isDataChanged());
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.data.schema.SchemaJson;
 import dev.starling.federation.SiteReportJson;
 import dev.starling.federation.SiteRequest;
 import dev.starling.policy.RunCheck;
@@ -20,6 +21,7 @@ final class RunFiles {
   private static final String STATE = "state.json";
 
   private static final String MODEL = "model.npy";
+  private static final String PERSONAL = "personal";
 
   private final SiteDisk disk;
   private final String runId;
@@ -41,14 +43,20 @@ final class RunFiles {
     RunDescription describe() {
       return request.describe(RunKeys.admit(request.keys()));
     }
+
+    ModelDescription describeModel(String version) {
+      return SiteRequest.describeModel(
+          version,
+          describe().model(),
+          SchemaJson.read(request.schema()).data(),
+          request.embeddings());
+    }
   }
 
-  /** Returns the files of the run that the site was in when it last stopped; empty for none. */
-  static Optional<RunFiles> unfinished(SiteDisk disk) {
+  /** Returns the files of the run that the site has started last; empty for none. */
+  static Optional<RunFiles> latest(SiteDisk disk) {
     return disk.read(LATEST)
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-        .filter(runId -> !disk.audit().hasEnded(runId))
-        .map(runId -> new RunFiles(disk, runId));
+        .map(bytes -> new RunFiles(disk, new String(bytes, StandardCharsets.UTF_8)));
   }
 
   String runId() {
@@ -116,6 +124,16 @@ final class RunFiles {
       disk.writeModel(path(MODEL), result.theta());
       writeText("model.json", ModelJson.write(model));
     }
+    writeReport(header, state);
+  }
+
+  /** Writes the directory of the personal model. */
+  void writePersonal(ModelDescription model, float[] theta) {
+    disk.writeModelDirectory(path(PERSONAL), model, theta);
+  }
+
+  void writeReport(Header header, SavedRun state) {
+    FinalMix result = state.result();
     writeText(
         "report.json",
         SiteReportJson.ofSite(

@@ -4,6 +4,7 @@ import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteData;
 import dev.starling.data.schema.SiteStatistics;
+import dev.starling.federation.Benefit;
 import dev.starling.federation.LearningCurve;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.federation.SiteReport;
@@ -262,6 +263,24 @@ final class SiteAnswers {
         (isPrivate ? own.underPrivacy(policy.releases(Release.WARNINGS, true)) : own)
             .released(privacy.statedRowsSoFar(own.trainRows()), releasesScores, policy.minCount())
             .withModelSha256(mean.isReleased() ? own.modelSha256() : "");
+    if (releasesScores && !isPrivate) {
+      report =
+          report.withBenefit(
+              own.benefit().stream().flatMap(each -> each.released(policy).stream()).toList());
+    }
+    for (Benefit benefit : report.benefit()) {
+      if (benefit.start().rows() > 0) {
+        release(
+            request,
+            "scores",
+            submitter,
+            Map.of("modelSha256", SiteRequest.digest(request.start())));
+      }
+      if (benefit.verdict().isPresent()) {
+        release(
+            request, "verdict", submitter, Map.of("outcome", benefit.verdict().outcome().label()));
+      }
+    }
     if (report.trainRows() > 0) {
       release(request, "rows", submitter, Map.of("rows", report.trainRows()));
     }

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * space, and the record as JSON; the values of a push follow a line feed as raw bytes. Arrays of
  * floats are Base64 of big-endian float32. A reader ignores unknown keys, so a later build can add
  * an {@link AddedKey} without raising {@link #PROTOCOL}. A new kind of message or a new enum
- * constant needs a new protocol, because a reader hangs up on either. Stateless.
+ * constant needs a new protocol, because a reader hangs up on either, unless it goes only to sites
+ * that have shown that they know it. Stateless.
  */
 public final class SiteCodec {
   /** Sites and submitters work together if they have the same number, whatever their versions. */

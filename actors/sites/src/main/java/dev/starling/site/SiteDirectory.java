@@ -12,6 +12,8 @@ import dev.starling.policy.AuditLog;
 import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.PrivacyLedger;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelJson;
 import dev.starling.saved.NpyFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.agrona.IoUtil;
 import org.agrona.concurrent.EpochClock;
 
 /** A site's files in a directory of this machine. Thread-safe. */
@@ -28,17 +31,19 @@ public final class SiteDirectory implements SiteDisk {
   private final SiteMapping mapping;
   private final AuditLog audit;
   private final PrivacyLedger ledger;
+  private final SiteExports exports;
 
   /**
    * Opens a site's directory, and reads its {@code site.conf}.
    *
    * @throws RuntimeException with a one-line message if the directory is not that of a site
    */
-  public SiteDirectory(Path directory, EpochClock clock) {
+  public SiteDirectory(Path directory, EpochClock clock, SiteExports exports) {
     if (!Files.isDirectory(directory)) {
       throw new IllegalArgumentException(directory + " is not the directory of a site");
     }
     this.directory = directory;
+    this.exports = exports;
     policy = SitePolicy.read(directory);
     mapping = SiteMapping.of(policy.mapping().root().unwrapped());
     if (!Files.isRegularFile(tables().trainFile())
@@ -112,6 +117,31 @@ public final class SiteDirectory implements SiteDisk {
   @Override
   public void writeModel(String file, float[] theta) {
     RunDirectory.at(directory).writeModel(directory.resolve(file), theta);
+  }
+
+  @Override
+  public void writeModelDirectory(String name, ModelDescription model, float[] theta) {
+    Path target = directory.resolve(name);
+
+    // An earlier attempt has left at most the files that are replaced here.
+    RunDirectory unfinished =
+        RunDirectory.at(target.resolveSibling("." + target.getFileName() + ".tmp"));
+    unfinished.writeModel(unfinished.model(), theta);
+    unfinished.write(unfinished.modelDescription(), ModelJson.write(model));
+    exports.exportModel(unfinished, model);
+    try {
+      Platform.current().forceDirectory(unfinished.root());
+      if (Files.exists(target)) {
+        // Only after a crash just before the run's state was saved.
+        Path outdated = Files.createTempDirectory(target.toAbsolutePath().getParent(), ".outdated");
+        Platform.current().replace(target, outdated);
+        IoUtil.delete(outdated.toFile(), true);
+      }
+      Platform.current().replace(unfinished.root(), target);
+      Platform.current().forceDirectory(target.toAbsolutePath().getParent());
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException("cannot write " + target, unwritable);
+    }
   }
 
   @Override

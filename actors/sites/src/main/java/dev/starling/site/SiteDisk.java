@@ -5,6 +5,7 @@ import dev.starling.data.schema.SiteTables;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.policy.AuditLog;
 import dev.starling.privacy.PrivacyLedger;
+import dev.starling.saved.ModelDescription;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -34,6 +35,12 @@ public interface SiteDisk {
 
   /** Writes θ in NumPy's format, like {@link #write}. */
   void writeModel(String file, float[] theta);
+
+  /**
+   * Writes a directory from which other commands and programs can use a model. After a crash, the
+   * directory must be either complete or absent. Replaces an earlier one.
+   */
+  void writeModelDirectory(String directory, ModelDescription model, float[] theta);
 
   /**
    * Reverses {@link #writeModel}; empty if there is no such file.

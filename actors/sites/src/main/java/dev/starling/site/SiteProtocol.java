@@ -37,7 +37,12 @@ public final class SiteProtocol implements AutoCloseable {
     answers = new SiteAnswers(site);
     invitations = new Invitations(site, answers, (runId, thrown) -> failure(runId, "", thrown));
     ended = new EndedRuns(site);
-    RunFiles.unfinished(site.disk()).ifPresent(this::resume);
+    Optional<RunFiles> latest = RunFiles.latest(site.disk());
+    if (latest.filter(files -> site.audit().hasEnded(files.runId())).isPresent()) {
+      PersonalStep.start(site, latest.get(), Optional.empty());
+    } else {
+      latest.ifPresent(this::resume);
+    }
   }
 
   private void resume(RunFiles files) {

@@ -1,6 +1,5 @@
 package dev.starling.site;
 
-import dev.starling.data.schema.SchemaJson;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteRequest;
@@ -110,12 +109,7 @@ final class SiteRun implements AutoCloseable {
     this.saved = saved.withSplitSeed(splitSeed);
     files = new RunFiles(site.disk(), id());
     run = admitted.map(AdmittedRun::run).orElseGet(header::describe);
-    model =
-        SiteRequest.describeModel(
-            site.version(),
-            run.model(),
-            SchemaJson.read(request.schema()).data(),
-            request.embeddings());
+    model = header.describeModel(site.version());
     peers = new RunPeers(site, request, saved.sites());
     relayed = new RelayedLinks(site, ticketSha256, peers);
     agreement =
@@ -266,11 +260,12 @@ final class SiteRun implements AutoCloseable {
     SavedRun last = saved;
     Optional<AdmittedRun> known = Optional.ofNullable(admitted);
     runOnWorker(
-        () -> {
-          RunEnding.write(site, faults, header, model, last, () -> known.orElseGet(this::admit));
-          return true;
-        },
-        written -> isOver = written);
+        () ->
+            RunEnding.write(site, faults, header, model, last, () -> known.orElseGet(this::admit)),
+        localOnly -> {
+          isOver = true;
+          PersonalStep.start(site, files, localOnly);
+        });
   }
 
   private void load() {

@@ -60,7 +60,8 @@ class SiteTrainingTest {
 
   @Test
   void shouldReportTheErrorOfARegressionInTheUnitOfTheTarget() {
-    SiteReport report = site(1).report("a", new float[0], new float[] {3, 0.5f}, 0, 1, false);
+    SiteReport report =
+        site(1).report("a", new float[0], new float[] {3, 0.5f}, () -> new float[2], 0, false);
 
     assertThat(report.together().rmse()).isCloseTo(5, Offset.offset(1e-4));
     assertThat(report.together().accuracy()).isNaN();

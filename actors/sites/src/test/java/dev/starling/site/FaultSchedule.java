@@ -24,13 +24,19 @@ final class FaultSchedule {
           message -> message instanceof RunMessage.Mean,
           message -> message instanceof RunMessage.Heartbeat beat && beat.state().hasMean());
 
+  /** The moment at which the anneal spreads. */
+  private static final Predicate<RunMessage> ANNEALING =
+      message ->
+          message instanceof RunMessage.Heartbeat beat
+              && beat.state().marks().stream().anyMatch(marks -> marks.anneal().isPresent());
+
   private final VirtualFederation federation;
   private final Random random;
   private final boolean healsInTime;
   private boolean hasStopped;
 
   /** Sets the federation up, and starts all sites but those that join later. */
-  FaultSchedule(VirtualFederation federation) {
+  FaultSchedule(VirtualFederation federation, boolean isTabular) {
     this.federation = federation;
     random = federation.random;
     healsInTime = chance(0.6);
@@ -41,7 +47,10 @@ final class FaultSchedule {
     ScriptedSubmitter submitter = federation.submitter;
     submitter.skipsQuestions = chance(0.9);
     submitter.waitSeconds = healsInTime ? 60 : SiteRequest.MIN_WAIT_SECONDS;
-    if (chance(0.25)) {
+    if (isTabular) {
+      submitter.askForTabular();
+      submitter.declaresSchema = chance(0.5);
+    } else if (chance(0.25)) {
       submitter.askForPrivacy();
     } else {
       submitter.declaresSchema = chance(0.9);
@@ -56,7 +65,10 @@ final class FaultSchedule {
     int minSites = random.nextInt(2, Math.min(4, names.size()) + 1);
     int late = names.size() > minSites && chance(0.4) ? random.nextInt(names.size()) : -1;
     for (String name : names) {
-      VirtualSite site = federation.add(name, policy(minSites, names));
+      String policy = policy(minSites, names);
+      // With one table for all, a site would validate on rows that the others train on.
+      VirtualSite site =
+          isTabular ? federation.addWithNoisyRows(name, policy, 200) : federation.add(name, policy);
       if (names.indexOf(name) != late) {
         site.start();
       }
@@ -68,6 +80,11 @@ final class FaultSchedule {
     lines.add("min-sites = " + (chance(0.9) ? minSites : random.nextInt(2, 5)));
     if (chance(federation.submitter.isPrivate() ? 0.5 : 0.03)) {
       lines.add("privacy { epsilon = 1, delta = 1e-5 }");
+    }
+    if (federation.submitter.isTabular()) {
+      lines.add(chance(0.9) ? "models = [tabular]" : "models = [mlp]");
+      lines.add("release.statistics = " + chance(0.9));
+      lines.add("release.verdict = " + chance(0.5));
     }
     if (chance(0.2)) {
       lines.add("release.scores = false");
@@ -106,6 +123,9 @@ final class FaultSchedule {
     }
     for (int faults = random.nextInt(3); faults > 0; faults--) {
       aimAt(pick(MOMENTS));
+    }
+    if (federation.submitter.isTabular() && chance(0.5)) {
+      aimAt(ANNEALING);
     }
     if (chance(0.1)) {
       clock.after(

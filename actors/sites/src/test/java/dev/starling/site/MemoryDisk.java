@@ -10,6 +10,7 @@ import dev.starling.data.schema.SiteTables;
 import dev.starling.policy.AuditLog;
 import dev.starling.privacy.LedgerStore;
 import dev.starling.privacy.PrivacyLedger;
+import dev.starling.saved.ModelDescription;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.EpochClock;
@@ -69,6 +71,33 @@ final class MemoryDisk implements SiteDisk {
     }
     Files.writeString(directory.resolve("train.csv"), table);
     Files.writeString(directory.resolve("test.csv"), table);
+  }
+
+  /**
+   * Writes tables of {@link #SCHEMA} with so many rows each, in which the risk rises with the age.
+   *
+   * @param isReversed whether the risk falls instead
+   */
+  static Path writeNoisyTables(Path directory, int rows, boolean isReversed, Random random) {
+    try {
+      Files.createDirectories(directory);
+      for (String file : List.of("train.csv", "test.csv")) {
+        StringBuilder table = new StringBuilder("age,dose,ill\n");
+        for (int row = 0; row < rows; row++) {
+          double age = random.nextDouble(30, 70);
+          boolean isIll = (age + 8 * random.nextGaussian() > 50) != isReversed;
+          table
+              .append(age)
+              .append(',')
+              .append(random.nextInt(7))
+              .append(isIll ? ",yes\n" : ",no\n");
+        }
+        Files.writeString(directory.resolve(file), table);
+      }
+      return directory;
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
   }
 
   static JsonNode parse(String json) {
@@ -160,6 +189,12 @@ final class MemoryDisk implements SiteDisk {
   public void writeModel(String file, float[] theta) {
     requireSpace();
     models.put(file, theta.clone());
+  }
+
+  @Override
+  public void writeModelDirectory(String directory, ModelDescription model, float[] theta) {
+    requireSpace();
+    models.put(directory, theta.clone());
   }
 
   @Override

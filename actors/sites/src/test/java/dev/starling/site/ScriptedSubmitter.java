@@ -2,6 +2,8 @@ package dev.starling.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.data.DataSchema;
+import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SchemaMerge;
@@ -10,7 +12,9 @@ import dev.starling.federation.Participation;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteRequest;
 import dev.starling.keys.Keys;
+import dev.starling.model.EmbeddingFit;
 import dev.starling.policy.SitePolicy;
+import dev.starling.saved.ModelJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +75,18 @@ final class ScriptedSubmitter {
         Map.of("privacy.epsilon", "1", "privacy.delta", "1e-5", "privacy.sampling-rate", "1"));
   }
 
+  /** Asks for a small {@code tabular} with its defaults, whose steps take 20 ms. */
+  void askForTabular() {
+    settings.keySet().retainAll(Set.of("data.target", "run.patience"));
+    settings.putAll(Map.of("run.model", "tabular:4", "steps.batch", "16"));
+    skipsQuestions = false;
+    federation.stepNs = 20_000_000;
+  }
+
+  boolean isTabular() {
+    return settings.getOrDefault("run.model", "").startsWith("tabular");
+  }
+
   boolean isPrivate() {
     return settings.containsKey("privacy.epsilon");
   }
@@ -84,6 +100,7 @@ final class ScriptedSubmitter {
     SitePolicy policy = site.policy;
     return SiteRequest.includes(selected, site.name)
         && !refusers.contains(site.name)
+        && (!isTabular() || policy.models().contains("tabular"))
         && policy.allowsSubmitter(NAME)
         && policy.minSites() <= request.quorum()
         && (isPrivate() || policy.budget().isEmpty())
@@ -120,6 +137,7 @@ final class ScriptedSubmitter {
     while (holdings.size() >= 2) {
       request = draft(survey, holdings);
       if (askAll(new Question.Outline(request.outline()), (site, done) -> {})
+          && (!isTabular() || fitEmbeddings())
           && askAll(new Question.Proposal(request), (site, consent) -> {})) {
         start();
         return true;
@@ -127,6 +145,19 @@ final class ScriptedSubmitter {
       holdings.keySet().removeAll(refusers);
     }
     return false;
+  }
+
+  private boolean fitEmbeddings() {
+    DataSchema schema = SchemaJson.read(request.schema()).data();
+    List<TableHistograms> tables = new ArrayList<>();
+    boolean haveAllAnswered =
+        askAll(
+            new Question.GetHistograms(request),
+            (site, answer) -> tables.addAll(((Answer.Histograms) answer).table()));
+    TableHistograms merged =
+        tables.stream().reduce(TableHistograms::plus).orElse(TableHistograms.assumed(schema, 100));
+    request = request.withEmbeddings(ModelJson.writeEmbeddings(EmbeddingFit.of(schema, merged)));
+    return haveAllAnswered;
   }
 
   private void start() {

@@ -1,13 +1,16 @@
 package dev.starling.site;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.starling.federation.Benefit;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteRequest;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.policy.SitePolicy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Checks each message, answer and step of one site at the moment at which it happens. */
 final class SiteMonitor {
@@ -80,8 +83,12 @@ final class SiteMonitor {
       if (!heartbeat.votes().isEmpty()) {
         requireRelease("vote", to, 0);
       }
-    } else if (message instanceof RunMessage.Push) {
+    } else if (message instanceof RunMessage.Push push) {
       requireRelease("updates", to, 0);
+      require(push.kind().isEmpty() || hasOptedIn(), "exchanges without having opted in");
+      if (push.kind().equals(FrameKind.SECOND_MOMENT.name())) {
+        requireRelease("second-moments", to, 0);
+      }
     } else if (message instanceof RunMessage.Ticket) {
       requireRelease("request", to, 1);
     } else if (message instanceof RunMessage.FinalModel) {
@@ -99,7 +106,8 @@ final class SiteMonitor {
 
   private void onHeartbeat(String to, SiteState state) {
     require(state.fault().text().isEmpty(), "tells a peer the text of an error");
-    if (state.validation().rows() > 0) {
+    require(state.marks().isEmpty() || hasOptedIn(), "tells marks without having opted in");
+    if (hasLosses(state)) {
       require(releasesScores(), "releases losses against its policy");
       requireRelease("losses", to, 0);
     }
@@ -117,6 +125,19 @@ final class SiteMonitor {
       vote = state.vote();
       require(site.saved().vote().sites().equals(vote), "announces a vote that is not on disk");
     }
+  }
+
+  private static boolean hasLosses(SiteState state) {
+    return state.validation().rows() > 0
+        || state.marks().stream()
+            .anyMatch(
+                marks ->
+                    IntStream.range(0, marks.losses().length)
+                        .anyMatch(mark -> marks.losses()[mark] > 0));
+  }
+
+  private boolean hasOptedIn() {
+    return site.policy.models().contains("tabular");
   }
 
   private void requireRelease(String what, String to, int lines) {
@@ -146,8 +167,12 @@ final class SiteMonitor {
         require(site.policy.budget().isEmpty(), "releases statistics despite its budget");
         requireAudited("statistics", to, 1);
       }
-    } else if (answer instanceof Answer.Running running
-        && running.state().validation().rows() > 0) {
+    } else if (answer instanceof Answer.Histograms histograms && !histograms.table().isEmpty()) {
+      require(
+          hasOptedIn() && site.policy.releasesStatistics() && site.policy.budget().isEmpty(),
+          "releases histograms against its policy");
+      requireAudited("histograms", to, 1);
+    } else if (answer instanceof Answer.Running running && hasLosses(running.state())) {
       require(releasesScores(), "releases losses against its policy");
       requireAudited("losses", to, 0);
     } else if (answer instanceof Answer.Outcome outcome) {
@@ -174,6 +199,21 @@ final class SiteMonitor {
           releasesScores() && steps >= site.policy.minSteps(),
           "releases scores against its policy");
       requireAudited("scores", to, 1);
+    }
+    if (!outcome.curve().isEmpty()) {
+      require(releasesScores(), "releases a learning curve against its policy");
+      requireAudited("losses", to, 1);
+    }
+    for (Benefit benefit : outcome.report().benefit()) {
+      require(releasesScores(), "releases more than scores, although it releases no scores");
+      require(
+          benefit.start().rows() == 0 || site.policy.releasesEvaluation(), "scores a start model");
+      if (benefit.verdict().isPresent()
+          || !benefit.choice().isEmpty()
+          || benefit.personal().rows() > 0) {
+        require(site.policy.releasesVerdict(), "releases its verdict against its policy");
+        requireAudited("verdict", to, 1);
+      }
     }
     if (outcome.report().trainRows() > 0) {
       requireAudited("rows", to, 1);

@@ -70,6 +70,22 @@ class SiteSchedulesTest {
         .containsKeys(Stream.of(Misbehaviour.values()).map(Enum::name).toArray(String[]::new));
   }
 
+  @Test
+  @Tag("compute")
+  void shouldKeepItsPromisesWithAPlateauInTwentySchedules() {
+    check(0, 20, this::runTabular);
+
+    assertThat(ends).containsKeys("model", "plateau");
+  }
+
+  @Test
+  @Tag("long")
+  void shouldKeepItsPromisesWithAPlateauInThreeHundredSchedules() {
+    check(3000, 300, this::runTabular);
+
+    assertThat(ends).containsKeys("model", "plateau", "reason", "refused", "joined later");
+  }
+
   private void check(long firstSeed, int schedules, Consumer<VirtualFederation> run) {
     System.out.println("seeds " + firstSeed + " to " + (firstSeed + schedules - 1));
     List<AssertionError> failures = new ArrayList<>();
@@ -89,8 +105,25 @@ class SiteSchedulesTest {
     }
   }
 
+  /** The best possible log loss on the noisy tables is about 0.36, and a constant has 0.69. */
+  private void runTabular(VirtualFederation federation) {
+    FaultSchedule schedule = new FaultSchedule(federation, true);
+    run(federation, schedule);
+    for (Answer.Outcome outcome : federation.submitter.outcomes.values()) {
+      if (outcome.mean().isReleased()
+          && outcome.curve().stream().anyMatch(curve -> curve.anneal().isPresent())) {
+        assertThat(federation.site(outcome.report().site()).saved().report().together().loss())
+            .isLessThan(0.55);
+        count("plateau");
+      }
+    }
+  }
+
   private void run(VirtualFederation federation) {
-    FaultSchedule schedule = new FaultSchedule(federation);
+    run(federation, new FaultSchedule(federation, false));
+  }
+
+  private void run(VirtualFederation federation, FaultSchedule schedule) {
     if (!federation.submitter.submit()) {
       assertThat(federation.sites()).noneMatch(VirtualSite::hasEntered);
       count("refused");
@@ -122,7 +155,7 @@ class SiteSchedulesTest {
 
   /** Adds to the faults one site that misbehaves from some moment on, or answers as an outsider. */
   private void runWithFaultySite(VirtualFederation federation) {
-    FaultSchedule schedule = new FaultSchedule(federation);
+    FaultSchedule schedule = new FaultSchedule(federation, false);
     if (!federation.submitter.submit()) {
       count("refused");
       return;

@@ -31,6 +31,9 @@ final class VirtualFederation implements AutoCloseable {
   double maxWorkSeconds = 0.1;
   double lossProbability;
 
+  /** The least time between two polls that no message causes, and so the time of a step. */
+  long stepNs = 1000;
+
   /** For each direction of each link; 0 for no limit. With a limit, messages pass the codec. */
   double bytesPerSecond;
 
@@ -63,7 +66,18 @@ final class VirtualFederation implements AutoCloseable {
 
   /** Adds a site that has not started. */
   VirtualSite add(String name, String policy) {
-    VirtualSite site = new VirtualSite(this, name, SitePolicy.parse(policy), tables);
+    return add(name, policy, tables);
+  }
+
+  /** Adds a site with so many rows of its own. */
+  VirtualSite addWithNoisyRows(String name, String policy, int rows) {
+    return add(
+        name, policy, MemoryDisk.writeNoisyTables(tables.resolve(name), rows, false, random));
+  }
+
+  /** Adds a site with tables of its own. */
+  VirtualSite add(String name, String policy, Path own) {
+    VirtualSite site = new VirtualSite(this, name, SitePolicy.parse(policy), own);
     sites.put(name, site);
     trace(name + " has the policy " + policy);
     return site;

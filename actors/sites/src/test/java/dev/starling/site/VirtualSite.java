@@ -90,6 +90,11 @@ final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {
     return disk.models.get("runs/run/model.npy");
   }
 
+  /** Returns the parameters of the personal model; null if there is none. */
+  float[] personalModel() {
+    return disk.models.get("runs/run/personal");
+  }
+
   JsonNode report() {
     return MemoryDisk.parse(disk.text("runs/run/report.json").orElseThrow());
   }
@@ -123,6 +128,7 @@ final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {
     }
     federation.trace(name + " starts");
     disk.reopen();
+    workerFreeNs = 0;
     // The monotonic clocks of two processes have nothing in common.
     originNs = federation.random.nextLong() >> 4;
     try {
@@ -134,7 +140,6 @@ final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {
       return;
     }
     pollAtNs = Long.MAX_VALUE;
-    workerFreeNs = 0;
     poll();
   }
 
@@ -167,7 +172,8 @@ final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {
   /** Calls the protocol at that time, unless the process has ended by then. */
   void callAt(long atNs, Consumer<SiteProtocol> call) {
     int called = process;
-    if (isUp()) {
+    // A protocol may start work in its constructor.
+    if (downCauses == 0) {
       clock.at(
           atNs,
           () -> {
@@ -180,7 +186,7 @@ final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {
   }
 
   private void poll() {
-    long dueNs = Math.max(protocol.poll() - originNs, clock.nowNs() + 1000);
+    long dueNs = Math.max(protocol.poll() - originNs, clock.nowNs() + federation.stepNs);
     protocol.onQuestion(
         Caller.LOCAL,
         new Question.GetStatus(),

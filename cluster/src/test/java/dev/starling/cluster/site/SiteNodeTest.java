@@ -16,6 +16,7 @@ import dev.starling.site.Question;
 import dev.starling.site.RunMessage;
 import dev.starling.site.SiteCodec;
 import dev.starling.site.SiteDirectory;
+import dev.starling.site.SiteExports;
 import dev.starling.site.SiteMessage;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -79,7 +80,7 @@ class SiteNodeTest {
     Files.writeString(directory.resolve("site.conf"), policy);
     return new SiteNode(
         new SiteNode.Settings(
-            new SiteDirectory(directory, SystemEpochClock.INSTANCE),
+            new SiteDirectory(directory, SystemEpochClock.INSTANCE, SiteExports.NONE),
             credentials,
             "1.0",
             CLUSTER,

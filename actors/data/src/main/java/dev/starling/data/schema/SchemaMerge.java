@@ -46,8 +46,8 @@ public final class SchemaMerge {
   private final Map<String, List<String>> warnings = new TreeMap<>();
 
   /**
-   * @param warnings by site, for those that have any; they hold no value, and name only columns
-   *     that several sites released
+   * @param warnings by site, for those that have any; they name only classes of the schema, and
+   *     columns that several sites released
    */
   public record Result(AgreedSchema schema, Map<String, List<String>> warnings) {}
 
@@ -277,7 +277,22 @@ public final class SchemaMerge {
       NumberText numbers = new NumberText(false);
       classes.sort(Comparator.comparingDouble(numbers::of));
     }
+    classes.forEach(name -> warnIfAtOneSite(name, bySite));
     return Target.ofClasses(first.name(), classes);
+  }
+
+  /** Such a class is often another spelling of one that the other sites have. */
+  private void warnIfAtOneSite(String name, Map<String, ColumnStatistics> bySite) {
+    List<String> holders =
+        bySite.keySet().stream()
+            .filter(site -> bySite.get(site).categories().containsKey(name))
+            .toList();
+    if (holders.size() == 1 && bySite.size() > 1) {
+      warn(
+          holders.get(0),
+          "no other site has released the class '%s' of the target; if the sites spell their classes differently, map them in site.conf"
+              .formatted(name));
+    }
   }
 
   private void warnAll(Map<String, ColumnStatistics> bySite, String warning) {

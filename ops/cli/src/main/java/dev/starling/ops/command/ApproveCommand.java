@@ -7,6 +7,7 @@ import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import dev.starling.site.Approvals;
 import dev.starling.site.SiteDirectory;
+import dev.starling.site.SiteExports;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -61,7 +62,8 @@ public final class ApproveCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Approvals approvals =
         new Approvals(
-            new SiteDirectory(directory, SystemEpochClock.INSTANCE), SystemEpochClock.INSTANCE);
+            new SiteDirectory(directory, SystemEpochClock.INSTANCE, SiteExports.NONE),
+            SystemEpochClock.INSTANCE);
     if (id == null && denies) {
       throw new IllegalArgumentException("--deny needs the id of a request");
     }

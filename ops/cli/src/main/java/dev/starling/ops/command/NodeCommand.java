@@ -455,7 +455,7 @@ public final class NodeCommand implements Callable<Integer> {
     Credentials credentials = new Credentials(tls.settings().or(() -> TlsSettings.in(site)));
     credentials.requireOfSite(host, outside.map(HostPort::host).orElse(host));
     return new SiteNode.Settings(
-        new SiteDirectory(site, SystemEpochClock.INSTANCE),
+        new SiteDirectory(site, SystemEpochClock.INSTANCE, RunningSite.EXPORTS),
         credentials,
         Versions.starling(),
         clusterName,

@@ -4,14 +4,25 @@ import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.site.SiteNode;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.results.ModelFiles;
 import dev.starling.ops.terminal.Console;
 import dev.starling.policy.AuditLog;
+import dev.starling.site.SiteExports;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Runs a site until it is stopped. Stateless. */
 public final class RunningSite {
+  /** Exports a site's personal model as ONNX. */
+  public static final SiteExports EXPORTS =
+      (directory, model) ->
+          new ModelFiles(directory, model)
+              .writeForOthers(
+                  new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+
   private RunningSite() {}
 
   /**

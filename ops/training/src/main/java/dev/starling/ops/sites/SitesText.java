@@ -2,6 +2,7 @@ package dev.starling.ops.sites;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.data.Target;
+import dev.starling.federation.Benefit;
 import dev.starling.federation.LearningCurve;
 import dev.starling.federation.Participation;
 import dev.starling.federation.PrivacySpent;
@@ -158,6 +159,10 @@ final class SitesText {
       if (!each.note().isEmpty()) {
         text.append(plain(each.site() + ": " + each.note())).append('\n');
       }
+      for (Benefit benefit : each.benefit()) {
+        benefitLines(benefit, target)
+            .forEach(line -> text.append(plain(each.site() + ": " + line)).append('\n'));
+      }
     }
     reports.stream()
         .filter(each -> each.privacy().isPrivate())
@@ -168,6 +173,23 @@ final class SitesText {
           "all: the AUC covers %d of the %d test rows\n".formatted(aucRows, together.rows()));
     }
     return text.toString();
+  }
+
+  private static List<String> benefitLines(Benefit benefit, Target target) {
+    List<String> lines = new ArrayList<>();
+    if (benefit.start().rows() > 0) {
+      lines.add(
+          figures(target).stream()
+              .map(figure -> figure.name + " " + figure.of(benefit.start()))
+              .collect(Collectors.joining(", ", "the start model has ", "")));
+    }
+    if (benefit.verdict().isPresent()) {
+      lines.add(benefit.verdict().text("the shared model"));
+    }
+    if (benefit.personalVerdict().isPresent()) {
+      lines.add(benefit.personalVerdict().text("its personal, " + benefit.choice() + " model"));
+    }
+    return lines;
   }
 
   /** Returns the line that announces a run with DP-SGD. */

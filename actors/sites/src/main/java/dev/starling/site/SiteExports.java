@@ -1,0 +1,13 @@
+package dev.starling.site;
+
+import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.ModelDescription;
+
+/** Writes the files of a site whose formats belong to higher modules. Thread-safe. */
+public interface SiteExports {
+  /** Writes nothing. */
+  SiteExports NONE = (directory, model) -> {};
+
+  /** Adds the model's formats for other programs to a directory that has its parameters. */
+  void exportModel(RunDirectory directory, ModelDescription model);
+}

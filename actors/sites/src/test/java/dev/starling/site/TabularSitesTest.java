@@ -1,0 +1,222 @@
+package dev.starling.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.federation.LearningCurve;
+import dev.starling.federation.SiteProgress;
+import dev.starling.federation.SiteRequest;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.settings.Anneal;
+import dev.starling.measure.ValidationPoint;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The model {@code tabular} among sites, in virtual time. */
+class TabularSitesTest {
+  private static final String OPTED_IN = "models = [tabular]";
+
+  @TempDir private Path tables;
+
+  private VirtualFederation federation;
+  private ScriptedSubmitter submitter;
+
+  @BeforeEach
+  void open() {
+    federation = new VirtualFederation(tables, 1);
+    // Sends all messages through the codec.
+    federation.bytesPerSecond = 1e6;
+    submitter = federation.submitter;
+    submitter.askForTabular();
+  }
+
+  @AfterEach
+  void close() {
+    federation.close();
+  }
+
+  private VirtualSite add(String name, String policy) {
+    return federation.addWithNoisyRows(name, policy, 200);
+  }
+
+  private void submit(String... policies) {
+    for (int i = 0; i < policies.length; i++) {
+      add(Character.toString('a' + i), policies[i]).start();
+    }
+    assertThat(submitter.submit()).isTrue();
+  }
+
+  private LearningCurve curve() {
+    return submitter.outcomes.get("b").curve().get(0);
+  }
+
+  private static List<String> releases(VirtualSite site) {
+    return site.disk.audited("event", "released").stream()
+        .map(entry -> entry.path("what").asText())
+        .toList();
+  }
+
+  /** The best possible log loss on these tables is about 0.36, and a constant has 0.69. */
+  private void assertOneGoodModelOf(String... names) {
+    federation.finish(120);
+    assertThat(submitter.means()).hasSameSizeAs(federation.sites());
+    assertThat(submitter.means().get(0).sites()).containsExactly(names);
+    for (VirtualSite site : federation.sites()) {
+      assertThat(site.model()).isEqualTo(submitter.means().get(0).theta());
+      assertThat(site.saved().report().together().loss()).isLessThan(0.5);
+    }
+  }
+
+  private void runUntilTheAnneal() {
+    assertThat(
+            federation.clock.runUntil(
+                () ->
+                    federation.site("a").saved().marks().stream()
+                        .anyMatch(marks -> marks.anneal().isPresent()),
+                60))
+        .isTrue();
+  }
+
+  @Test
+  void shouldEndAfterThePlateauWithTheMeanAtTheLowestPooledLoss() {
+    submit(OPTED_IN, OPTED_IN, OPTED_IN);
+
+    assertOneGoodModelOf("a", "b", "c");
+    ValidationPoint lowest =
+        Collections.min(curve().points(), Comparator.comparingDouble(ValidationPoint::loss));
+    assertThat(curve().bestUpdates()).isEqualTo(lowest.updates());
+    assertThat(curve().points().get(curve().points().size() - 1).updates())
+        .isEqualTo(curve().anneal().untilUpdates());
+    assertThat(releases(federation.site("a"))).contains("histograms", "second-moments", "losses");
+  }
+
+  @Test
+  void shouldGoOnWhenTheLeaderIsKilledDuringTheAnnealAndReturns() {
+    submit(OPTED_IN, OPTED_IN, OPTED_IN);
+    federation.clock.run(1);
+    runUntilTheAnneal();
+    Anneal decided = federation.site("a").saved().marks().get(0).anneal();
+
+    federation.site("a").crashFor(8);
+
+    assertOneGoodModelOf("a", "b", "c");
+    assertThat(curve().anneal()).isEqualTo(decided);
+  }
+
+  @Test
+  void shouldEndOnThePlateauWithoutTheLeader() {
+    submit(OPTED_IN, OPTED_IN, OPTED_IN, OPTED_IN);
+    federation.clock.run(1.5);
+
+    federation.site("a").crashFor(40);
+
+    assertOneGoodModelOf("b", "c", "d");
+    assertThat(curve().anneal().isPresent()).isTrue();
+  }
+
+  @Test
+  void shouldPutALateSiteOnTheScheduleOfTheOthers() {
+    VirtualSite late = add("d", OPTED_IN);
+    federation.latencyNs = 150_000_000;
+    submit(OPTED_IN, OPTED_IN, OPTED_IN);
+    federation.clock.run(3);
+
+    late.start();
+    federation.finish(120);
+
+    SiteProgress progress = late.saved().progress();
+    assertThat(progress.steps()).isPositive();
+    assertThat(late.saved().marks().get(0).losses()[0]).isNaN();
+    assertThat(progress.meanUpdates()).isGreaterThanOrEqualTo(curve().anneal().untilUpdates() - 2);
+    assertThat(late.model()).isEqualTo(federation.site("a").model());
+  }
+
+  @Test
+  void shouldFollowThePlateauOfTheOthersAtASiteThatReleasesNeitherStatisticsNorScores() {
+    submit(OPTED_IN + ", release { statistics = false, scores = false }", OPTED_IN, OPTED_IN);
+
+    assertOneGoodModelOf("a", "b", "c");
+    assertThat(curve().anneal().isPresent()).isTrue();
+    assertThat(releases(federation.site("a"))).doesNotContain("histograms", "losses", "scores");
+  }
+
+  @Test
+  void shouldRefuseTabularAndItsHistogramsUntilTheOwnerOptsIn() {
+    add("d", "").start();
+    submit(OPTED_IN, OPTED_IN, OPTED_IN);
+    federation.finish(120);
+
+    Answer answer =
+        submitter.ask("d", new Question.GetHistograms(submitter.request.withRunId("other")));
+
+    assertThat(((Answer.Failure) answer).fault().text())
+        .contains("rule models", "add tabular to models in site.conf");
+    assertThat(releases(federation.site("d"))).isEmpty();
+  }
+
+  @Test
+  void shouldRefuseToShareSecondMomentsOverPushes() {
+    add("a", "").start();
+    SiteRequest request =
+        SiteRequest.of(
+            "id",
+            Map.of(
+                "run.model",
+                "logistic",
+                "algorithm.name",
+                "anchored-gossip",
+                "steps.optimizer",
+                "adam"),
+            Stream.of("a", "b", "c")
+                .map(name -> new SiteRequest.Participant(name, name + ":1", 0))
+                .toList());
+
+    Answer answer = submitter.ask("a", new Question.Survey(request));
+
+    assertThat(((Answer.Failure) answer).fault().text())
+        .contains("rule run-keys", "--model tabular");
+  }
+
+  @Test
+  void shouldTrainForAStatedLengthWithoutValidationRows() {
+    submitter.settings.put("run.updates", "150");
+    submit(OPTED_IN, OPTED_IN, OPTED_IN);
+
+    assertOneGoodModelOf("a", "b", "c");
+    assertThat(federation.site("a").report().path("trainRows").asInt()).isEqualTo(200);
+    assertThat(federation.site("a").report().path("steps").asInt()).isEqualTo(150);
+    assertThat(releases(federation.site("a"))).doesNotContain("losses");
+  }
+
+  @Test
+  void shouldEndItsRunAlthoughAPeerSendsGarbledFrames() {
+    Random random = federation.random;
+    submit(OPTED_IN, OPTED_IN, OPTED_IN);
+    federation.site("c").alterMessage =
+        (to, message) -> {
+          if (!(message instanceof RunMessage.Push push)) {
+            return List.of(message);
+          }
+          byte[] values =
+              new byte[random.nextBoolean() ? push.values().length : random.nextInt(9000)];
+          random.nextBytes(values);
+          FrameKind kind = FrameKind.values()[random.nextInt(FrameKind.values().length)];
+          return List.of(
+              push.with().kind(kind.name()).values(values).offset(random.nextInt(-1, 4)).build(),
+              push);
+        };
+
+    federation.finish(2000);
+
+    assertThat(federation.site("a").disk.audited("event", "error")).isEmpty();
+    assertThat(federation.site("a").disk.audited("event", "ended")).hasSize(1);
+  }
+}
