@@ -585,7 +585,7 @@ public final class Keys {
                   + " mix. On a sparse graph, the target holds only between neighbours; starling topology gives the gossip rate for a mean over all pairs.")
           .auto(
               "1",
-              "1; under primal-gossip, an update then has as many steps as keep gossip at a twentieth of the CPU time");
+              "1, or 5 for anchored-gossip on non-IID data under steps.schedule = plateau; under primal-gossip, an update then has as many steps as keep gossip at a twentieth of the CPU time");
 
   public static final Key<String> CONTROL =
       choice("gossip.control", "auto", "auto", "on", "off")

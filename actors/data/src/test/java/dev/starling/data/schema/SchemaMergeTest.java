@@ -60,6 +60,20 @@ class SchemaMergeTest {
   }
 
   @Test
+  void shouldNameAClassThatOnlyOneSiteHas() throws IOException {
+    tables.set(
+        1,
+        tables.get(1).stream()
+            .map(row -> row.stream().map(cell -> cell.equals("yes") ? "ill" : cell).toList())
+            .toList());
+
+    assertThat(warnings(false))
+        .singleElement()
+        .asString()
+        .startsWith("s1 no other site has released the class 'ill'");
+  }
+
+  @Test
   void shouldScaleAsIfTheRowsWerePooled() throws IOException {
     double[] ages =
         tables.stream()
