@@ -175,7 +175,8 @@ final class VirtualSlot implements LearnerEffects {
     try {
       host.endLog();
     } finally {
-      host.close();
+      // A validation in progress has its own copy of the model, and goes on after a return.
+      learner.close();
     }
     learner = null;
     asked = NOBODY;

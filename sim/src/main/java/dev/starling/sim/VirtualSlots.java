@@ -65,7 +65,9 @@ final class VirtualSlots {
 
   void closeLearners() {
     for (VirtualSlot slot : slots) {
-      if (!slot.isAbsent()) {
+      if (slot.isAbsent()) {
+        slot.host().abandonValidation();
+      } else {
         slot.host().close();
       }
     }

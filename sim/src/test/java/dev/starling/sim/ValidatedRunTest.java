@@ -90,6 +90,24 @@ class ValidatedRunTest {
         .isLessThan(last.measured().test().get(0).loss());
   }
 
+  /** The updates are those of release 0.6.0. A validation of this table lasts several steps. */
+  @Test
+  void shouldCompleteAValidationThatACrashInterrupts() throws IOException {
+    Random random = new Random(SEED);
+    StringBuilder table = new StringBuilder("x,y\n");
+    random.doubles(40_000).forEach(x -> table.append(x).append(x > 0.7 ? ",yes\n" : ",no\n"));
+    Path file = Files.writeString(folder.resolve("long.csv"), table);
+
+    VirtualOutcome outcome =
+        simulate(
+            "run.learners=8 run.model=logistic run.seconds=0.2 steps.batch=1024 run.keep-best=on"
+                + " run.behaviour=7 churn.mean-up=20ms churn.mean-down=2ms data.source="
+                + file);
+
+    assertThat(outcome.measured().validation().stream().map(score -> score.best().updates()))
+        .containsExactly(33L, 18L, 29L, 12L, 13L, 44L, 25L, 13L);
+  }
+
   @Test
   void shouldLetTheInitialAndTheLastModelCompete() {
     String keys = "run.learners=1 run.updates=5 run.keep-best=on steps.optimizer=adam steps.size=";

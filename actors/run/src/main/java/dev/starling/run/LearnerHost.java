@@ -239,12 +239,17 @@ public final class LearnerHost implements AutoCloseable {
     validation.end(learner);
   }
 
-  /** Frees the learner. The validation curve and the best model stay, for the next incarnation. */
-  @Override
-  public void close() {
+  /** Frees the copy of the model that a validation in progress holds. */
+  public void abandonValidation() {
     if (validation != null) {
       validation.close();
     }
+  }
+
+  /** Frees the learner. The validation curve and the best model stay, for the next incarnation. */
+  @Override
+  public void close() {
+    abandonValidation();
     learner.close();
   }
 }
