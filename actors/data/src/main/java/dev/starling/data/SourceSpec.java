@@ -41,6 +41,10 @@ public record SourceSpec(
     SourceKind kind = SourceKind.of(place);
     String rest = place.substring(kind.prefix.length());
     String argument = kind.namesFiles() ? rest : rest.replaceFirst("^:", "");
+    if (kind == SourceKind.PATH) {
+      // In "t.csv:", as in "digits:", the first colon begins an empty argument.
+      argument = argument.replaceFirst("^([^:]*):$", "$1");
+    }
     return new SourceSpec(text, kind, argument, parseOptions(text, options));
   }
 

@@ -136,7 +136,7 @@ public final class DataSource {
     if (mayHaveRows() && ClientFiles.hasParts(path())) {
       return Layout.PART_FILES;
     }
-    return mayHaveClients() && ClientFiles.areAt(path()) ? Layout.CLIENT_FILES : Layout.PLAIN;
+    return mayHaveRows() && ClientFiles.areAt(path()) ? Layout.CLIENT_FILES : Layout.PLAIN;
   }
 
   private boolean mayHaveClients() {
@@ -178,7 +178,7 @@ public final class DataSource {
   public boolean hasClients() {
     return followsParts()
         ? named.choice(PARTS, Parts.TABLE) == Parts.CLIENTS
-        : layout() != Layout.PLAIN;
+        : mayHaveClients() && layout() != Layout.PLAIN;
   }
 
   /**
@@ -222,7 +222,7 @@ public final class DataSource {
     if (followsParts()) {
       return PartFolder.of(path()).parts().stream().map(PartFolder.Part::path);
     }
-    return hasClients()
+    return layout() != Layout.PLAIN
         ? ClientFiles.of(path()).stream().map(ClientFiles.ClientFile::path)
         : Stream.of(path());
   }

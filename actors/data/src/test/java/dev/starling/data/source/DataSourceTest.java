@@ -28,6 +28,9 @@ class DataSourceTest {
     "synthetic:sine?noise=0, SYNTHETIC, sine",
     "csv:digits, TABLE, digits",
     "csv, PATH, csv",
+    "t.csv:?target=y, PATH, t.csv",
+    "a:b:, PATH, a:b:",
+    "csv:t.csv:, TABLE, t.csv:",
     "libsvm:a:b?features=3, LIBSVM, a:b",
     "idx:mnist, IMAGES, mnist",
     "C:/data/why?.csv, PATH, C:/data/why?.csv"
@@ -88,5 +91,16 @@ class DataSourceTest {
 
     Files.delete(file);
     assertThat(source.kind()).isEqualTo(SourceKind.LIBSVM);
+  }
+
+  @Test
+  void shouldListTheFilesOfAFolderThatIsWronglyCalledLibsvm() throws IOException {
+    Path first = Files.writeString(folder.resolve("part1.csv"), ROWS);
+    Path second = Files.writeString(folder.resolve("part2.csv"), ROWS);
+    DataSource source = DataSource.parse("libsvm:" + folder);
+
+    assertThat(source.files()).containsExactly(first, second);
+    assertThat(source.hasClients()).isFalse();
+    assertThat(ShardedTable.open(source, 1, null).cells()).isPositive();
   }
 }
