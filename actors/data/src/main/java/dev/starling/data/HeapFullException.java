@@ -126,8 +126,14 @@ public final class HeapFullException extends DataException {
         && (error.getMessage().contains("heap") || error.getMessage().contains("GC overhead"));
   }
 
+  /** Returns whether {@code fault} is or wraps this exception, and so suggests a heap size. */
+  public static boolean isIn(Throwable fault) {
+    return fault != null && (fault instanceof HeapFullException || isIn(fault.getCause()));
+  }
+
   /**
-   * Returns whether {@code line}, which may come from another node, is an out-of-memory message.
+   * Returns whether a site's {@code line} suggests a heap size. The site protocol reports a table
+   * that is too large as any other fault of the data, so only the text shows the difference.
    */
   public static boolean isOutOfMemoryMessage(String line) {
     return line.contains(REMEDY);

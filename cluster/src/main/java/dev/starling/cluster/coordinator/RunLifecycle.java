@@ -10,6 +10,7 @@ import dev.starling.cluster.lane.ModelOrigin;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
@@ -161,14 +162,15 @@ final class RunLifecycle {
     }
     onChanged();
     if (run.nodes().isEmpty()) {
-      fail("no node is left", false);
+      fail("no node is left", FaultKind.OTHER);
     } else if (run.isPinned() && run.hasNotBegun()) {
       failForPinned(node.name());
     }
   }
 
   private void failForPinned(String node) {
-    fail("node " + node + ", which holds local data, left before training started", false);
+    fail(
+        "node " + node + ", which holds local data, left before training started", FaultKind.OTHER);
   }
 
   /** Handles a message of a node, unless it concerns another run. */
@@ -223,7 +225,7 @@ final class RunLifecycle {
   void tick() {
     run.tell(new RunEvent.Contact(coordinator.self()));
     if (!run.isRunning() && deadline.hasPassed()) {
-      fail(deadline.describe(), false);
+      fail(deadline.describe(), FaultKind.OTHER);
     }
     reconcile();
     publish();
@@ -283,7 +285,7 @@ final class RunLifecycle {
         onChanged();
       }
     } catch (IllegalArgumentException unfit) {
-      fail(unfit.getMessage(), unfit instanceof DataException);
+      fail(unfit.getMessage(), unfit instanceof DataException ? FaultKind.DATA : FaultKind.OTHER);
     }
   }
 
@@ -340,7 +342,7 @@ final class RunLifecycle {
     if (run.hasNotBegun()
         || !run.learnerSlots().on(node).isEmpty()
         || run.nodes().stream().allMatch(other -> other.equals(node) || other.isLeaving())) {
-      fail(failure.cause(), failure.isOfData());
+      fail(failure.cause(), failure.kind());
     } else {
       dismiss(node, failure.cause());
     }
@@ -403,7 +405,7 @@ final class RunLifecycle {
         coordinator.log().info("run {}: starting its learners", run.id());
         run.stageAffinity()
             .refusal(run.nodes())
-            .ifPresentOrElse(cause -> fail(cause, false), this::placeLearners);
+            .ifPresentOrElse(refusal -> fail(refusal.cause(), refusal.kind()), this::placeLearners);
       }
       case CONNECTING -> coordinator.log().info("run {}: connecting", run.id());
       case RUNNING -> {
@@ -600,7 +602,7 @@ final class RunLifecycle {
   /** Ends the run on request. */
   void stop() {
     if (run.hasNotBegun()) {
-      fail("stopped before training started", false);
+      fail("stopped before training started", FaultKind.OTHER);
     } else {
       end(RunEnd.STOPPED);
       publish();
@@ -636,18 +638,18 @@ final class RunLifecycle {
     if (run.learnerSlots().missing().count() < run.size()) {
       finalEvent = new RunEvent.Finished(run.result());
     } else {
-      fail("every node that had a learner has gone", false);
+      fail("every node that had a learner has gone", FaultKind.OTHER);
     }
   }
 
   /** Ends the run without a result; {@code cause} is one line. */
-  private void fail(String cause, boolean isOfData) {
+  private void fail(String cause, FaultKind kind) {
     if (finalEvent == null) {
       coordinator.log().warn("run {} failed: {}", run.id(), cause);
       finalEvent =
           run.phase() == RunPhase.PREPARING
-              ? new RunEvent.Refused(cause, isOfData)
-              : new RunEvent.Failed(cause);
+              ? new RunEvent.Refused(cause, kind)
+              : new RunEvent.Failed(cause, kind);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.starling.cluster.coordinator;
 
 import dev.starling.cluster.measure.NodeStrength;
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.placement.StagePlanner;
 import dev.starling.data.HeapFullException;
@@ -56,7 +57,7 @@ final class StageAffinity {
   }
 
   /** Returns why the run cannot begin on {@code all}; empty if it can. */
-  Optional<String> refusal(Collection<RunNode> all) {
+  Optional<NodeState.Failure> refusal(Collection<RunNode> all) {
     List<String> names = all.stream().map(RunNode::name).sorted().toList();
     return run.stageNodes().stream()
         .filter(name -> !names.contains(name))
@@ -65,7 +66,8 @@ final class StageAffinity {
             name ->
                 "run.stage-nodes names %s, but the nodes are %s"
                     .formatted(name, String.join(", ", names)))
-        .or(this::firstMisfit);
+        .map(cause -> new NodeState.Failure(cause, FaultKind.OTHER))
+        .or(() -> firstMisfit().map(cause -> new NodeState.Failure(cause, FaultKind.HEAP)));
   }
 
   private Optional<String> firstMisfit() {

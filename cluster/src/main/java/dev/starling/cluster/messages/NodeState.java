@@ -50,9 +50,8 @@ public record NodeState(
    *
    * @param cause one line for other machines; never the raw message of an exception, unless the
    *     node was started with full errors
-   * @param isOfData whether the data are unreadable or unsuitable
    */
-  public record Failure(String cause, boolean isOfData) {}
+  public record Failure(String cause, FaultKind kind) {}
 
   /**
    * A learner on the node. A learner that returns to the node that keeps its state is listed twice.

@@ -25,11 +25,10 @@ public sealed interface RunEvent extends ControlMessage {
    * The run cannot start.
    *
    * @param cause one line
-   * @param isOfData whether a node's data are unreadable or unsuitable
    */
-  record Refused(String cause, boolean isOfData) implements RunEvent {
+  record Refused(String cause, FaultKind kind) implements RunEvent {
     public Refused(String cause) {
-      this(cause, false);
+      this(cause, FaultKind.OTHER);
     }
   }
 
@@ -121,7 +120,11 @@ public sealed interface RunEvent extends ControlMessage {
   record Finished(RunResult result) implements RunEvent {}
 
   /** The run has failed; {@code cause} is one line. */
-  record Failed(String cause) implements RunEvent {}
+  record Failed(String cause, FaultKind kind) implements RunEvent {
+    public Failed(String cause) {
+      this(cause, FaultKind.OTHER);
+    }
+  }
 
   /**
    * Names the coordinator, once per second and before the final event. The client sends it the

@@ -1,6 +1,7 @@
 package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.MissingDataException;
@@ -16,6 +17,14 @@ final class ErrorLine {
   /** Returns whether the failure is caused by unreadable or unsuitable data. */
   static boolean isOfData(Throwable fault) {
     return unwrapped(fault) instanceof DataException;
+  }
+
+  /** Classifies the failure of a node. */
+  static FaultKind kindOf(Throwable fault) {
+    if (unwrapped(fault) instanceof OutOfMemoryError || HeapFullException.isIn(fault)) {
+      return FaultKind.HEAP;
+    }
+    return isOfData(fault) ? FaultKind.DATA : FaultKind.OTHER;
   }
 
   static Throwable unwrapped(Throwable fault) {

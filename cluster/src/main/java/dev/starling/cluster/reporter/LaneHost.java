@@ -443,6 +443,6 @@ final class LaneHost implements RunHost {
     }
     String cause = errors.ofNode(tasks.runId(), fault);
     listener.onFailed(
-        new NodeState.Failure(NodeName.before(node.name(), cause), ErrorLine.isOfData(fault)));
+        new NodeState.Failure(NodeName.before(node.name(), cause), ErrorLine.kindOf(fault)));
   }
 }

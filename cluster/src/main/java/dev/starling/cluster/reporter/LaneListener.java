@@ -3,7 +3,9 @@ package dev.starling.cluster.reporter;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.NodeState;
+import dev.starling.data.HeapFullException;
 import dev.starling.run.AnnealVote;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -34,7 +36,8 @@ record LaneListener(
   @Override
   public void onFailed(int learner, Throwable fault) {
     String cause = "learner " + learner + " failed: " + errors.ofLearner(runId, learner, fault);
-    asReporter.accept(() -> run.onFailed(new NodeState.Failure(cause, false)));
+    FaultKind kind = HeapFullException.isIn(fault) ? FaultKind.HEAP : FaultKind.OTHER;
+    asReporter.accept(() -> run.onFailed(new NodeState.Failure(cause, kind)));
   }
 
   @Override

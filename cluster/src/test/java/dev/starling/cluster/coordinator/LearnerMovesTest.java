@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.cluster.lane.ModelOrigin;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
@@ -151,7 +152,8 @@ class LearnerMovesTest {
     second.maxLearners = 2;
     cluster.kill(first);
 
-    assertThat(cluster.awaitEnd()).isEqualTo(new RunEvent.Failed("node n2: too little heap"));
+    assertThat(cluster.awaitEnd())
+        .isEqualTo(new RunEvent.Failed("node n2: too little heap", FaultKind.HEAP));
   }
 
   @Test
@@ -184,7 +186,8 @@ class LearnerMovesTest {
     second.maxLearners = 2;
     first.askToLeave();
 
-    assertThat(cluster.awaitEnd()).isEqualTo(new RunEvent.Failed("node n2: too little heap"));
+    assertThat(cluster.awaitEnd())
+        .isEqualTo(new RunEvent.Failed("node n2: too little heap", FaultKind.HEAP));
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.starling.cluster.lane.ModelOrigin;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
@@ -263,7 +264,7 @@ final class VirtualNode implements RunHost {
   }
 
   private void failForHeap() {
-    listener.onFailed(new NodeState.Failure("node " + name + ": too little heap", false));
+    listener.onFailed(new NodeState.Failure("node " + name + ": too little heap", FaultKind.HEAP));
   }
 
   @Override

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataSet;
@@ -153,7 +154,7 @@ class RunOverOwnDataTest {
               new RunEvent.Refused(
                   "node b: it has no data of its own, which data.placement = local asks for: start it"
                       + " with --data DIR (details: error empty-handed#1 in the log of node b)",
-                  true));
+                  FaultKind.DATA));
       assertThat(second.others()).isNotEmpty();
     }
   }
@@ -169,7 +170,7 @@ class RunOverOwnDataTest {
               new RunEvent.Refused(
                   "node a: its own data (node --data): the table has 64 feature columns, "
                       + "but the run needs 196 (details: error unlike#1 in the log of node a)",
-                  true));
+                  FaultKind.DATA));
     }
   }
 

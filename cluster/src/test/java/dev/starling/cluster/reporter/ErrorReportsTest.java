@@ -2,6 +2,7 @@ package dev.starling.cluster.reporter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.ShareableText;
@@ -48,5 +49,14 @@ class ErrorReportsTest {
     assertThat(full.ofNode("run", new DataException("row 7 is 'x'"))).isEqualTo("row 7 is 'x'");
     assertThat(full.ofLearner("run", 3, new IllegalStateException("x")))
         .isEqualTo("java.lang.IllegalStateException: x");
+  }
+
+  @Test
+  void shouldClassifyTheFailureOfANodeByItsType() {
+    DataException wrapped = new DataException("node a", HeapFullException.of("t.csv", 1, null));
+    assertThat(ErrorLine.kindOf(wrapped)).isEqualTo(FaultKind.HEAP);
+    assertThat(ErrorLine.kindOf(new OutOfMemoryError("Java heap space"))).isEqualTo(FaultKind.HEAP);
+    assertThat(ErrorLine.kindOf(new DataException("t.csv is empty"))).isEqualTo(FaultKind.DATA);
+    assertThat(ErrorLine.kindOf(new IllegalStateException())).isEqualTo(FaultKind.OTHER);
   }
 }

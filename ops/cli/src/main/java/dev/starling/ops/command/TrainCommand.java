@@ -8,6 +8,7 @@ import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.EarlyActorSystem;
 import dev.starling.cluster.node.JvmFlags;
@@ -23,6 +24,7 @@ import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
 import dev.starling.ops.options.TlsOptions;
 import dev.starling.ops.options.TrainOptions;
+import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.process.Versions;
@@ -380,18 +382,28 @@ public final class TrainCommand implements Callable<Integer> {
       RunEvent answer = trainer.takeUp();
       if (answer instanceof RunEvent.Unknown) {
         String unknown = run + " is not in progress, this cluster does not have its results, and ";
-        return goOn(request, cluster, unknown);
+        return goOn(request, cluster, unknown, FaultKind.OTHER);
       }
       if (answer instanceof RunEvent.Finished ended && !ended.result().hasModels()) {
         return goOn(
-            request, cluster, run + " has ended, no node with its models is reachable, and ");
+            request,
+            cluster,
+            run + " has ended, no node with its models is reachable, and ",
+            FaultKind.OTHER);
       }
       if (answer instanceof RunEvent.Failed broken && request.run().checkpoints().isOn()) {
         return goOn(
-            request, cluster, run + " failed on the cluster (" + broken.cause() + "), and ");
+            request,
+            cluster,
+            run + " failed on the cluster (" + broken.cause() + "), and ",
+            broken.kind());
       }
       if (answer instanceof RunEvent.Refused refused && request.run().checkpoints().isOn()) {
-        return goOn(request, cluster, run + " did not start (" + refused.cause() + "), and ");
+        return goOn(
+            request,
+            cluster,
+            run + " did not start (" + refused.cause() + "), and ",
+            refused.kind());
       }
       console
           .people()
@@ -410,8 +422,9 @@ public final class TrainCommand implements Callable<Integer> {
    * Resumes a run from its checkpoints.
    *
    * @param otherwise why reattaching was impossible; used as the prefix of error messages
+   * @param kind the cause of the earlier failure, if any
    */
-  private int goOn(TrainRequest abandoned, ClusterClient cluster, String otherwise)
+  private int goOn(TrainRequest abandoned, ClusterClient cluster, String otherwise, FaultKind kind)
       throws InterruptedException {
     if (!abandoned.run().checkpoints().isOn()) {
       throw new IllegalArgumentException(otherwise + "it saved no checkpoints (checkpoint.dir)");
@@ -420,7 +433,10 @@ public final class TrainCommand implements Callable<Integer> {
     try {
       request = options.requestForNodes(console, storageOfNodes(), this::machinesForTable);
     } catch (IllegalArgumentException nothing) {
-      throw new IllegalArgumentException(otherwise + nothing.getMessage(), nothing);
+      String line = otherwise + nothing.getMessage();
+      throw kind == FaultKind.HEAP
+          ? new RunFailedException(line, nothing, ExitCode.ENVIRONMENT)
+          : new IllegalArgumentException(line, nothing);
     }
     requireFitForNodes(request);
     return train(request, new RemoteTrainer(request, () -> cluster, console, interruption));

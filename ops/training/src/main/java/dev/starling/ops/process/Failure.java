@@ -77,7 +77,8 @@ public record Failure(ExitCode code, String line) {
 
   /** Returns whether the message already recommends a heap size, possibly for another node. */
   private static boolean mentionsHeapSize(Throwable fault) {
-    return fault.getMessage() != null && HeapFullException.isOutOfMemoryMessage(fault.getMessage());
+    return HeapFullException.isIn(fault)
+        || (fault instanceof RunFailedException failed && failed.code() == ExitCode.ENVIRONMENT);
   }
 
   /** Returns the exit code of an exception with a user-facing message; null for any other. */

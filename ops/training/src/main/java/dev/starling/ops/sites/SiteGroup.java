@@ -160,10 +160,8 @@ final class SiteGroup {
                   sites.size()));
     }
     boolean isOfData = leftOut.values().stream().anyMatch(fault -> fault.hasKind(SiteFault.DATA));
-    throw new RunFailedException(
-        SitesText.plain(failure + ": " + String.join("; ", parts)),
-        null,
-        isOfData ? ExitCode.DATA : ExitCode.FAILED);
+    throw SitesText.failure(
+        failure + ": " + String.join("; ", parts), isOfData ? ExitCode.DATA : ExitCode.FAILED);
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteReportJson;
 import dev.starling.federation.SiteRequest;
+import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.results.ModelFiles;
@@ -82,8 +83,8 @@ final class SitesResults {
 
   /** Returns the error of a run that no site has spoken of. */
   RunFailedException unknown() {
-    return new RunFailedException(
-        SitesText.plain("no site has sent results of run " + runId + ": " + reasons()), null);
+    return SitesText.failure(
+        "no site has sent results of run " + runId + ": " + reasons(), ExitCode.FAILED);
   }
 
   /**
@@ -145,12 +146,11 @@ final class SitesResults {
                   entry ->
                       entry.fault().hasKind(SiteFault.UNREACHABLE)
                           || entry.fault().hasKind(SiteFault.DISK));
-      throw new RunFailedException(
-          SitesText.plain(
-              "the sites released no model: "
-                  + reasons()
-                  + (mayCome ? "; try again later with starling fetch " + runId : "")),
-          null);
+      throw SitesText.failure(
+          "the sites released no model: "
+              + reasons()
+              + (mayCome ? "; try again later with starling fetch " + runId : ""),
+          ExitCode.FAILED);
     }
   }
 

@@ -160,8 +160,7 @@ public final class SitesRun {
         });
     if (answers.size() - refusals.size() < request.quorum()) {
       sites.ask(new Question.StopRun(request.runId()));
-      throw new RunFailedException(
-          SitesText.plain(CANNOT_START + ": " + String.join("; ", refusals)), null);
+      throw SitesText.failure(CANNOT_START + ": " + String.join("; ", refusals), ExitCode.FAILED);
     }
     refusals.forEach(output::warn);
   }

@@ -1,6 +1,7 @@
 package dev.starling.ops.sites;
 
 import dev.starling.algorithm.Setting;
+import dev.starling.data.HeapFullException;
 import dev.starling.data.Target;
 import dev.starling.federation.Benefit;
 import dev.starling.federation.LearningCurve;
@@ -10,6 +11,8 @@ import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.TestScore;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.terminal.AlignedTable;
 import dev.starling.run.RunDescription;
 import dev.starling.site.Answer;
@@ -30,6 +33,18 @@ final class SitesText {
   /** Returns another party's text without control characters. */
   static String plain(String text) {
     return text.replaceAll("\\p{Cntrl}", "?");
+  }
+
+  /**
+   * Returns the error for a line that quotes sites' faults.
+   *
+   * @param code the exit code, unless a site asks for a larger heap
+   */
+  static RunFailedException failure(String line, ExitCode code) {
+    return new RunFailedException(
+        plain(line),
+        null,
+        HeapFullException.isOutOfMemoryMessage(line) ? ExitCode.ENVIRONMENT : code);
   }
 
   /** Returns why an answer is not the one that was hoped for. */

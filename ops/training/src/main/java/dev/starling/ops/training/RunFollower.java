@@ -1,6 +1,7 @@
 package dev.starling.ops.training;
 
 import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.RunProgress;
@@ -109,10 +110,17 @@ public final class RunFollower {
         throw new RunFailedException(
             "the run cannot start: " + refused.cause(),
             fault.get(),
-            // Use the same exit code as for a data error found locally.
-            refused.isOfData() ? ExitCode.DATA : ExitCode.FAILED);
+            // The exit codes are those of the same errors on this machine.
+            switch (refused.kind()) {
+              case DATA -> ExitCode.DATA;
+              case HEAP -> ExitCode.ENVIRONMENT;
+              case OTHER -> ExitCode.FAILED;
+            });
       } else if (event instanceof RunEvent.Failed broken) {
-        throw failed("the run failed: " + broken.cause());
+        throw new RunFailedException(
+            "the run failed: " + broken.cause(),
+            fault.get(),
+            broken.kind() == FaultKind.HEAP ? ExitCode.ENVIRONMENT : ExitCode.FAILED);
       }
     }
   }

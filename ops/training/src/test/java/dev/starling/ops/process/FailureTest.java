@@ -3,6 +3,7 @@ package dev.starling.ops.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.data.DataException;
+import dev.starling.data.HeapFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;
@@ -63,7 +64,10 @@ class FailureTest {
   @Test
   void shouldPassOnWhichHeapAnotherNodeNeeds() {
     String line = "the run cannot start: x.csv takes 900 MB …: STARLING_JAVA_OPTS=-Xmx1500m";
-    assertThat(Failure.of(new RunFailedException(line, null)))
+    assertThat(
+            Failure.of(
+                new RunFailedException(
+                    line, new OutOfMemoryError("Java heap"), ExitCode.ENVIRONMENT)))
         .isEqualTo(new Failure(ExitCode.ENVIRONMENT, line));
   }
 
@@ -71,5 +75,15 @@ class FailureTest {
   void shouldNotBlameTheHeapForFilesThatCannotBeMapped() {
     IOException unmapped = new IOException("Map failed", new OutOfMemoryError("Map failed"));
     assertThat(Failure.of(unmapped)).isEqualTo(new Failure(ExitCode.ENVIRONMENT, "Map failed"));
+  }
+
+  @Test
+  void shouldRecognizeATooSmallHeapByItsTypeAndNotByItsAdvice() {
+    HeapFullException full = HeapFullException.of("x.csv", 1L << 30, new OutOfMemoryError("heap"));
+    String line = "data.source: " + full.getMessage();
+    assertThat(Failure.of(new IllegalArgumentException(line, full)))
+        .isEqualTo(new Failure(ExitCode.ENVIRONMENT, line));
+    assertThat(Failure.of(new DataException("row 3 has the cell STARLING_JAVA_OPTS=-Xmx1g")).code())
+        .isEqualTo(ExitCode.DATA);
   }
 }

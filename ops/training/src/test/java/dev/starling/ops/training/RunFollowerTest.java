@@ -2,7 +2,9 @@ package dev.starling.ops.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.measure.RunProgress;
 import dev.starling.ops.process.ExitCode;
@@ -79,8 +81,26 @@ class RunFollowerTest {
     assertThatThrownBy(() -> follower.follow(progress -> {}, events -> {}, share -> {}))
         .hasMessage("the run cannot start: run x is under way");
 
-    follower.onEvent(new RunEvent.Refused("node b: x.csv is empty", true));
+    follower.onEvent(new RunEvent.Refused("node b: x.csv is empty", FaultKind.DATA));
     assertThatThrownBy(() -> follower.follow(progress -> {}, events -> {}, share -> {}))
         .satisfies(refusal -> assertThat(Failure.of(refusal).code()).isEqualTo(ExitCode.DATA));
+  }
+
+  @Test
+  void shouldTakeTheExitCodeFromTheKindOfAFaultAndNotFromItsText() {
+    String advice = "increase the heap with STARLING_JAVA_OPTS=-Xmx1500m";
+    assertThat(codeOf(new RunEvent.Refused("reworded", FaultKind.HEAP)))
+        .isEqualTo(ExitCode.ENVIRONMENT);
+    assertThat(codeOf(new RunEvent.Failed("reworded", FaultKind.HEAP)))
+        .isEqualTo(ExitCode.ENVIRONMENT);
+    assertThat(codeOf(new RunEvent.Failed(advice))).isEqualTo(ExitCode.FAILED);
+  }
+
+  private static ExitCode codeOf(RunEvent end) {
+    RunFollower follower = RunFollower.withReportInterval(0.25);
+    follower.onEvent(end);
+    return Failure.of(
+            catchThrowable(() -> follower.follow(progress -> {}, events -> {}, share -> {})))
+        .code();
   }
 }
