@@ -60,6 +60,7 @@ final class RunRules {
           Rule.of(UPDATES, RunRules::updates)
               .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES, MEAN_UPDATES)
               .reads(SCHEDULE, EPOCHS)
+              .reads(LinearSiteRules.KEYS)
               .alsoFor("0"),
           Rule.of(BATCH, RunRules::batch)
               .reads(MODEL, STEP_SIZE, OPTIMIZER)
@@ -116,6 +117,9 @@ final class RunRules {
     }
     if (in.stated(UPDATES).isPresent()) {
       return null;
+    }
+    if (LinearSiteRules.applies(in)) {
+      return LinearSiteRules.updates(in, SITE_UPDATES);
     }
     if (in.suitsOldestSites()) {
       return Choice.of(SITE_UPDATES, "the default among sites");

@@ -41,10 +41,17 @@ public final class SiteConfig {
    * The size of a run among sites.
    *
    * @param rows training rows of all sites; 0 if unknown
+   * @param columns the number of feature columns; 0 if unknown
    * @param isTabular whether the model is {@code tabular}, which has the defaults of any other run.
    *     Other models keep to what sites of 0.4 can do: a paced clock, pushes and a fixed length
    */
-  record Survey(int sites, long rows, boolean isTabular) {}
+  record Survey(
+      int sites,
+      long rows,
+      int columns,
+      boolean hasStartModel,
+      boolean hasConstantRate,
+      boolean isTabular) {}
 
   private final Settings settings;
   private final Map<String, String> forSites = new TreeMap<>();
@@ -175,13 +182,18 @@ public final class SiteConfig {
    *
    * @param keys values by key, over the defaults of such a run
    * @param rows training rows of all sites; 0 if unknown
+   * @param columns the number of feature columns; 0 if unknown
    */
-  public static RunConfig load(Map<String, String> keys, int sites, long rows) {
+  public static RunConfig load(
+      Map<String, String> keys, int sites, long rows, int columns, boolean hasStartModel) {
     List<String> overrides =
         keys.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue()).toList();
     List<Config> layers = SettingLayers.read(Optional.empty(), overrides);
     boolean isTabular = isTabular(keys.getOrDefault(Keys.MODEL.name(), ""));
     layers.set(0, FIXED.withFallback(ConfigFactory.parseMap(VersionKeys.amongSites(isTabular))));
-    return RunConfig.of(layers, Optional.of(new Survey(sites, rows, isTabular)));
+    boolean hasConstantRate = "constant".equals(keys.get(Keys.SCHEDULE.name()));
+    return RunConfig.of(
+        layers,
+        Optional.of(new Survey(sites, rows, columns, hasStartModel, hasConstantRate, isTabular)));
   }
 }

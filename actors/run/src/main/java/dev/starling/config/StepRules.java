@@ -38,14 +38,17 @@ final class StepRules {
       List.of(
           Rule.of(OPTIMIZER, StepRules::optimizer)
               .reads(SOURCE, SPLIT, PLACEMENT, MODEL)
-              .reads(FROM, ALGORITHM, STEP_SIZE, MOMENTUM, DP_EPSILON),
+              .reads(FROM, ALGORITHM, STEP_SIZE, MOMENTUM, DP_EPSILON)
+              .reads(LinearSiteRules.KEYS),
           Rule.of(STEP_SIZE, StepRules::learningRate)
               .reads(SOURCE, MODEL, FROM, ALGORITHM)
-              .reads(OPTIMIZER, MOMENTUM, BATCH, DP_EPSILON),
+              .reads(OPTIMIZER, MOMENTUM, BATCH, DP_EPSILON)
+              .reads(LinearSiteRules.KEYS),
           Rule.of(MOMENTUM, StepRules::momentum).reads(SPLIT, PLACEMENT, ALGORITHM, OPTIMIZER),
           Rule.of(WEIGHT_DECAY, StepRules::weightDecay)
               .reads(SOURCE, SPLIT, PLACEMENT, MODEL)
-              .reads(FROM, ALGORITHM, OPTIMIZER, DP_EPSILON));
+              .reads(FROM, ALGORITHM, OPTIMIZER, DP_EPSILON)
+              .reads(LinearSiteRules.KEYS));
 
   private static final double TABULAR_RATE = 0.006;
   private static final double TABULAR_DECAY = 0.1;
@@ -102,6 +105,9 @@ final class StepRules {
   }
 
   private static Choice<String> optimizerByData(Inputs in) {
+    if (LinearSiteRules.applies(in)) {
+      return LinearSiteRules.optimizer(in);
+    }
     if (sparse(in).isPresent()) {
       return Choice.of(
           "momentum", "a linear model on sparse data, whose rare features adam overfits");
@@ -124,6 +130,9 @@ final class StepRules {
     }
     if (optimizer.equals("adam") && traits(in).embedsColumns()) {
       return Choice.of(TABULAR_RATE, "the rate of tabular");
+    }
+    if (LinearSiteRules.choosesSteps(in)) {
+      return LinearSiteRules.learningRate(in);
     }
     if (!optimizer.equals("adam") && sparse(in).isPresent()) {
       return sparseLearningRate(in, sparse(in).get().squaredNorm());
@@ -199,9 +208,12 @@ final class StepRules {
       return Choice.of(TABULAR_DECAY, "the decay of tabular");
     }
     long siteRows = in.sites().map(SiteConfig.Survey::rows).orElse(0L);
-    if (siteRows > 0 && !isAdam) {
+    if (siteRows > 0 && (!isAdam || LinearSiteRules.choosesSteps(in))) {
       return Choice.of(
           sgdDecay(isNetwork, siteRows), "for " + siteRows + " training rows at all sites");
+    }
+    if (LinearSiteRules.choosesSteps(in)) {
+      return Choice.of(0.0, "no site states its number of rows");
     }
     // With local data, the source is only the held-out set and does not give the number of rows.
     if (in.is(PLACEMENT, "shared")

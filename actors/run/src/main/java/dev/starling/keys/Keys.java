@@ -59,7 +59,7 @@ public final class Keys {
           .auto(
               "2000",
               "under anchored-gossip or primal-gossip with natural clocks and gossip.capacity = law, the run ends when the n learners"
-                  + " together have made n × run.mean-updates; else that many each, 1000 among sites, or what the budget of DP-SGD bears");
+                  + " together have made n × run.mean-updates; else that many each, 1000 to 3000 among sites, or what the budget of DP-SGD bears");
 
   public static final Key<Double> EPOCHS =
       number("run.epochs", "0", "[0, 1000000]")
@@ -367,7 +367,7 @@ public final class Keys {
           .auto(
               "sgd",
               "adam for a table that is partitioned iid or by quantity, momentum for dmsgd or a linear model on sparse data, else sgd; setting steps.size or steps.momentum selects sgd or momentum; the model tabular keeps adam",
-              "With data.placement = local, the partitions of a table do not count as IID");
+              "With data.placement = local, the partitions of a table do not count as IID. Among sites, logistic and softmax take momentum, and linear takes adam");
 
   public static final Key<Double> STEP_SIZE =
       number("steps.size", "auto", "(0, inf)")
@@ -383,7 +383,7 @@ public final class Keys {
                   + " for the momentum of dmsgd. anchored-gossip without momentum doubles the rate for a new"
                   + " softmax or mlp on images, to 0.6 for sgd and 0.02 for adam. On sparse rows of mean squared"
                   + " norm q, sgd and momentum take 15/(q + 1) for logistic, 7.5/(q + 1) for softmax and 0.5/(q +"
-                  + " 1) for linear; in proportion less for batches below 32, and a third with anchored-gossip");
+                  + " 1) for linear; in proportion less for batches below 32, and a third with anchored-gossip. Among sites with c columns, logistic takes 4/(c + 1), softmax 2/(c + 1) and linear 0.05");
 
   public static final Key<String> SCHEDULE =
       choice("steps.schedule", "auto", "constant", "cosine", "plateau", "warmup-cosine")

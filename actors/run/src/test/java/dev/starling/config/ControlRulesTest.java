@@ -136,7 +136,7 @@ class ControlRulesTest {
   void shouldKeepPushesAmongSites() {
     Map<String, String> keys = Map.of("algorithm.name", "anchored-gossip", "clock.kind", "natural");
 
-    ControlSettings control = SiteConfig.load(keys, 3, 900).describe().gossip().control();
+    ControlSettings control = SiteConfig.load(keys, 3, 900, 5, false).describe().gossip().control();
 
     assertThat(control.isOn()).isTrue();
     assertThat(control.exchanges()).isFalse();

@@ -320,6 +320,7 @@ class ResolverTest {
   @ValueSource(
       strings = {
         "run.model=logistic",
+        "run.model=linear",
         "run.model=mlp:8",
         "run.model=logistic algorithm.name=anchored-gossip",
         "run.model=logistic privacy.epsilon=1"
@@ -329,13 +330,16 @@ class ResolverTest {
         split(given).stream()
             .map(each -> each.split("=", 2))
             .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-    RunConfig config = SiteConfig.load(keys, 3, 30_000);
+    RunConfig config = SiteConfig.load(keys, 3, 30_000, 5, false);
 
     for (DerivedValue value : config.derived()) {
       if (!(keys.containsKey("privacy.epsilon") && OF_DP_SGD.contains(Keys.named(value.key())))) {
         Map<String, String> more = new TreeMap<>(keys);
         more.put(value.key(), value.value());
-        assertThat(values(SiteConfig.load(more, 3, 30_000)))
+        if (SELECT_THE_OPTIMIZER.contains(Keys.named(value.key()))) {
+          more.put(Keys.OPTIMIZER.name(), config.text(Keys.OPTIMIZER.name()));
+        }
+        assertThat(values(SiteConfig.load(more, 3, 30_000, 5, false)))
             .as("%s", value)
             .isEqualTo(values(config));
       }
@@ -373,7 +377,8 @@ class ResolverTest {
         new SiteConfig(Optional.empty(), List.of("measuring.evaluation=auto")).forSites();
 
     assertThat(sent).isEmpty();
-    assertThat(SiteConfig.load(sent, 3, 30_000).text("measuring.evaluation")).isEqualTo("250ms");
+    assertThat(SiteConfig.load(sent, 3, 30_000, 5, false).text("measuring.evaluation"))
+        .isEqualTo("250ms");
   }
 
   private static void addWithInputs(Key<?> key, Set<Key<?>> found) {

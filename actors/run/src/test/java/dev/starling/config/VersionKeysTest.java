@@ -68,6 +68,7 @@ class VersionKeysTest {
         List.of("run.behaviour=" + Behaviour.LATEST, "data.reading=" + ReadingVersion.LATEST);
 
     assertThat(new SiteConfig(Optional.empty(), latest).forSites()).isEmpty();
-    assertThat(SiteConfig.load(Map.of(), 3, 3000).describe().behaviour()).hasToString("6");
+    assertThat(SiteConfig.load(Map.of(), 3, 3000, 5, false).describe().behaviour())
+        .hasToString("6");
   }
 }

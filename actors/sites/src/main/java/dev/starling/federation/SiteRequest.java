@@ -258,7 +258,12 @@ public record SiteRequest(
    *     open a file or a class
    */
   public RunConfig configure(Map<String, String> admitted) {
-    return SiteConfig.load(admitted, sites.size(), (long) typicalRows() * sites.size());
+    return SiteConfig.load(
+        admitted,
+        sites.size(),
+        (long) typicalRows() * sites.size(),
+        columns.size(),
+        start.length > 0);
   }
 
   /** Returns the run's description: one learner for each site, and the spare slots. */

@@ -44,12 +44,15 @@ public final class SchemaMerge {
 
   private final Map<String, SiteStatistics> sites;
   private final Map<String, List<String>> warnings = new TreeMap<>();
+  private final List<String> heavyTailed = new ArrayList<>();
 
   /**
    * @param warnings by site, for those that have any; they name only classes of the schema, and
    *     columns that several sites released
+   * @param heavyTailed the features that seem to have a heavy tail
    */
-  public record Result(AgreedSchema schema, Map<String, List<String>> warnings) {}
+  public record Result(
+      AgreedSchema schema, Map<String, List<String>> warnings, List<String> heavyTailed) {}
 
   private SchemaMerge(Map<String, SiteStatistics> sites) {
     this.sites = new TreeMap<>(sites);
@@ -75,7 +78,8 @@ public final class SchemaMerge {
           "no feature column is usable: sites must use the same names, or map theirs, and a"
               + " category needs enough rows");
     }
-    return new Result(AgreedSchema.of(new DataSchema(columns, target)), merge.warnings);
+    return new Result(
+        AgreedSchema.of(new DataSchema(columns, target)), merge.warnings, merge.heavyTailed);
   }
 
   private List<FeatureColumn> columns() {
@@ -137,6 +141,9 @@ public final class SchemaMerge {
       warnAll(
           bySite,
           "column '%s' varies in too few rows to be scaled, and has no effect".formatted(name));
+    }
+    if (HeavyTails.isSuspected(bySite.values())) {
+      heavyTailed.add(name);
     }
     TimeFeatures time = type == ColumnType.TIME ? time(bySite.values()) : null;
     List<Scale> scales = SchemaJson.defaultScales(time == null ? 1 : time.size(), null);

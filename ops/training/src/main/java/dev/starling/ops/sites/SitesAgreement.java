@@ -36,6 +36,9 @@ import java.util.TreeMap;
  * out, the request is drafted anew without that site's figures. Blocks. Not thread-safe.
  */
 final class SitesAgreement {
+  /** On fewer rows, {@code tabular} is seldom much better than a linear model. */
+  private static final int MIN_TABULAR_ROWS = 10_000;
+
   private final SitesRequest asked;
   private final SiteGroup sites;
   private final SiteRequest survey;
@@ -182,6 +185,9 @@ final class SitesAgreement {
         (site, held) -> statistics.put(site, SiteStatistics.fromJson(held.statistics())));
     SchemaMerge.Result merged = SchemaMerge.merge(statistics, asked.config().text(Keys.TASK));
     merged.warnings().forEach(this::addWarnings);
+    if (!survey.hasEmbeddings()) {
+      merged.heavyTailed().stream().map(SitesText::heavyTail).forEach(warnings::add);
+    }
     return merged.schema();
   }
 
@@ -274,6 +280,15 @@ final class SitesAgreement {
   /** Returns one line for each warning. */
   List<String> warnings() {
     return List.copyOf(warnings);
+  }
+
+  /**
+   * Returns whether the user has left the model open, and {@code tabular} would likely be better.
+   */
+  boolean suggestsTabular() {
+    return !survey.settings().containsKey(Keys.MODEL.name())
+        && !run().privacy().isEnabled()
+        && holdings.values().stream().mapToLong(Answer.Holdings::rows).sum() >= MIN_TABULAR_ROWS;
   }
 
   /** Returns the description that every site derives from the request too. */

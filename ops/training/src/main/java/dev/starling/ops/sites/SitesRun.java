@@ -140,6 +140,9 @@ public final class SitesRun {
       output.say(SitesText.privacy(run));
     }
     agreed.unresolved().announced().forEach(value -> output.say(value.toString()));
+    if (agreed.suggestsTabular()) {
+      output.say(SitesText.TRY_TABULAR);
+    }
     agreed.warnings().forEach(output::warn);
     if (run.privacy().isEnabled()
         && (run.limits().patience() > 0 || run.limits().untilAccuracy() > 0)) {

@@ -28,7 +28,16 @@ import java.util.stream.Collectors;
 final class SitesText {
   private static final String ABSENT = "-";
 
+  static final String TRY_TABULAR =
+      "with this many rows, --model tabular is usually better than a linear model; each site must"
+          + " list tabular under models in its site.conf";
+
   private SitesText() {}
+
+  static String heavyTail(String column) {
+    return "column '%s' seems to have a heavy tail, which squeezes most of its scaled values together; give the sites' tables its logarithm, or use --model tabular"
+        .formatted(column);
+  }
 
   /** Returns another party's text without control characters. */
   static String plain(String text) {
