@@ -94,11 +94,7 @@ class TabularEndToEndTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "privacy.epsilon=2, DP-SGD",
-    "data.placement=local, data.placement = local",
-    "run.stages=2, run.stages"
-  })
+  @CsvSource({"privacy.epsilon=2, DP-SGD", "run.stages=2, run.stages"})
   void shouldRefuseByName(String setting, String named) {
     Capture refused = run("train", "t.csv", "refused", "--model", "tabular", "--set", setting);
     assertThat(refused.exit()).isNotEqualTo(ExitCode.OK);

@@ -124,6 +124,8 @@ public enum Change {
   STALER_UNTIL_PLATEAU(
       Since.BEHAVIOUR_8,
       "On non-IID data, a run that ends on a plateau has a higher staleness target."),
+  EPOCH_OF_ALL_NODES(
+      Since.BEHAVIOUR_8, "With node-local data, the plateau's epoch counts the rows of all nodes."),
   ;
 
   private final Since since;

@@ -112,4 +112,11 @@ public record DataSchema(List<FeatureColumn> columns, Target target, Map<String,
     return new DataSchema(
         scaled, target.isNumber() ? Target.ofNumber(target.name(), ofTarget) : target, units);
   }
+
+  /** Returns the categorical columns, in their order. */
+  public List<FeatureColumn> categoricalColumns() {
+    return columns instanceof NumberedColumns
+        ? List.of()
+        : columns.stream().filter(FeatureColumn::isCategorical).toList();
+  }
 }

@@ -27,6 +27,7 @@ import dev.starling.run.DataPlacement;
 import dev.starling.run.NamedTopology;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
+import dev.starling.run.local.LocalPlan;
 import dev.starling.run.shard.TablePlan;
 import dev.starling.topology.Topology;
 import java.nio.file.Path;
@@ -154,6 +155,7 @@ final class DescriptionReader {
         settings.get(Keys.CLASS_WEIGHTS).equals("balanced"),
         "",
         TablePlan.NONE,
+        LocalPlan.NONE,
         settings.unlessAuto(Keys.DATA_SEED).stream().toList(),
         "");
   }

@@ -11,6 +11,7 @@ import dev.starling.config.Rule.Choice;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.model.ModelTraits;
 import dev.starling.run.NodeCapacity;
 import dev.starling.run.RunDescription;
 import java.util.List;
@@ -64,21 +65,32 @@ final class LearnerRules {
 
   /** Returns whether the hardware may change the number of learners that {@link #RULE} chose. */
   static boolean mayFollowCores(RunDescription run, Settings settings) {
-    return NodeCapacity.isSpread(run)
-        && run.data().split().equals("iid")
-        && !run.clock().isPaced()
-        && !run.privacy().isEnabled()
+    boolean isSpread =
+        NodeCapacity.isSpread(run)
+            && run.data().split().equals("iid")
+            && !run.clock().isPaced()
+            && !run.privacy().isEnabled();
+    return (isSpread || hasOnePerNode(run))
         && KEYS_NAMING_LEARNERS.stream().allMatch(settings::isDefault);
   }
 
+  /** On non-IID data, further learners would add steps without bringing the plateau nearer. */
+  private static boolean hasOnePerNode(RunDescription run) {
+    return run.data().placement().isLocal() && ModelTraits.of(run.model()).embedsColumns();
+  }
+
   /**
-   * Returns one learner per lane, as far as the rows and the memory allow.
+   * Returns one learner per lane, as far as the rows and the memory allow, or one per node.
    *
    * @return empty without nodes, or if the data or the model are invalid, which the run reports
    */
   static Optional<Choice<Integer>> on(Hardware hardware, RunDescription run, DataPreview data) {
     if (hardware.nodes().isEmpty()) {
       return Optional.empty();
+    }
+    if (hasOnePerNode(run)) {
+      return Optional.of(
+          Choice.of(hardware.nodes().size(), "one learner per node with its own data"));
     }
     return data.parameters(run.model())
         .map(parameters -> on(hardware, run, data.trainingRows().orElseThrow(), parameters));

@@ -41,7 +41,7 @@ public final class Keys {
           .auto(
               "16",
               "with primal-gossip in real time, one per core, as far as each gets 2,500 training rows and the"
-                  + " memory allows; one per site or client; else 4 for a table that all nodes read, and 16 for other data; with"
+                  + " memory allows; one per site or client; for tabular on node-local data, one per node; else 4 for a table that all nodes read, and 16 for other data; with"
                   + " run.stages, two replicas of the model");
 
   public static final Key<Long> SEED =

@@ -103,7 +103,11 @@ public record DataPlacement(boolean isLocal, List<Share> shares) {
 
   /** Returns m̄ of the pooled objective, the mean samples per learner. Requires assigned shares. */
   public double meanSamples() {
-    long samples = shares.stream().mapToLong(Share::samples).sum();
-    return (double) samples / shares.stream().mapToInt(Share::learners).sum();
+    return (double) samples() / shares.stream().mapToInt(Share::learners).sum();
+  }
+
+  /** Returns the training samples of all nodes; 0 until the shares are assigned. */
+  long samples() {
+    return shares.stream().mapToLong(Share::samples).sum();
   }
 }

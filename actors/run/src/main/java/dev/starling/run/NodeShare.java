@@ -54,8 +54,8 @@ record NodeShare(
   }
 
   /**
-   * Returns a copy with the embeddings of the starting model, or else with ones fitted on these
-   * data.
+   * Returns a copy with the embeddings of the starting model or of the run's plan, or else with
+   * ones fitted on these data.
    */
   NodeShare withEmbeddings(RunDescription run, Optional<SavedModel> from) {
     if (!ModelTraits.of(run.model()).embedsColumns()) {
@@ -68,10 +68,21 @@ record NodeShare(
         plan,
         shards,
         from.map(model -> model.description().embeddings())
-            .orElseGet(() -> RunInput.MODEL.open(run, this::fitEmbeddings)));
+            .orElseGet(() -> RunInput.MODEL.open(run, () -> fitEmbeddings(run))));
   }
 
-  private List<ColumnEmbedding> fitEmbeddings() {
+  NodeShare withNotes(List<String> notes) {
+    return new NodeShare(data.withNotes(notes), partitions, meanSamples, plan, shards, embeddings);
+  }
+
+  private List<ColumnEmbedding> fitEmbeddings(RunDescription run) {
+    if (run.data().localPlan().isPresent()) {
+      return run.data().localPlan().embeddings();
+    }
+    if (run.data().placement().isLocal()) {
+      // Without a survey, the held-out rows are the only ones that all nodes share.
+      return EmbeddingFit.of(data.schema(), data.validation());
+    }
     return shards.isPresent()
         ? EmbeddingFit.of(data.schema(), data.train(), plan.rowsOfFeatures(), plan.trainingRows())
         : EmbeddingFit.of(data.schema(), data.train());

@@ -1,6 +1,7 @@
 package dev.starling.run;
 
 import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSchema;
@@ -32,6 +33,7 @@ import dev.starling.privacy.DpSgdTask;
 import dev.starling.privacy.NoiseSource;
 import dev.starling.privacy.StepAccount;
 import dev.starling.random.RandomStream;
+import dev.starling.run.local.LocalPlan;
 import dev.starling.run.shard.LearnerRows;
 import dev.starling.saved.SavedModel;
 import dev.starling.topology.Topologies;
@@ -139,7 +141,8 @@ public final class RunAssembly {
    *     or do not match
    */
   public static int countOwn(RunDescription description, NodeData node) {
-    return NodeShare.countOwn(description, node, schemaOf(StartingModel.of(description, node)));
+    return NodeShare.countOwn(
+        description, node, schemaOf(description, StartingModel.of(description, node)));
   }
 
   /**
@@ -227,9 +230,10 @@ public final class RunAssembly {
       PartitionPlans.requireProtectable(description);
     }
     Optional<SavedModel> from = StartingModel.of(description, node);
+    Optional<DataSchema> known = schemaOf(description, from);
     NodeShare share =
-        from.isPresent()
-            ? NodeShare.of(description, node, schemaOf(from))
+        known.isPresent()
+            ? NodeShare.of(description, node, known)
             : NodeShare.scaledForModel(description, node);
     String fingerprint =
         DataFingerprint.of(share.data(), !description.data().placement().isLocal())
@@ -246,8 +250,18 @@ public final class RunAssembly {
         from);
   }
 
-  private static Optional<DataSchema> schemaOf(Optional<SavedModel> from) {
-    return from.map(model -> model.description().data());
+  private static Optional<DataSchema> schemaOf(RunDescription run, Optional<SavedModel> from) {
+    LocalPlan plan = run.data().localPlan();
+    return plan.isPresent()
+        ? Optional.of(plan.schema())
+        : from.map(model -> model.description().data());
+  }
+
+  /** Reads the held-out data again under a plan, and so gives the run another fingerprint. */
+  RunAssembly withPlan(LocalPlan plan, List<String> notes) {
+    RunAssembly planned =
+        open(description.withData(description.data().withLocalPlan(plan).withFingerprint("")));
+    return new RunAssembly(planned.description, planned.share.withNotes(notes), from);
   }
 
   private boolean hasDataOf(RunDescription run) {
@@ -311,9 +325,17 @@ public final class RunAssembly {
     return selectionPart;
   }
 
-  /** Returns the size of the training set. */
+  /** Returns the size of the training set. At a site, that is the site's own. */
   public long trainingRows() {
-    return shards().isPresent() ? share.plan().trainingRows() : data.train().size();
+    if (shards().isPresent()) {
+      return share.plan().trainingRows();
+    }
+    DataPlacement placement = description.data().placement();
+    boolean countsAllNodes =
+        !placement.shares().isEmpty()
+            && !description.data().isAtSites()
+            && description.behaviour().has(Change.EPOCH_OF_ALL_NODES);
+    return countsAllNodes ? placement.samples() : data.train().size();
   }
 
   /** Returns the training rows of a sharded table, of which {@link #data} is only a sample. */

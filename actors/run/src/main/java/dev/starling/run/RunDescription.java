@@ -20,6 +20,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.model.ModelTraits;
+import dev.starling.run.local.LocalPlan;
 import dev.starling.run.shard.TablePlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -241,6 +242,7 @@ public record RunDescription(
    * @param fingerprint of the data that all nodes read ({@link dev.starling.data.DataFingerprint});
    *     "" until they have been read
    * @param plan {@link TablePlan#NONE} unless the data are a sharded table that has been surveyed
+   * @param localPlan {@link LocalPlan#NONE} unless a {@link LocalSurvey} has fitted the embeddings
    * @param seed one value, or none to follow the run's seed; see {@link RunDescription#dataSeed}
    * @param sender the {@code HOST:PORT} of a submitter that sends the files to the nodes; "" for
    *     none
@@ -253,6 +255,7 @@ public record RunDescription(
       boolean areClassesBalanced,
       String fingerprint,
       TablePlan plan,
+      LocalPlan localPlan,
       List<Long> seed,
       String sender)
       implements RunDescriptionDataBuilder.With {
@@ -286,7 +289,16 @@ public record RunDescription(
 
     /** Creates a value without class weights, a fingerprint, a plan or a seed of its own. */
     public Data(String source, String split, DataPlacement placement) {
-      this(SourceSpec.parse(source), split, placement, false, "", TablePlan.NONE, List.of(), "");
+      this(
+          SourceSpec.parse(source),
+          split,
+          placement,
+          false,
+          "",
+          TablePlan.NONE,
+          LocalPlan.NONE,
+          List.of(),
+          "");
     }
   }
 

@@ -188,6 +188,14 @@ public final class ClusterClient implements AutoCloseable {
             .toList());
   }
 
+  /** Returns the reachable nodes by name, as readers of their own tables. */
+  public Map<String, TableWorkers.Node> tableReaders() {
+    Map<String, TableWorkers.Node> readers = new TreeMap<>();
+    reachableNodes()
+        .forEach((name, address) -> readers.put(name, new RemoteTableReader(system, address)));
+    return readers;
+  }
+
   /** Returns the {@code HOST:PORT} at which the nodes reach this client. */
   public String address() {
     return NodeAddress.text(system.address());

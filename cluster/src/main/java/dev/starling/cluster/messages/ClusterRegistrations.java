@@ -79,6 +79,8 @@ import dev.starling.run.DataPlacement;
 import dev.starling.run.NodeCapacity;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
+import dev.starling.run.local.LocalPlan;
+import dev.starling.run.local.OwnSummary;
 import dev.starling.run.shard.TablePlan;
 import dev.starling.run.shard.TableTask;
 import dev.starling.summary.NodeArrival;
@@ -138,6 +140,9 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(650, TableTask.Survey.class)
         .record(651, TableTask.Predict.class)
         .record(652, TableTask.KeepSample.class)
+        .record(655, TableTask.SummarizeOwn.class)
+        .enumeration(656, OwnSummary.class)
+        .record(657, LocalPlan.class)
         .record(653, SplitPoints.class)
         .enumeration(654, SplitKey.class)
         .record(647, ColumnEmbedding.Numeric.class)

@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
 import dev.starling.run.shard.TableTask;
 
-/** The protocol by which a client has nodes read the chunks of a sharded table. */
+/** The protocol by which a client has nodes read the chunks of a sharded table, or their own. */
 public interface TableMessage extends ControlMessage {
   /** The name of the actor that answers on each node. */
   String READER = "table-reader";

@@ -17,9 +17,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The actor that executes clients' tasks on a sharded table, one at a time, to bound the memory.
- */
+/** The actor that executes clients' tasks on a table, one at a time, to bound the memory. */
 public final class TableReader {
   private static final Duration TELL_WORKING = Duration.ofSeconds(1);
   private static final Logger LOG = LoggerFactory.getLogger(TableReader.class);

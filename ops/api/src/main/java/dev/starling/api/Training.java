@@ -8,6 +8,7 @@ import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.results.Outcome;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.RunDisplay;
@@ -15,7 +16,9 @@ import dev.starling.ops.training.RunObserver;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
 import dev.starling.platform.Daemons;
+import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TableWorkers;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.SavedModel;
 import dev.starling.summary.RunSummary;
@@ -33,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.SystemEpochClock;
@@ -152,13 +156,41 @@ public final class Training {
 
   private TrainingResult train(TrainRequest request, Supplier<ClusterClient> cluster)
       throws InterruptedException {
+    AtomicReference<ClusterClient> client = new AtomicReference<>();
+    Supplier<ClusterClient> once =
+        () -> {
+          if (client.get() == null) {
+            client.set(cluster.get());
+          }
+          return client.get();
+        };
     RemoteTrainer remote =
-        new RemoteTrainer(request, () -> reach(cluster), SilentConsole.CONSOLE, interruption);
+        new RemoteTrainer(request, () -> reach(once), SilentConsole.CONSOLE, interruption);
     Trainer observed =
-        (assembly, directory, rows, finished) ->
-            remote.train(assembly, directory, new ProgressForwarder(rows, this::tell), finished);
-    new TrainingRun(request, observed, () -> RunDisplay.NONE, SilentConsole.CONSOLE, interruption)
-        .execute();
+        new Trainer() {
+          @Override
+          public void train(
+              RunAssembly assembly,
+              RunDirectory directory,
+              RunObserver rows,
+              Consumer<Outcome> finished)
+              throws InterruptedException {
+            remote.train(
+                assembly, directory, new ProgressForwarder(rows, Training.this::tell), finished);
+          }
+
+          @Override
+          public Map<String, TableWorkers.Node> nodes() {
+            return remote.nodes();
+          }
+        };
+    try {
+      new TrainingRun(request, observed, () -> RunDisplay.NONE, SilentConsole.CONSOLE, interruption)
+          .execute();
+    } finally {
+      // A run that fails after the survey of the nodes has not closed the client.
+      Optional.ofNullable(client.get()).ifPresent(ClusterClient::close);
+    }
     return readResult(request.directory());
   }
 

@@ -2,6 +2,7 @@ package dev.starling.data.sample;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +63,15 @@ public interface SampleFile extends SampleBlock.Source {
 
   /** Returns a warning for each column that holds categories for which there is no feature. */
   default List<String> unknownCategories() {
+    return List.of();
+  }
+
+  /**
+   * Counts the samples of each category, including those that the schema lacks.
+   *
+   * @return one index for each categorical column; empty unless the file is a table
+   */
+  default List<CategoryIndex> countCategories() {
     return List.of();
   }
 

@@ -10,6 +10,7 @@ import dev.starling.data.ShareableText;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.parquet.ParquetFile;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.text.Compression;
 import dev.starling.data.text.DataFile;
@@ -53,6 +54,25 @@ public final class OwnData {
    */
   public static DataSet read(Path folder, HeldOutData run) {
     return run.rescaled(requireAlike(readAs(find(folder, run), run), run));
+  }
+
+  /**
+   * Counts the rows of each category in the data set in {@code folder}, including the categories
+   * that the run's schema lacks.
+   *
+   * @return one index for each categorical column of the schema
+   * @throws DataException as {@link #read}
+   */
+  public static List<CategoryIndex> countCategories(Path folder, HeldOutData run) {
+    DataSchema schema = run.sets().schema();
+    Path set = find(folder, run);
+    boolean isTable =
+        (!Files.isDirectory(set) || ClientFiles.hasParts(set))
+            && specOf(set, run).kind() == SourceKind.TABLE;
+    return isTable
+        ? FileSamples.read(
+            new DataSource(specOf(set, run)), schema, files -> files.samples().countCategories())
+        : schema.categoricalColumns().stream().map(column -> new CategoryIndex(0)).toList();
   }
 
   private static Path find(Path folder, HeldOutData run) {

@@ -5,6 +5,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.Parallel;
 import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleWeights;
@@ -19,6 +20,7 @@ import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableLimits;
 import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.table.survey.ColumnSummary;
+import dev.starling.data.table.survey.TableSurvey;
 import java.nio.DoubleBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -184,6 +186,19 @@ record TableSamples(
     List<UnknownCategories> unknown = encoders.stream().map(UnknownCategories::new).toList();
     forEachOfSamples(any -> true, block -> unknown.forEach(column -> column.add(block)));
     return unknown.stream().flatMap(column -> column.warning().stream()).toList();
+  }
+
+  @Override
+  public List<CategoryIndex> countCategories() {
+    List<ColumnEncoder> columns =
+        encoders.stream().filter(encoder -> encoder.categories() != null).toList();
+    List<CategoryIndex> counted =
+        columns.stream().map(column -> new CategoryIndex(TableSurvey.MAX_COUNTED)).toList();
+    forEachOfSamples(
+        any -> true,
+        block ->
+            Parallel.forEach(columns.size(), i -> columns.get(i).count(block, counted.get(i))));
+    return counted;
   }
 
   @Override

@@ -1,16 +1,22 @@
 package dev.starling.run.shard;
 
+import dev.starling.data.DataException;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.source.DataSource;
+import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.data.table.ScanSurvey;
 import dev.starling.data.table.TableScan;
 import dev.starling.model.ColumnEmbedding;
+import dev.starling.run.local.LocalPlan;
+import dev.starling.run.local.OwnSummary;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Work on a sharded table, which any machine with its files can do. */
+/**
+ * Work on a table: on a sharded one, which any machine with its files can do, or on a node's own.
+ */
 public record TableTask(SourceSpec source, long seed, TablePlan plan, Work work) {
   /** The kinds of work. */
   public sealed interface Work {}
@@ -27,11 +33,27 @@ public record TableTask(SourceSpec source, long seed, TablePlan plan, Work work)
   public record KeepSample(List<byte[]> blocks) implements Work {}
 
   /**
+   * Summarizes the node's own table. The task's source is the held-out table.
+   *
+   * @param columns has the schema under which the node reads its table
+   */
+  public record SummarizeOwn(OwnSummary summary, LocalPlan columns) implements Work {}
+
+  /**
    * Does the work on one chunk, and returns at least one byte; blocks.
    *
    * @param folder the node's data directory; may be null
    */
   public byte[] execute(int chunk, Path folder) {
+    if (work instanceof SummarizeOwn own) {
+      if (folder == null) {
+        throw new DataException("this node has no data of its own: start it with --data DIR");
+      }
+      return own.summary()
+          .of(
+              folder,
+              HeldOutData.open(DataSource.in(folder, source), seed, own.columns().schema()));
+    }
     if (work instanceof KeepSample sample) {
       plan.open(DataSource.in(folder, source), seed)
           .offerSample(sample.blocks().isEmpty() ? null : sample.blocks());

@@ -278,11 +278,7 @@ public final class TrainCommand implements Callable<Integer> {
       if (status.runId().isEmpty()) {
         workers = cluster.tableWorkers(nodes.stream().map(ClusterStatus.NodeStatus::address));
       } else if (!options.isDryRun()) {
-        throw new RunFailedException(
-            "the run cannot start: run "
-                + status.runId()
-                + " is in progress: stop it or wait for it to finish",
-            null);
+        RemoteTrainer.requireIdle(status);
       }
     } catch (NodeException unreachable) {
       if (!options.isDryRun()) {

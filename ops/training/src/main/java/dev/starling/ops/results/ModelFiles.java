@@ -22,7 +22,7 @@ import java.util.Optional;
  * export as {@code model.onnx} or in the format of the model's library.
  */
 public record ModelFiles(RunDirectory directory, ModelDescription model) {
-  void writeJson() {
+  public void writeJson() {
     directory.write(directory.modelDescription(), ModelJson.write(model));
   }
 

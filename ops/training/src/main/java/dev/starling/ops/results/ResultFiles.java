@@ -159,6 +159,7 @@ public final class ResultFiles {
       Files.deleteIfExists(directory.metrics());
       Files.deleteIfExists(directory.metricsColumns());
       Files.deleteIfExists(directory.resume());
+      Files.deleteIfExists(directory.modelDescription());
       Files.deleteIfExists(directory.config());
       Files.deleteIfExists(directory.lock());
       Files.deleteIfExists(directory.root());

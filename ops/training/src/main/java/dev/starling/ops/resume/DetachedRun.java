@@ -33,7 +33,7 @@ public final class DetachedRun {
       return Optional.empty();
     }
     RunConfig config = RunConfig.open(directory, data);
-    RunDescription first = config.describe(note.id()).withDataFingerprint(note.data());
+    RunDescription first = note.describe(config, directory);
     Checkpoints checkpoints = StoppedRun.inside(directory, first.checkpoints());
     List<MetricsRow> rows =
         Files.isRegularFile(directory.metrics()) ? directory.readMetrics() : List.of();

@@ -35,7 +35,7 @@ public final class StoppedRun {
     ResumeNote note = ResumeNote.read(directory);
     requireUnfinished(directory);
     RunConfig config = RunConfig.open(directory, storage.data());
-    RunDescription first = config.describe(note.id()).withDataFingerprint(note.data());
+    RunDescription first = note.describe(config, directory);
     requireCheckpoints(directory, first);
     if (!first.churn().events().isEmpty()) {
       throw new IllegalArgumentException(

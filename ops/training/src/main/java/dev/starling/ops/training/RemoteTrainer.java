@@ -1,17 +1,21 @@
 package dev.starling.ops.training;
 
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.config.Hardware;
 import dev.starling.data.source.SourceFiles;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
 import dev.starling.run.RunAssembly;
+import dev.starling.run.shard.TableWorkers;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.NumberFormats;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,7 +34,8 @@ public final class RemoteTrainer implements Trainer {
   private Optional<Runnable> startNotice = Optional.empty();
 
   /**
-   * @param cluster connects to the cluster; called when the run is about to start
+   * @param cluster connects to the cluster when the run is about to start; must return the same
+   *     client if called again
    */
   public RemoteTrainer(
       TrainRequest request,
@@ -88,5 +93,23 @@ public final class RemoteTrainer implements Trainer {
   @Override
   public boolean outlivesClient() {
     return true;
+  }
+
+  @Override
+  public Map<String, TableWorkers.Node> nodes() {
+    ClusterClient client = cluster.get();
+    requireIdle(client.awaitCoordinator());
+    return client.tableReaders();
+  }
+
+  /** Refuses a busy cluster before its nodes spend processor time and memory on reading a table. */
+  public static void requireIdle(ClusterStatus status) {
+    if (!status.runId().isEmpty()) {
+      throw new RunFailedException(
+          "the run cannot start: run "
+              + status.runId()
+              + " is in progress: stop it or wait for it to finish",
+          null);
+    }
   }
 }

@@ -3,7 +3,9 @@ package dev.starling.ops.training;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.results.Outcome;
 import dev.starling.run.RunAssembly;
+import dev.starling.run.shard.TableWorkers;
 import dev.starling.rundir.RunDirectory;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** A backend that trains the learners of one run, locally or on a cluster. Not thread-safe. */
@@ -28,5 +30,14 @@ public interface Trainer {
   /** Returns whether the run continues if this process exits. */
   default boolean outlivesClient() {
     return false;
+  }
+
+  /**
+   * Returns the nodes that may have data of their own, by name.
+   *
+   * @throws RunFailedException if the nodes are busy with another run
+   */
+  default Map<String, TableWorkers.Node> nodes() {
+    return Map.of();
   }
 }

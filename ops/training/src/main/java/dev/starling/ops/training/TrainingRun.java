@@ -22,6 +22,7 @@ import dev.starling.ops.resume.ResumeNote;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.ops.terminal.ShellWord;
+import dev.starling.run.LocalSurvey;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
@@ -124,12 +125,27 @@ public final class TrainingRun {
       DryRun.print(request.config().derived(), request.json(), console);
       return ExitCode.OK;
     }
+    if (run.data().placement().isLocal() && !request.isResumed()) {
+      assembly = surveyNodes(assembly);
+    }
     evaluator = new RunEvaluator(assembly);
     try (RunDisplay page = display.get()) {
       ExitCode code = execute(assembly, page);
       stayOpen(page);
       return code;
     }
+  }
+
+  private RunAssembly surveyNodes(RunAssembly heldOut) {
+    List<String> warnings = new ArrayList<>();
+    RunAssembly surveyed =
+        LoadingLines.during(
+            console,
+            request.quiet(),
+            "the nodes are reading their data",
+            () -> LocalSurvey.apply(heldOut, trainer::nodes, warnings::add));
+    warnings.forEach(warning -> console.people().println("starling: warning: " + warning));
+    return surveyed;
   }
 
   private ExitCode execute(RunAssembly assembly, RunDisplay page) throws InterruptedException {
@@ -234,6 +250,9 @@ public final class TrainingRun {
   private void prepareToGoOn(RunDescription submitted, RunDirectory directory) {
     if (run.checkpoints().isOn() || trainer.outlivesClient()) {
       directory.write(directory.config(), request.config().render());
+      if (LocalSurvey.plans(run)) {
+        model.writeJson();
+      }
       ResumeNote.of(submitted, request.resumed()).write(directory);
     }
   }
@@ -326,7 +345,7 @@ public final class TrainingRun {
                   NumberFormats.learners(run.learners()),
                   run.data().split(),
                   run.data().source(),
-                  NumberFormats.features(assembly.data().test().features()),
+                  NumberFormats.features(featureCount(assembly)),
                   assembly.data().validation().size(),
                   assembly.data().test().size()));
     } else {

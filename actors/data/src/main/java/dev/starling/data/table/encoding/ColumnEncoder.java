@@ -123,6 +123,25 @@ public record ColumnEncoder(
     return Double.isNaN(value) ? INVALID : value;
   }
 
+  /**
+   * Adds the rows of a block to the counts of their categories. A known category keeps its
+   * spelling, and a missing value is {@link FeatureColumn#MISSING}.
+   */
+  public void count(ColumnBlock block, CategoryIndex counted) {
+    Column cells = block.column(column);
+    int[] rows = cells.rowsOfEntries();
+    for (int entry = 0; entry < rows.length; entry++) {
+      if (rows[entry] > 0) {
+        int index = (int) value(cells, entry);
+        String category =
+            index >= 0 && index < categories.size()
+                ? categories.category(index)
+                : isMissing(cells, entry) ? FeatureColumn.MISSING : cells.text(entry);
+        counted.addRows(category, rows[entry]);
+      }
+    }
+  }
+
   private double number(Column cells, int entry) {
     double value = cells.number(entry);
     value = Double.isNaN(value) ? numbers.of(cells.text(entry)) : value;

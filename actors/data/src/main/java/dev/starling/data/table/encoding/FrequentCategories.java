@@ -2,13 +2,17 @@ package dev.starling.data.table.encoding;
 
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.preprocessing.CategoryIndex;
+import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -76,5 +80,32 @@ public final class FrequentCategories {
     long[] counts = IntStream.range(0, counted.size()).mapToLong(counted::count).toArray();
     return 4 * Arrays.stream(counts).filter(rows -> rows >= TableOptions.MIN_CATEGORY_ROWS).sum()
         >= Arrays.stream(counts).sum();
+  }
+
+  /**
+   * Returns a column with the categories of other rows than those from which it was inferred.
+   *
+   * @param counted the categories of those rows, of which {@link FeatureColumn#MISSING} may be one
+   */
+  public static FeatureColumn ofOtherRows(
+      FeatureColumn inferred, CategoryIndex counted, TableOptions options) {
+    if (counted.size() == 0) {
+      return inferred;
+    }
+    ColumnEncoder encoder =
+        ColumnEncoder.of(-1, inferred, options.numbers(false), options.reading());
+    Map<String, Long> rows = new HashMap<>();
+    for (int index = 0; index < counted.size(); index++) {
+      rows.put(counted.category(index), counted.count(index));
+    }
+    long missing = Objects.requireNonNullElse(rows.remove(FeatureColumn.MISSING), 0L);
+    long present = rows.values().stream().mapToLong(Long::longValue).sum();
+    ColumnSummary training = beforeTrainingRows(encoder);
+    training.add(new ColumnSummary(present, missing, new Moments(), rows));
+    boolean isPooled =
+        counted.hasOverflowed()
+            || of(training.categories(), options).size() < training.categories().size();
+    return ofTrainingRows(encoder.with(inferred.categories(), isPooled), training, options)
+        .unfitted();
   }
 }
