@@ -55,6 +55,7 @@
         <include>starling/**/*.py</include>
         <include>starling/py.typed</include>
         <include>examples/*.py</include>
+        <include>examples/*.java</include>
         <include>examples/README.md</include>
       </includes>
       <fileMode>0644</fileMode>

@@ -1,8 +1,11 @@
 package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.JarURLConnection;
@@ -35,6 +38,42 @@ class ArchiveIT {
   @BeforeAll
   static void unpack() throws IOException, InterruptedException {
     installation = Installation.in(folder);
+  }
+
+  @Test
+  void shouldSweepTheTargetOfAUsersClassWithTheExampleScript()
+      throws IOException, InterruptedException {
+    assumeFalse(Pytest.CURRENT.isEmpty(), "STARLING_TEST_PYTHON is not set");
+    Path python = installation.home().resolve("python");
+    Path script = python.resolve("examples/staleness_sweep.py");
+    Map<String, String> environment =
+        Map.of(
+            "STARLING_HOME", installation.home().toString(),
+            "PYTHONPATH", python.toString(),
+            "PATH",
+                Path.of(System.getProperty("java.home"), "bin")
+                    + File.pathSeparator
+                    + System.getenv("PATH"));
+
+    Installation.Answer answer =
+        installation.run(environment, 300, List.of(Pytest.CURRENT, "-B", script.toString(), "2"));
+
+    assertThat(answer.code()).as(answer.text()).isZero();
+    assertThat(answer.text()).doesNotContain("has no effect");
+    assertThat(Files.readAllLines(script)).hasSizeLessThanOrEqualTo(40);
+    assertThat(folder.resolve("staleness-sweep.png")).isNotEmptyFile();
+    List<String> lines = Files.readAllLines(folder.resolve("runs/staleness-sweep/summary.csv"));
+    List<String> header = List.of(lines.get(0).split(","));
+    assertThat(lines)
+        .filteredOn(line -> line.startsWith("AgeWeighted,") && line.contains(",staleness,"))
+        .hasSize(3)
+        .allSatisfy(
+            line -> {
+              String[] cells = line.split(",", -1);
+              double target = Double.parseDouble(cells[header.indexOf("gossip_staleness_target")]);
+              assertThat(Double.parseDouble(cells[header.indexOf("mean")]))
+                  .isCloseTo(target, withinPercentage(10));
+            });
   }
 
   @Test

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.custom.AlgorithmContext;
+import dev.starling.algorithm.custom.GossipAlgorithm;
 import dev.starling.algorithm.custom.SynchronousAlgorithm;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
+import dev.starling.rundir.RunDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +88,26 @@ class OwnAlgorithmTest {
             model("default", "class:" + OwnLocalSgd.class.getName(), "algorithm.period=auto"));
   }
 
+  @Test
+  void shouldSendAsRarelyAsTheTargetAllowsBetweenJvms() {
+    Path out = folder.resolve("out");
+    String words =
+        "local --jvms 2 --learners 6 --data digits --model softmax --update-rate 100 --updates 500 --staleness-target 8"
+            + " --no-baselines --quiet --set output.report=false --algorithm class:"
+            + OwnGossip.class.getName()
+            + " --out";
+
+    Capture run =
+        Capture.of(
+            Stream.concat(Stream.of(words.split(" ")), Stream.of(out.toString()))
+                .toArray(String[]::new));
+
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    // One message after each update would give H(5) = 2.3, and none between the JVMs 150. A busy
+    // machine can only raise the staleness.
+    assertThat(RunDirectory.open(out).readSummary().staleness().mean()).isBetween(5.0, 40.0);
+  }
+
   private static double worstAccuracy(List<List<String>> rows, String weight) {
     int key = rows.get(0).indexOf("algorithm_mixing_weight");
     int accuracy = rows.get(0).indexOf("worst_accuracy");
@@ -118,6 +143,15 @@ class OwnAlgorithmTest {
             out.toString());
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     return Files.readAllBytes(out.resolve("models/0.npy"));
+  }
+
+  /** Plain gossip as a user would write it. */
+  public record OwnGossip(AlgorithmContext context) implements GossipAlgorithm {
+    @Override
+    public void onMessage(ParameterVector model, ParameterVector message, int sender, double age) {
+      Kernels.axpy(1, message, model);
+      Kernels.scale(0.5f, model);
+    }
   }
 
   /** Local SGD as a user would write it. */

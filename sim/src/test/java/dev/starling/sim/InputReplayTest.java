@@ -3,9 +3,13 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.algorithm.custom.AlgorithmContext;
+import dev.starling.algorithm.custom.GossipAlgorithm;
 import dev.starling.config.RunConfig;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.Learner;
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
 import dev.starling.recording.InputRecorder;
 import dev.starling.recording.InputReplay;
 import dev.starling.run.Latency;
@@ -88,6 +92,25 @@ class InputReplayTest {
     assertThat(result.difference()).isEmpty();
     assertThat(result.isEqual()).isTrue();
     assertThat(result.inputs()).isGreaterThan(300);
+  }
+
+  @Test
+  void shouldRepeatAUsersClassThatReadsTheAgeTheTimeAndTheLoss() {
+    List<String> keys =
+        List.of(
+            "algorithm.name=class:" + Observant.class.getName(),
+            "run.seed=1",
+            "data.source=digits",
+            "run.model=softmax",
+            "run.learners=5",
+            "clock.kind=paced");
+    RunDescription run = RunConfig.load(Optional.empty(), keys).describe("test");
+
+    InputReplay.Result result = replay(run, record(run, NETWORK, 2));
+
+    assertThat(result.difference()).isEmpty();
+    assertThat(result.isEqual()).isTrue();
+    assertThat(result.inputs()).isGreaterThan(100);
   }
 
   @Test
@@ -219,6 +242,17 @@ class InputReplayTest {
       return replay(RUN, recording).isEqual();
     } catch (RuntimeException refused) {
       return false;
+    }
+  }
+
+  /** Mixes with a weight that depends on all that the context shows. */
+  public record Observant(AlgorithmContext context) implements GossipAlgorithm {
+    @Override
+    public void onMessage(ParameterVector model, ParameterVector message, int sender, double age) {
+      double loss = Double.isNaN(context.loss()) ? 0 : context.loss();
+      float weight = (float) (1 / (2 + age + context.seconds() + loss));
+      Kernels.scale(1 - weight, model);
+      Kernels.axpy(weight, message, model);
     }
   }
 }

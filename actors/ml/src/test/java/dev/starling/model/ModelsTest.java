@@ -3,6 +3,8 @@ package dev.starling.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.params.LayerRange;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +30,23 @@ final class ModelsTest {
       assertThat(model.parameters()).isEqualTo(parameters);
       assertThat(model.outputs()).isEqualTo(outputs);
       assertThat(model.classifies()).isEqualTo(classifies);
+    }
+  }
+
+  /** LeNet has 20 and 50 filters of 5 × 5, and 500 units on 50 maps of 4 × 4; each has a bias. */
+  @ParameterizedTest
+  @CsvSource({
+    "softmax, 7850",
+    "mlp:100, 78500 1010",
+    "lenet, 520 25050 400500 5010",
+    "lenet:dl4j, 520 25050 400500 5010"
+  })
+  void shouldGiveTheRangesOfItsLayers(String spec, String lengths) {
+    try (Model model = Models.parse(spec).create(784, 10, 1)) {
+      assertThat(model.layerRanges())
+          .isEqualTo(
+              LayerRange.consecutive(
+                  Stream.of(lengths.split(" ")).mapToLong(Long::parseLong).toArray()));
     }
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.source.DataSources;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import dev.starling.saved.ModelDescription;
@@ -105,6 +106,16 @@ final class NetworkContractTest {
   @AfterEach
   void close() {
     CloseHelper.closeAll(model, batch, theta, gradient);
+  }
+
+  @Test
+  void shouldCoverAllParametersWithItsLayers() {
+    int end = 0;
+    for (LayerRange layer : model.layerRanges()) {
+      assertThat(layer.offset()).isEqualTo(end);
+      end += layer.length();
+    }
+    assertThat(end).isEqualTo(model.parameters());
   }
 
   @Test

@@ -266,7 +266,7 @@ public final class ExperimentFile {
       if (metrics.contains(metric)) {
         return "needs engine = " + other.getKey();
       }
-      if (other.getValue().getClass() != chosen.getClass()) {
+      if (!metrics(chosen).containsAll(metrics)) {
         advice.append(
             "; or, with engine = %s, one of %s"
                 .formatted(other.getKey(), String.join(", ", metrics)));
