@@ -2,7 +2,9 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
+import dev.starling.config.SiteConfig;
 import dev.starling.learning.Learner;
 import dev.starling.ops.options.TrainKeyOption;
 import dev.starling.ops.process.ExitCode;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -50,17 +53,30 @@ class ManualCommandsTest {
           && MAKING_RUNS.contains(words.get(0))
           && !words.contains("--sites")
           && !words.contains("--schema")) {
-        requireRun(parsed.subcommand());
+        requireRun(words, parsed.subcommand());
+      } else if (words.contains("--sites") && words.get(0).equals("train")) {
+        ParseResult train = parsed.subcommand();
+        List<String> keys =
+            TrainKeyOption.overrides(
+                train.matchedOptionValue("--set", List.of()), TrainKeyOption.given(train));
+        assertThat(SiteConfig.own(Optional.empty(), keys).warnings(RunCommand.SITES))
+            .as("%s", words)
+            .isEmpty();
       }
     }
   }
 
-  /** All that a learner needs is there and fits together. */
-  private static void requireRun(ParseResult parsed) {
+  /** Every setting has an effect, and all that a learner needs is there and fits together. */
+  private static void requireRun(List<String> words, ParseResult parsed) {
     List<String> sets = parsed.matchedOptionValue("--set", List.of());
     RunConfig config =
         RunConfig.load(
             Optional.empty(), TrainKeyOption.overrides(sets, TrainKeyOption.given(parsed)));
+    RunCommand command =
+        words.contains("--cluster")
+            ? RunCommand.CLUSTER
+            : RunCommand.valueOf(words.get(0).toUpperCase(Locale.ROOT));
+    assertThat(config.warnings(command)).as("%s", words).isEmpty();
     RunDescription run = config.describe("manual");
     if (run.data().placement().isLocal() || !run.from().isEmpty()) {
       // Its data are on the nodes, or its model comes from another run.

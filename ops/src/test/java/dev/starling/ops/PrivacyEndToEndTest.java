@@ -2,6 +2,7 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.privacy.RdpAccountant;
@@ -100,7 +101,7 @@ class PrivacyEndToEndTest {
         new SampledGaussian(privacy.samplingRate().min(), privacy.noiseMultiplier().min(), 200);
     assertThat(RdpAccountant.EMPTY.plus(ofLargest).epsilon(1e-4)).isBetween(0.999, 1.0);
     RunConfig stored = RunConfig.load(Optional.of(directory.config()), List.of());
-    assertThat(stored.warnings()).isEmpty();
+    assertThat(stored.warnings(RunCommand.TRAIN)).isEmpty();
     assertThat(stored.describe().privacy().parameterNoise()).isEqualTo(0.2);
   }
 

@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.run.RunAssembly;
@@ -61,7 +62,7 @@ class OpportunisticRunTest {
                 "measuring.evaluation=100s",
                 gossip[0],
                 gossip[1]));
-    assertThat(config.warnings()).isEmpty();
+    assertThat(config.warnings(RunCommand.TRAIN)).isEmpty();
     RunAssembly assembly = RunAssembly.open(config.describe("scheme"));
     return RunSummariser.summarise(
         VirtualRun.run(assembly, VirtualOptions.DEFAULT, VirtualRunListener.NONE).measured(),

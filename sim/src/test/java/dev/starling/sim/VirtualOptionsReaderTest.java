@@ -3,6 +3,7 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.config.RunConfigException;
 import dev.starling.run.ChurnEvent;
@@ -117,15 +118,17 @@ class VirtualOptionsReaderTest {
   @Test
   void shouldWarnOfKeysThatRealTimeDoesNotKnow() {
     RunConfig config = RunConfig.load(Optional.empty(), List.of("network.loss=0.1"));
-    assertThat(config.warningsInRealTime())
-        .containsExactly("network.loss = 0.1 has no effect: it applies only to simulations");
-    assertThat(config.warnings()).isEmpty();
+    assertThat(config.warnings(RunCommand.TRAIN))
+        .singleElement()
+        .asString()
+        .startsWith("network.loss = 0.1 has no effect: it applies only to simulations");
+    assertThat(config.warnings(RunCommand.SIMULATE)).isEmpty();
   }
 
   @Test
   void shouldWarnOfCheckpointsThatNobodyComesBackTo() {
     RunConfig idle = RunConfig.load(Optional.empty(), List.of("churn.checkpoint=3s"));
-    assertThat(idle.warningsInVirtualTime())
+    assertThat(idle.warnings(RunCommand.SIMULATE))
         .containsExactly(
             "churn.checkpoint = 3s has no effect: no learner returns without churn.events,"
                 + " churn.trace or churn.mean-up");
@@ -133,7 +136,7 @@ class VirtualOptionsReaderTest {
         RunConfig.load(
             Optional.empty(),
             List.of("churn.checkpoint=3s", "run.seconds=60", "churn.events=5s crash 1; 6s join 1"));
-    assertThat(used.warningsInVirtualTime()).isEmpty();
+    assertThat(used.warnings(RunCommand.SIMULATE)).isEmpty();
   }
 
   private static VirtualOptions read(String... overrides) {

@@ -306,12 +306,24 @@ public final class RunConfig {
     return files;
   }
 
-  /** Returns one line for each key that is set but disabled by another key. */
-  public List<String> warnings() {
-    return Stream.concat(
-            IdleKeys.warnings(settings, algorithm.spec()).stream(), algorithm.warnings().stream())
-        .map(IdleKey::warning)
-        .toList();
+  /** Returns the settings that have no effect under a command. */
+  public List<IdleKey> idleKeys(RunCommand command) {
+    return new IdleKeys(settings, layers, algorithm, run).under(command, run.limits().seconds());
+  }
+
+  /** Returns the warnings of {@link #idleKeys}. */
+  public List<String> warnings(RunCommand command) {
+    return idleKeys(command).stream().map(IdleKey::warning).toList();
+  }
+
+  /** Returns the further warnings that follow from the length of the finished run. */
+  public List<String> warningsAfter(RunCommand command, double seconds) {
+    List<String> named = idleKeys(command).stream().map(IdleKey::key).toList();
+    return new IdleKeys(settings, layers, algorithm, run)
+        .under(command, seconds).stream()
+            .filter(idle -> !named.contains(idle.key()))
+            .map(IdleKey::warning)
+            .toList();
   }
 
   /**
@@ -343,26 +355,6 @@ public final class RunConfig {
           "requires a long-running cluster whose nodes were started with their own data"
               + " (--data): submit the run with starling train --cluster HOST");
     }
-  }
-
-  /** Returns one line for each key that is set but has an effect only in a simulation. */
-  public List<String> warningsInRealTime() {
-    return IdleKeys.warningsInRealTime(settings).stream().map(IdleKey::warning).toList();
-  }
-
-  /** Returns one line for each key that is set but has no effect in a simulation. */
-  public List<String> warningsInVirtualTime() {
-    return IdleKeys.warningsInVirtualTime(settings).stream().map(IdleKey::warning).toList();
-  }
-
-  /** Returns the keys of {@link #warnings} and of {@link #warningsInVirtualTime}. */
-  public List<IdleKey> idleInVirtualTime() {
-    return Stream.of(
-            IdleKeys.warnings(settings, algorithm.spec()),
-            algorithm.warnings(),
-            IdleKeys.warningsInVirtualTime(settings))
-        .flatMap(List::stream)
-        .toList();
   }
 
   /**

@@ -88,6 +88,22 @@ final class Settings {
         : text(key.name()).equals(key.defaultText());
   }
 
+  /** Returns a key's value without a check of its range, for a key that the run may not read. */
+  <T> T unchecked(Key<T> key) {
+    return parse(key);
+  }
+
+  /**
+   * Returns whether a key is {@code auto} or has the value of {@link Key#example}, however spelled.
+   */
+  boolean isExample(Key<?> key) {
+    if (List.of(Key.AUTO, key.example()).contains(shown(key.name()))) {
+      return true;
+    }
+    Settings example = new Settings(config.withValue(key.name(), OverrideValue.of(key.example())));
+    return !key.example().equals(Key.AUTO) && parse(key).equals(example.parse(key));
+  }
+
   /** Checks the type of every value, including those that this run does not use. */
   void requireTypes() {
     for (Key<?> key : Keys.all()) {
@@ -195,10 +211,14 @@ final class Settings {
         : config.getString(key);
   }
 
-  /** Formats the warning for a key that is set but has no effect. */
+  /** Returns the warning for a key that is set but has no effect. */
   IdleKey idle(String key, String cause) {
-    return new IdleKey(
-        key, "%s%s = %s has no effect: %s".formatted(place(key), key, shown(key), cause));
+    return IdleKey.of(key, shown(key), cause).at(place(key));
+  }
+
+  /** Returns the warning for a part of a key's value that has no effect. */
+  IdleKey idlePart(String key, String part, String cause) {
+    return IdleKey.ofPart(key, shown(key), part, cause).at(place(key));
   }
 
   RunConfigException refused(String key, String right) {

@@ -113,7 +113,7 @@ class ChurnTraceTest {
         .containsExactly(
             ChurnEvent.of(2, 3, ChurnEvent.Kind.CRASH), ChurnEvent.of(3, 1, ChurnEvent.Kind.LEAVE));
     assertThat(config.describe("run").churn().detectionSeconds()).isEqualTo(0.5);
-    assertThat(config.warningsInRealTime()).isEmpty();
+    assertThat(config.warnings(RunCommand.TRAIN)).isEmpty();
   }
 
   @Test

@@ -118,7 +118,8 @@ class ControlRulesTest {
 
     assertThat(config.describe().gossip().control().exchanges()).isFalse();
     assertThat(config.describe().gossip()).isEqualTo(load(overrides).describe().gossip());
-    assertThat(config.warnings()).anyMatch(line -> line.matches(".*max-staleness.*is push.*"));
+    assertThat(config.warnings(RunCommand.TRAIN))
+        .anyMatch(line -> line.matches(".*max-staleness.*is push.*"));
   }
 
   @Test
@@ -224,11 +225,10 @@ class ControlRulesTest {
 
   @Test
   void shouldWarnOfAStalenessBoundInASimulationWithoutLinks() {
-    assertThat(load("gossip.max-staleness=10").warningsInVirtualTime())
+    assertThat(load("gossip.max-staleness=10").warnings(RunCommand.SIMULATE))
         .anyMatch(line -> line.matches(".*max-staleness.*machines.count.*"));
     RunConfig linked = load("gossip.max-staleness=10 machines.count=2");
-    assertThat(linked.warningsInVirtualTime()).isEmpty();
-    assertThat(linked.warnings()).isEmpty();
+    assertThat(linked.warnings(RunCommand.SIMULATE)).isEmpty();
   }
 
   private static ControlSettings control(String overrides) {

@@ -29,7 +29,7 @@ class PrimalRulesTest {
     assertThat(run.limits().areUpdatesShared()).isTrue();
     assertThat(config("run.updates=2000").describe().steps().optimizer())
         .isEqualTo(config("run.learners=1 run.updates=2000").describe().steps().optimizer());
-    assertThat(config("").warnings()).isEmpty();
+    assertThat(config("").warnings(RunCommand.TRAIN)).isEmpty();
   }
 
   @ParameterizedTest
@@ -85,8 +85,11 @@ class PrimalRulesTest {
   }
 
   @Test
-  void shouldNotWarnOfTheTargetThatAnEarlierReleaseStored() {
-    assertThat(config("algorithm.name=psgd gossip.staleness-target=1.0").warnings()).isEmpty();
+  void shouldNotWarnOfTheTargetThatAnEarlierReleaseStored(@TempDir Path folder) throws IOException {
+    String stored = config("algorithm.name=psgd gossip.staleness-target=1.0").render();
+    Path file = Files.writeString(folder.resolve("config.conf"), stored);
+
+    assertThat(RunConfig.load(Optional.of(file), List.of()).warnings(RunCommand.TRAIN)).isEmpty();
   }
 
   private static RunConfig config(String more) {

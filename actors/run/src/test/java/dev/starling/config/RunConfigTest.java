@@ -47,7 +47,7 @@ class RunConfigTest {
     assertThat(config.baselinesEnabled()).isTrue();
     assertThat(config.baselineCache()).isEmpty();
     assertThat(config.akka().isEmpty()).isTrue();
-    assertThat(config.warnings()).isEmpty();
+    assertThat(config.warnings(RunCommand.TRAIN)).isEmpty();
   }
 
   @Test
@@ -152,30 +152,30 @@ class RunConfigTest {
     assertThat(saved).isEqualTo(new Checkpoints("saved", 2));
     assertThatThrownBy(() -> set("checkpoint.interval=1ms"))
         .hasMessageContaining("checkpoint.interval must lie in [0.1, 86400], was 0.001");
-    assertThat(set("checkpoint.interval=2s").warnings())
+    assertThat(set("checkpoint.interval=2s").warnings(RunCommand.TRAIN))
         .singleElement()
         .asString()
         .endsWith("checkpoint.interval = 2s has no effect: checkpoint.dir names no directory");
-    assertThat(set("checkpoint.dir=saved").warningsInVirtualTime())
+    assertThat(set("checkpoint.dir=saved").warnings(RunCommand.SIMULATE))
         .singleElement()
         .asString()
-        .endsWith("it applies only in real time; simulations use churn.checkpoint");
+        .endsWith("it applies only in real time; in a simulation, use churn.checkpoint");
   }
 
   @Test
   void shouldWarnOfAKeyThatHasNoEffect() throws IOException {
     RunConfig config = load("gossip.rate = 10\n", "clock.speeds=1,2");
 
-    assertThat(config.warnings())
+    String rate =
+        file()
+            + ":1: gossip.rate = 10 has no effect: gossip.capacity is law, not fixed or own-model or freshest or last-updater";
+    assertThat(config.warnings(RunCommand.TRAIN))
         .containsExactly(
-            file()
-                + ":1: gossip.rate = 10 has no effect: gossip.capacity is law,"
-                + " not fixed or own-model or freshest or last-updater");
-    assertThat(config.warningsInRealTime())
-        .containsExactly("clock.speeds = 1,2 has no effect: clock.kind is natural, not paced");
-    assertThat(config.warningsInVirtualTime()).isEmpty();
+            "clock.speeds = 1,2 has no effect: clock.kind is natural, not paced", rate);
+    assertThat(config.warnings(RunCommand.SIMULATE)).containsExactly(rate);
     assertThat(
-            set("data.source=held.csv", "data.placement=local", "data.test=other.csv").warnings())
+            set("data.source=held.csv", "data.placement=local", "data.test=other.csv")
+                .warnings(RunCommand.TRAIN))
         .singleElement()
         .asString()
         .endsWith("other.csv has no effect: data.placement is local, not shared");
@@ -299,8 +299,8 @@ class RunConfigTest {
 
   @Test
   void shouldTolerateAValueOutOfRangeThatTheRunDoesNotUse() {
-    assertThat(set("network.loss=2").warningsInRealTime()).hasSize(1);
-    assertThat(set("gossip.mixing=age", "gossip.weight=0").warnings()).hasSize(1);
+    assertThat(set("network.loss=2").warnings(RunCommand.TRAIN)).hasSize(1);
+    assertThat(set("gossip.mixing=age", "gossip.weight=0").warnings(RunCommand.TRAIN)).hasSize(1);
   }
 
   private static String withoutComments(RunConfig config) {

@@ -99,7 +99,7 @@ class RunMigrationTest {
 
     RunConfig stored = load(file);
     assertThat(stored.describe().gossip().isCompressedPush()).isTrue();
-    assertThat(stored.warnings()).noneMatch(line -> line.contains("algorithm."));
+    assertThat(stored.warnings(RunCommand.TRAIN)).noneMatch(line -> line.contains("algorithm."));
     assertThat(load(write("copy.conf", stored.render())).describe().gossip())
         .isEqualTo(stored.describe().gossip());
   }
@@ -121,7 +121,7 @@ class RunMigrationTest {
 
     RunConfig stored = RunConfig.open(RunDirectory.at(folder));
     assertThat(stored.describe().gossip().control()).isEqualTo(ControlSettings.AUTO);
-    assertThat(stored.warnings()).isEmpty();
+    assertThat(stored.warnings(RunCommand.TRAIN)).isEmpty();
     assertThat(load(file).describe()).isEqualTo(stored.describe());
     // A resumed run writes its configuration again.
     assertThat(load(write("config.conf", stored.render())).describe()).isEqualTo(stored.describe());

@@ -3,6 +3,7 @@ package dev.starling.api;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.config.Hardware;
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
@@ -107,6 +108,7 @@ public final class Training {
     keys.add("data.source=" + plan.data().nameIn(folder));
     RunConfig config = RunConfig.load(Optional.empty(), keys);
     config.requireRealTime();
+    config.warnings(RunCommand.TRAIN).forEach(LOG::warn);
     RunDescription run = config.describe();
     run = run.withId(newId(run.seed()));
     Path directory = plan.directory() == null ? folder.resolve("run") : plan.directory();

@@ -103,7 +103,7 @@ class AlgorithmKeysTest {
           share = "0.5", least-share = "auto", overlap = 0, own-share = 0 }
         """);
     assertThat(of(config).values()).containsExactly(new Value("fanout-fraction", 0.5));
-    assertThat(config.warnings()).isEmpty();
+    assertThat(config.warnings(RunCommand.TRAIN)).isEmpty();
   }
 
   @Test
@@ -113,12 +113,13 @@ class AlgorithmKeysTest {
 
     RunConfig other = load(first.render(), "algorithm.name=savic");
     assertThat(of(other).values()).containsExactly(new Value("sync-period", 50));
-    assertThat(other.warnings()).anyMatch(line -> line.contains("outer-lr = 0.3 has no effect"));
+    assertThat(other.warnings(RunCommand.TRAIN))
+        .anyMatch(line -> line.contains("outer-lr = 0.3 has no effect"));
   }
 
   @Test
   void shouldWarnOfALegacyKeyThatDoesNotApply() {
-    assertThat(set("algorithm.name=dsgd", "algorithm.every=4").warnings())
+    assertThat(set("algorithm.name=dsgd", "algorithm.every=4").warnings(RunCommand.TRAIN))
         .containsExactly("algorithm.every = 4 has no effect: dsgd has no settings of its own");
   }
 

@@ -5,6 +5,7 @@ import dev.starling.baseline.CentralisedSgd;
 import dev.starling.baseline.LocalOnlyBaseline;
 import dev.starling.baseline.ProgressListener;
 import dev.starling.config.IdleKey;
+import dev.starling.keys.Keys;
 import dev.starling.model.Evaluation;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -122,21 +124,33 @@ record LearnerTrial(
 
   @Override
   public List<IdleKey> warnings() {
-    List<IdleKey> lines = new ArrayList<>(plan.config(0).idleInVirtualTime());
+    List<IdleKey> lines = new ArrayList<>(plan.idleKeys());
     lines.replaceAll(
         idle ->
             isSetByCondition(idle.key())
-                ? new IdleKey(LearnerSweep.CONDITION, condition() + ": " + idle.warning())
+                ? new IdleKey(LearnerSweep.CONDITION, false, condition() + ": " + idle.warning())
                 : idle);
-    if (plan.targetAccuracy() > 0
-        && plan.figures().stream().noneMatch(LearnerFigure::needsTarget)) {
-      lines.add(
-          new IdleKey(
-              LearnerSweep.TARGET_ACCURACY,
-              "%s = %s has no effect: measure has neither target-seconds nor target-megabytes"
-                  .formatted(LearnerSweep.TARGET_ACCURACY, plan.targetAccuracy())));
+    if (plan.figures().stream().noneMatch(LearnerFigure::needsTarget)) {
+      idle(LearnerSweep.TARGET_ACCURACY, "measure has neither target-seconds nor target-megabytes")
+          .ifPresent(lines::add);
+    }
+    if (plan.stepSizes().isEmpty()) {
+      idle(LearnerSweep.STEP_SIZE_FACTOR, "it extends trial.step-sizes, which is not set")
+          .ifPresent(lines::add);
+    } else if (plan.method() != TrialMethod.GOSSIP) {
+      idle(
+              LearnerSweep.STEP_SIZES,
+              "trial.method = " + plan.method().key() + " is not tuned; use steps.size")
+          .ifPresent(lines::add);
+    } else if (!plan.figures().contains(LearnerFigure.SPEED_UP)) {
+      idle(Keys.STEP_SIZE.name(), "trial.step-sizes chooses the learning rate")
+          .ifPresent(lines::add);
     }
     return lines;
+  }
+
+  private Optional<IdleKey> idle(String key, String cause) {
+    return Optional.ofNullable(settings.get(key)).map(value -> IdleKey.of(key, value, cause));
   }
 
   private String condition() {

@@ -2,6 +2,8 @@ package dev.starling.sim.experiment;
 
 import dev.starling.change.Behaviour;
 import dev.starling.change.Change;
+import dev.starling.config.IdleKey;
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.config.RunMigration;
 import dev.starling.run.RunDescription;
@@ -157,13 +159,7 @@ public record TrialPlan(
 
   /** Returns the run configuration for this seed. */
   public RunConfig config(long seed) {
-    // An experiment that names no algorithm is about the paper's method.
-    List<String> all = new ArrayList<>(List.of("algorithm.name=gossip"));
-    all.addAll(overrides);
-    if (condition != null) {
-      all.addAll(condition);
-    }
-    all.add("run.seed=" + seed);
+    List<String> all = keys(seed);
     RunConfig config = load(all);
     RunDescription.Limits limits = config.describe().limits();
     if (!limits.areUpdatesShared() || all.stream().anyMatch(set -> set.startsWith(UPDATES))) {
@@ -172,6 +168,22 @@ public record TrialPlan(
     // Arms are compared at equal updates of each learner, unless the experiment states auto.
     all.add(UPDATES + "=" + limits.updates());
     return load(all);
+  }
+
+  /** Returns the stated settings that have no effect. */
+  List<IdleKey> idleKeys() {
+    return load(keys(0)).idleKeys(RunCommand.EXPERIMENT);
+  }
+
+  private List<String> keys(long seed) {
+    // An experiment that names no algorithm is about the paper's method.
+    List<String> all = new ArrayList<>(List.of("algorithm.name=gossip"));
+    all.addAll(overrides);
+    if (condition != null) {
+      all.addAll(condition);
+    }
+    all.add("run.seed=" + seed);
+    return all;
   }
 
   private RunConfig load(List<String> all) {

@@ -1,5 +1,6 @@
 package dev.starling.sim.sweep;
 
+import dev.starling.config.AlgorithmKeys;
 import dev.starling.config.IdleKey;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
@@ -22,8 +23,9 @@ public final class IneffectiveKeys {
   private IneffectiveKeys() {}
 
   /**
-   * Returns the configuration's warnings about a key that varies within an arm, or that is ignored
-   * wherever it is set. A fixed key that only some arms ignore is normal in a comparison.
+   * Returns the configuration's warnings about a key that an arm chooses for itself, or that is
+   * ignored wherever it is set. A shared value that only some arms ignore is normal in a
+   * comparison.
    */
   public static List<String> beforeRuns(Experiment experiment) {
     Map<SweepPoint, List<IdleKey>> warnings = new LinkedHashMap<>();
@@ -37,7 +39,7 @@ public final class IneffectiveKeys {
       Map<String, List<SweepPoint>> arms = grouped(experiment.points(), SweepPoint::arm);
       arms.forEach(
           (arm, points) -> {
-            if (isAlwaysIgnored || values(key, points).size() > 1) {
+            if (isAlwaysIgnored || isOwnChoice(key, points, experiment)) {
               String start = isAlwaysIgnored || arms.size() == 1 ? "" : inArm(arm);
               points.stream()
                   .flatMap(point -> about(key, warnings.get(point)).stream())
@@ -46,6 +48,19 @@ public final class IneffectiveKeys {
           });
     }
     return List.copyOf(lines);
+  }
+
+  /** Returns whether an arm sweeps a key, or has a value that no other arm has. */
+  private static boolean isOwnChoice(SweepKey key, List<SweepPoint> arm, Experiment experiment) {
+    List<String> values = values(key, arm);
+    if (values.size() > 1) {
+      return true;
+    }
+    // An arm may state a setting of the other arms' algorithms, to fill that column of the results.
+    return !AlgorithmKeys.isSetting(key.key())
+        && experiment.points().stream()
+            .filter(point -> values.contains(point.setting(key)))
+            .allMatch(point -> point.arm().equals(arm.get(0).arm()));
   }
 
   /** Returns a sentence for each key whose values all gave the same results, bit for bit. */

@@ -2,6 +2,7 @@ package dev.starling.ops.command;
 
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.node.JvmFlags;
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
 import dev.starling.ops.launch.VersionLines;
@@ -71,6 +72,7 @@ public final class LocalCommand implements Callable<Integer> {
     TrainRequest asked =
         options.requestForNodes(
             console,
+            RunCommand.LOCAL,
             RunStorage.LOCAL,
             () ->
                 Sharding.Machines.of(

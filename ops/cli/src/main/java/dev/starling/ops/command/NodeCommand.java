@@ -17,6 +17,7 @@ import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.SiteNode;
 import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.config.IdleKey;
 import dev.starling.keys.Keys;
 import dev.starling.ops.launch.LogLevels;
 import dev.starling.ops.launch.ParentWatch;
@@ -52,7 +53,9 @@ import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code starling node}: runs one node of a long-running cluster until it is stopped. */
 @Command(
@@ -85,6 +88,19 @@ import picocli.CommandLine.Option;
           + " nodes. A second Ctrl-C exits immediately."
     })
 public final class NodeCommand implements Callable<Integer> {
+  private static final List<String> IDLE_AT_A_SITE =
+      List.of(
+          "--data-port",
+          "--advertise-data-port",
+          "--transport",
+          "--mtu",
+          "--aeron-directory",
+          "--lanes",
+          "--on-split",
+          "--timeline",
+          "--data-cache",
+          "--data-cache-size");
+
   private final Console console;
   private final Interruption interruption;
 
@@ -208,6 +224,8 @@ public final class NodeCommand implements Callable<Integer> {
               + " rejoin the larger. Default: ${DEFAULT-VALUE}.")
   private OnSplit onSplit;
 
+  @Spec private CommandSpec spec;
+
   @Mixin private TransportOptions transport;
 
   @Option(
@@ -280,6 +298,17 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   private int runSite(SiteNode.Settings settings) {
+    console.warn(
+        spec.commandLine().getParseResult().matchedOptions().stream()
+            .filter(option -> IDLE_AT_A_SITE.contains(option.longestName()))
+            .map(
+                option ->
+                    IdleKey.of(
+                            option.longestName(),
+                            String.join(",", option.stringValues()),
+                            "a site trains its own table on one thread, and uses only --port")
+                        .warning())
+            .toList());
     if (web.address().isEmpty()) {
       return RunningSite.run(settings, console, interruption, node -> {}).number();
     }

@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.config.RunCommand;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.TrainOptions;
 import dev.starling.ops.process.Interruption;
@@ -65,19 +66,8 @@ public final class SimulateCommand implements Callable<Integer> {
           "--resume does not apply to starling simulate; to repeat a simulated run, use"
               + " starling replay");
     }
-    TrainRequest request = options.request(console);
-    request
-        .config()
-        .warningsInVirtualTime()
-        .forEach(line -> console.people().println("starling: " + line));
+    TrainRequest request = options.request(console, RunCommand.SIMULATE);
     VirtualOptions virtual = VirtualOptionsReader.read(request.config().virtual(), request.run());
-    if (request.config().recordedLearner().isPresent()) {
-      console
-          .people()
-          .println(
-              "starling: record.learner has no effect: a simulated run is replayed in full"
-                  + " from its configuration");
-    }
     Trainer trainer = new VirtualTrainer(request, virtual, console, interruption);
     return new TrainingRun(
             request,

@@ -16,6 +16,7 @@ import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.Party;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.config.Hardware;
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
 import dev.starling.keys.Keys;
@@ -245,8 +246,9 @@ public final class TrainCommand implements Callable<Integer> {
     }
     TrainRequest request =
         standing == null
-            ? options.request(console)
-            : options.requestForNodes(console, storageOfNodes(), this::machinesForTable);
+            ? options.request(console, RunCommand.TRAIN)
+            : options.requestForNodes(
+                console, RunCommand.CLUSTER, storageOfNodes(), this::machinesForTable);
     request.config().requireRealTime();
     if (standing == null) {
       request.config().requireSharedData();
@@ -317,6 +319,7 @@ public final class TrainCommand implements Callable<Integer> {
           "--send-data cannot be combined with --sites: each site trains on its own table");
     }
     SitesRequest request = options.sitesRequest(selection.selection());
+    console.warn(request.config().own().warnings(RunCommand.SITES));
     JvmFlags.require();
     Credentials credentials = new Credentials(standing.identity(request.config().own()));
     Party self = Party.ofCommand(credentials, Versions.starling(), standing.name);
@@ -427,7 +430,9 @@ public final class TrainCommand implements Callable<Integer> {
     }
     TrainRequest request;
     try {
-      request = options.requestForNodes(console, storageOfNodes(), this::machinesForTable);
+      request =
+          options.requestForNodes(
+              console, RunCommand.CLUSTER, storageOfNodes(), this::machinesForTable);
     } catch (IllegalArgumentException nothing) {
       String line = otherwise + nothing.getMessage();
       throw kind == FaultKind.HEAP
@@ -439,10 +444,6 @@ public final class TrainCommand implements Callable<Integer> {
   }
 
   private int train(TrainRequest request, Trainer trainer) throws InterruptedException {
-    request
-        .config()
-        .warningsInRealTime()
-        .forEach(line -> console.people().println("starling: " + line));
     TrainingRun run =
         new TrainingRun(
             withSender(request),

@@ -1,6 +1,7 @@
 package dev.starling.ops.options;
 
 import dev.starling.config.DataDownload;
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
 import dev.starling.config.SiteConfig;
@@ -104,13 +105,13 @@ public final class TrainOptions {
   @Mixin private TimelineOption timeline;
 
   /**
-   * Validates the options and builds the request.
+   * Validates the options, warns of settings that have no effect, and builds the request.
    *
    * @throws IllegalArgumentException if an option is invalid; the message is one line
    */
-  public TrainRequest request(Console console) {
+  public TrainRequest request(Console console, RunCommand command) {
     return resumed == null
-        ? newRun(console, overrides -> overrides)
+        ? newRun(console, command, overrides -> overrides)
         : goingOn(StoppedRun.find(resumed, RunStorage.LOCAL));
   }
 
@@ -120,10 +121,14 @@ public final class TrainOptions {
    * @param cluster see {@link Sharding#forNodes}
    */
   public TrainRequest requestForNodes(
-      Console console, RunStorage storage, Supplier<Sharding.Machines> cluster) {
+      Console console,
+      RunCommand command,
+      RunStorage storage,
+      Supplier<Sharding.Machines> cluster) {
     return resumed == null
         ? newRun(
             console,
+            command,
             overrides ->
                 Sharding.forNodes(
                     Optional.ofNullable(file),
@@ -199,7 +204,8 @@ public final class TrainOptions {
     return dryRun;
   }
 
-  private TrainRequest newRun(Console console, UnaryOperator<List<String>> completion) {
+  private TrainRequest newRun(
+      Console console, RunCommand command, UnaryOperator<List<String>> completion) {
     Map<TrainKeyOption, String> given = TrainKeyOption.given(spec.commandLine().getParseResult());
     RunConfig config;
     RunDescription run;
@@ -218,7 +224,7 @@ public final class TrainOptions {
     } catch (IllegalArgumentException fault) {
       throw namingTheOption(fault, given);
     }
-    config.warnings().forEach(line -> console.people().println("starling: " + line));
+    console.warn(config.warnings(command));
     Path directory = config.outputDirectory().orElse(RunStore.DEFAULT.resolve(run.id()));
     return request(
         config,

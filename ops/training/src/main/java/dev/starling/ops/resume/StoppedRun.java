@@ -1,6 +1,7 @@
 package dev.starling.ops.resume;
 
 import dev.starling.checkpoint.CheckpointSurvey;
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.Checkpoints;
@@ -117,9 +118,7 @@ public final class StoppedRun {
       lines.add("a learner whose node lacks its privacy ledger takes no further step of DP-SGD");
     }
     damaged.stream().limit(REASONS_SHOWN).map(reason -> "skipped " + reason).forEach(lines::add);
-    if (config.recordedLearner().isPresent()) {
-      lines.add("record.learner has no effect: a recording cannot start in a resumed run");
-    }
+    lines.addAll(config.warnings(RunCommand.RESUME));
     if (damaged.size() > REASONS_SHOWN) {
       lines.add("skipped " + (damaged.size() - REASONS_SHOWN) + " more damaged checkpoints");
     }

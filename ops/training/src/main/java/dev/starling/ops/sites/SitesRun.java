@@ -1,5 +1,6 @@
 package dev.starling.ops.sites;
 
+import dev.starling.config.RunCommand;
 import dev.starling.data.DataSchema;
 import dev.starling.federation.SiteRequest;
 import dev.starling.ops.process.ExitCode;
@@ -51,6 +52,7 @@ public final class SitesRun {
     try {
       SiteGroup sites = new SiteGroup(known, asked.selection(), true, CANNOT_START, output);
       SitesAgreement agreed = new SitesAgreement(asked, sites, runId, isSealed);
+      warnOfIdleKeys(agreed, asked);
       agreed.propose();
       announce(agreed);
       interruption.note();
@@ -78,6 +80,7 @@ public final class SitesRun {
     SiteGroup sites = new SiteGroup(known, asked.selection(), true, CANNOT_START, output);
     // The real run may follow within the same second.
     SitesAgreement drafted = new SitesAgreement(asked, sites, newRunId(asked) + "-dry", isSealed);
+    warnOfIdleKeys(drafted, asked);
     drafted.warnings().forEach(output::warn);
     DryRun.print(drafted.derived(), output.isJson(), output.console());
     return ExitCode.OK;
@@ -105,6 +108,13 @@ public final class SitesRun {
     }
     results.write(directory);
     return ExitCode.OK;
+  }
+
+  /** Names only the user's own keys, because the agreement adds others. */
+  private void warnOfIdleKeys(SitesAgreement agreed, SitesRequest asked) {
+    agreed.unresolved().idleKeys(RunCommand.SITES).stream()
+        .filter(idle -> asked.config().forSites().containsKey(idle.key()))
+        .forEach(idle -> output.warn(idle.warning()));
   }
 
   private SitesResults knownResults(

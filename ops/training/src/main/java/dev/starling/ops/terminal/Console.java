@@ -1,6 +1,7 @@
 package dev.starling.ops.terminal;
 
 import java.io.PrintStream;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -33,6 +34,11 @@ public record Console(
       PrintStream out, PrintStream err, BooleanSupplier allowsColours, boolean isOneFile) {
     int width = Math.max(0, Integer.getInteger(WIDTH_PROPERTY, 0));
     return new Console(out, err, width, width > 0 && allowsColours.getAsBoolean(), isOneFile);
+  }
+
+  /** Prints each line as a warning. */
+  public void warn(List<String> lines) {
+    lines.forEach(line -> people.println("starling: warning: " + line));
   }
 
   public boolean isTerminal() {

@@ -1,6 +1,7 @@
 package dev.starling.ops.training;
 
 import dev.starling.baseline.Baselines;
+import dev.starling.config.RunCommand;
 import dev.starling.data.DataException;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.Pipes;
@@ -189,6 +190,7 @@ public final class TrainingRun {
       }
       throw fault;
     }
+    warnOfWhatCameTooLate();
     model.writeForOthers(console.people());
     page.offer(directory);
     boolean isStopped = interruption.isRequested();
@@ -270,6 +272,15 @@ public final class TrainingRun {
     return "starling train --resume "
         + ShellWord.of(directory.root().toString())
         + (trainer.outlivesClient() ? " " + clusterOptions : "");
+  }
+
+  /** Names the scheduled changes that a complete run has not reached. */
+  private void warnOfWhatCameTooLate() {
+    if (!request.isResumed() && outcome.measured().end() != RunEnd.STOPPED) {
+      RunCommand command =
+          trainer instanceof VirtualTrainer ? RunCommand.SIMULATE : RunCommand.TRAIN;
+      console.warn(request.config().warningsAfter(command, outcome.measured().seconds()));
+    }
   }
 
   /** Says nothing of a simulation, whose output depends only on its seed. */

@@ -47,6 +47,19 @@ class MisleadingSweepTest {
   }
 
   @Test
+  void shouldNameAValueThatOnlyTheArmThatIgnoresItStates() throws Exception {
+    run(
+        1,
+        "sweep.gossip.staleness-target=2",
+        "arms=[{label=a}, {label=b, algorithm.name=swift}, {label=c, algorithm.name=swift, gossip.staleness-target=4}]");
+
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .startsWith("In the arm 'c', gossip.staleness-target = 4 has no effect");
+  }
+
+  @Test
   void shouldNameOnlyTheArmInWhichAKeyChangesNothing() throws Exception {
     List<String> table =
         run(
