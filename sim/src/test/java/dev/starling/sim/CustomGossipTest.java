@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.starling.algorithm.custom.AlgorithmContext;
 import dev.starling.algorithm.custom.GossipAlgorithm;
+import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
@@ -101,7 +102,7 @@ class CustomGossipTest {
 
   @Test
   void shouldNotWarnOfTheTarget() {
-    assertThat(config("gossip.staleness-target=4").warnings()).isEmpty();
+    assertThat(config("gossip.staleness-target=4").warnings(RunCommand.SIMULATE)).isEmpty();
     assertThat(config("gossip.staleness-target=4").describe().gossip().hasTarget()).isTrue();
   }
 
