@@ -23,7 +23,7 @@ public record Bursts(List<Double> shares, double periodSeconds) {
   }
 
   /** Returns whether any machine ever pauses. */
-  boolean hasPauses() {
+  public boolean hasPauses() {
     return shares.stream().anyMatch(share -> share < 1);
   }
 

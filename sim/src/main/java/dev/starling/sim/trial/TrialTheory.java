@@ -1,5 +1,6 @@
 package dev.starling.sim.trial;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -59,7 +60,7 @@ final class TrialTheory {
     double staleness =
         run.gossip().isFixedRate()
             ? RunLaw.of(run).staleness(meanUpdateRate(), push ? lambda : 2 * lambda)
-            : run.gossip().stalenessTarget();
+            : stalenessUnderTarget();
     set(figures, LearnerFigure.STALENESS, staleness);
     set(figures, LearnerFigure.LOCAL_STALENESS, staleness);
     if (options.machines().count() > 1 && run.gossip().control().isOn()) {
@@ -75,14 +76,30 @@ final class TrialTheory {
     }
     if (push) {
       set(figures, LearnerFigure.SILENCE, StalenessLaw.harmonic(n) / lambda);
-      set(figures, LearnerFigure.DECAY, lambda * (2 * w * n / (n - 1) - 2 * w * w));
-    } else {
-      set(figures, LearnerFigure.DECAY, lambda * n / (n - 1));
     }
+    if (!mixesPlainly()) {
+      return figures;
+    }
+    set(
+        figures,
+        LearnerFigure.DECAY,
+        push ? lambda * (2 * w * n / (n - 1) - 2 * w * w) : lambda * n / (n - 1));
     if (!optima.equals(Optima.NONE)) {
       quadratic(figures, lambda);
     }
     return figures;
+  }
+
+  /** Only the feedback makes up for lost pushes. */
+  private double stalenessUnderTarget() {
+    boolean hasFeedback = !run.gossip().isOpportunistic() && run.gossip().law().feedback();
+    return hasFeedback || arriving == 1 ? run.gossip().stalenessTarget() : Double.NaN;
+  }
+
+  /** Returns whether a learner mixes whole models with a fixed weight, and does nothing else. */
+  private boolean mixesPlainly() {
+    AlgorithmSettings algorithm = run.gossip().algorithm();
+    return !algorithm.keepsAverage() && !algorithm.isCustom() && !run.gossip().isCompressedPush();
   }
 
   /**
@@ -168,7 +185,12 @@ final class TrialTheory {
   }
 
   private boolean hasTheory() {
+    // The law knows no pauses, and no links that delay or throttle pushes of a fixed rate.
+    boolean hasMachineLinks = options.machines().count() > 1 && run.gossip().isFixedRate();
     return run.learners() > 1
+        && !run.gossip().isByUpdates()
+        && !hasMachineLinks
+        && !options.bursts().hasPauses()
         && run.clock().isPaced()
         && run.gossip().mixing() instanceof GossipMixingRule.Uniform
         && options.churn().equals(ChurnOptions.NONE)
