@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param across the key on the plot's x axis
  * @param against the measured metric that replaces that key in the plots of the other metrics
  * @param ranking the key for each of whose values the arms are ranked; empty to plot curves
- * @param scales the scales of the plot's axes
+ * @param axes what the file states about the axes of the plots
  * @param points in table order, grouped by arm
  * @param refused the points that cannot be run, each with the reason
  * @param text the file with the overrides applied, as HOCON
@@ -32,7 +32,7 @@ public record Experiment(
     SweepKey across,
     Optional<SweptFigure> against,
     Optional<SweepKey> ranking,
-    Scales scales,
+    PlotAxes axes,
     List<SweepPoint> points,
     List<String> refused,
     String text) {
@@ -58,12 +58,4 @@ public record Experiment(
                     || points.stream().map(point -> point.setting(key)).distinct().count() > 1)
         .toList();
   }
-
-  /**
-   * Axis scales of the plot.
-   *
-   * @param across whether the x axis is logarithmic
-   * @param up whether the y axis is logarithmic
-   */
-  public record Scales(boolean across, boolean up) {}
 }

@@ -34,8 +34,7 @@ import java.util.stream.Stream;
  *   <li>{@code against}: a metric of {@code measure}, whose measured mean is the x axis instead
  *   <li>{@code ranking}: a sweep key; the arms are ranked for each of its values and each value of
  *       {@code across}, the simplest first among ties
- *   <li>{@code horizontal} and {@code vertical}: {@code linear} or {@code logarithmic}; a metric
- *       that spans more than two decades is always logarithmic
+ *   <li>{@code horizontal}, {@code vertical} and {@code axes}: see {@link PlotAxes}
  *   <li>{@code seed} and {@code seeds}
  *   <li>{@code sweep}: keys of the {@link SweepEngine}, each with a value or a list of values
  *   <li>{@code refusals}: with {@code end}, a point that cannot be run fails the experiment; with
@@ -59,6 +58,7 @@ public final class ExperimentFile {
           "ranking",
           "horizontal",
           "vertical",
+          "axes",
           "seed",
           "seeds",
           "sweep",
@@ -66,7 +66,6 @@ public final class ExperimentFile {
           "from",
           "templates",
           "refusals");
-  private static final List<String> SCALES = List.of("linear", "logarithmic");
 
   private final String name;
   private final ExperimentText file;
@@ -171,6 +170,7 @@ public final class ExperimentFile {
         file.optional("ranking") == null
             ? Optional.empty()
             : keyed(keys, file.choice("ranking", "", keys.stream().map(SweepKey::key).toList()));
+    Optional<SweptFigure> against = against(figures);
     return new Experiment(
         name,
         ExperimentText.text(file.needed("claim")),
@@ -180,11 +180,12 @@ public final class ExperimentFile {
         keys,
         figures,
         keyed(keys, across).orElseThrow(),
-        against(figures),
+        against,
         ranking,
-        new Experiment.Scales(
-            file.choice("horizontal", "logarithmic", SCALES).equals("logarithmic"),
-            file.choice("vertical", "linear", SCALES).equals("logarithmic")),
+        PlotAxes.read(
+            file,
+            Stream.concat(Stream.of(across), against.stream().map(SweptFigure::key)).toList(),
+            figures.stream().map(SweptFigure::key).toList()),
         points,
         made.refused(),
         file.root()
@@ -207,12 +208,12 @@ public final class ExperimentFile {
         .toList();
   }
 
-  /** Returns the number of learners, unless it is fixed and another positive number is swept. */
+  /** Returns the number of learners, unless it is fixed and another number is swept. */
   private String defaultAcross(SweepEngine engine, List<SweepKey> keys, List<SweepPoint> points) {
     List<String> swept =
         keys.stream()
             .filter(key -> !key.isTechnical())
-            .filter(key -> points.stream().allMatch(point -> point.number(key) > 0))
+            .filter(key -> points.stream().allMatch(point -> Double.isFinite(point.number(key))))
             .filter(key -> points.stream().map(point -> point.setting(key)).distinct().count() > 1)
             .map(SweepKey::key)
             .toList();

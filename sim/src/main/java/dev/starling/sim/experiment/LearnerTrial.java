@@ -114,6 +114,28 @@ record LearnerTrial(
   }
 
   @Override
+  public boolean mayPredict(SweptFigure figure) {
+    if (!(figure instanceof LearnerFigure known) || plan.method() != TrialMethod.GOSSIP) {
+      return false;
+    }
+    // The quadratic theory would read the data, and holds only where that of the decay does.
+    LearnerFigure asked = known.needsQuadratic() ? LearnerFigure.DECAY : known;
+    return !Double.isNaN(host.theory(plan.withoutMetrics(), 0)[asked.ordinal()]);
+  }
+
+  @Override
+  public Optional<LearningRate> learningRate() {
+    if (!plan.stepSizes().isEmpty() && plan.method() == TrialMethod.GOSSIP) {
+      return Optional.empty();
+    }
+    String key = Keys.STEP_SIZE.name();
+    return Optional.of(
+        new LearningRate(
+            plan.config(0).describe().steps().stepSize(),
+            !settings.containsKey(key) && !isSetByCondition(key)));
+  }
+
+  @Override
   public List<TrialInput> inputs() {
     List<TrialInput> inputs = new ArrayList<>(TrialInput.filesOf(plan.config(0)));
     if (plan.condition() != null) {

@@ -2,6 +2,7 @@ package dev.starling.sim.experiment;
 
 import dev.starling.config.IdleKey;
 import java.util.List;
+import java.util.Optional;
 
 /** The run that a sweep point executes once per seed. Immutable. */
 public interface Trial {
@@ -20,12 +21,32 @@ public interface Trial {
    */
   double work();
 
+  /**
+   * Returns false if no theory applies to a metric, although the rows of an earlier release may
+   * hold one.
+   */
+  default boolean mayPredict(SweptFigure figure) {
+    return true;
+  }
+
+  /** Returns the learning rate; empty if nothing is trained, or if the rate is tuned. */
+  default Optional<LearningRate> learningRate() {
+    return Optional.empty();
+  }
+
+  /**
+   * The initial learning rate of a run.
+   *
+   * @param isDerived whether Starling has chosen it, and not the experiment's file
+   */
+  record LearningRate(double value, boolean isDerived) {}
+
   /** Returns the inputs as they are now; the files of a folder may change between calls. */
   default List<TrialInput> inputs() {
     return List.of();
   }
 
-  /** Returns a line "KEY = VALUE has no effect: CAUSE" for each key that the run would ignore. */
+  /** Returns the settings that the run would ignore. */
   default List<IdleKey> warnings() {
     return List.of();
   }

@@ -6,12 +6,14 @@ import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -83,17 +85,43 @@ public final class IneffectiveKeys {
     return lines;
   }
 
+  /**
+   * Returns the keys that each point ignores among those that its arm sweeps: the configuration
+   * says so of all their values, or the values gave the same results.
+   */
+  public static Map<SweepPoint, List<SweepKey>> byPoint(Experiment experiment, SweepRows rows) {
+    Map<SweepPoint, List<SweepKey>> ignored = new HashMap<>();
+    Map<SweepPoint, List<IdleKey>> warnings = new HashMap<>();
+    experiment.points().forEach(point -> ignored.put(point, new ArrayList<>()));
+    for (List<SweepPoint> arm : grouped(experiment.points(), SweepPoint::arm).values()) {
+      for (SweepKey key : experiment.varied()) {
+        Predicate<SweepPoint> isIdle =
+            point ->
+                warnings.computeIfAbsent(point, each -> each.trial().warnings()).stream()
+                    .anyMatch(idle -> idle.isWhole() && idle.key().equals(key.key()));
+        differingOnlyIn(key, arm, experiment).stream()
+            .filter(group -> areEqual(group, rows) || group.stream().allMatch(isIdle))
+            .forEach(group -> group.forEach(point -> ignored.get(point).add(key)));
+      }
+    }
+    return ignored;
+  }
+
   /** Returns whether some points differ only in {@code key}, and all such have equal results. */
   private static boolean changesNothing(
       SweepKey key, List<SweepPoint> points, Experiment experiment, SweepRows rows) {
-    List<SweepKey> others = experiment.keys().stream().filter(each -> !each.equals(key)).toList();
-    List<List<SweepPoint>> comparable =
-        grouped(points, p -> List.of(p.settings(others), p.firstSeed(), p.seeds()))
-            .values()
-            .stream()
-            .filter(group -> values(key, group).size() > 1)
-            .toList();
+    List<List<SweepPoint>> comparable = differingOnlyIn(key, points, experiment);
     return !comparable.isEmpty() && comparable.stream().allMatch(group -> areEqual(group, rows));
+  }
+
+  private static List<List<SweepPoint>> differingOnlyIn(
+      SweepKey key, List<SweepPoint> points, Experiment experiment) {
+    List<SweepKey> others = experiment.keys().stream().filter(each -> !each.equals(key)).toList();
+    return grouped(points, p -> List.of(p.settings(others), p.firstSeed(), p.seeds()))
+        .values()
+        .stream()
+        .filter(group -> values(key, group).size() > 1)
+        .toList();
   }
 
   private static boolean areEqual(List<SweepPoint> group, SweepRows rows) {

@@ -73,8 +73,9 @@ public record SweepResult(
 
   private static SweepResult measured(
       SweepPoint point, SweptFigure figure, int column, List<SweepRow> runs) {
-    double theory =
+    double stored =
         Estimate.of(runs.stream().mapToDouble(row -> row.theory().get(column)).toArray()).mean();
+    double theory = Double.isNaN(stored) || point.trial().mayPredict(figure) ? stored : Double.NaN;
     double[] values = runs.stream().mapToDouble(row -> row.measured().get(column)).toArray();
     return new SweepResult(
         point,

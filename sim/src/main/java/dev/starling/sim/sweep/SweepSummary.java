@@ -37,7 +37,10 @@ public final class SweepSummary {
             List.of(
                 "verdict",
                 "MET: within 3 % or four standard errors; TOO COARSE: fewer than 20 seeds, or a"
-                    + " standard error above 1 % (10 % of a theory below 0.001); ESTIMATE: the prediction is approximate and is not tested; NO THEORY: measured only, as there is no prediction; CLOSED FORM: predicted only"))) {
+                    + " standard error above 1 % (10 % of a theory below 0.001); ESTIMATE: the prediction is approximate and is not tested; NO THEORY: measured only, as there is no prediction; CLOSED FORM: predicted only"),
+            List.of(
+                "learning_rate",
+                "initial learning rate, stated or derived; empty if it is tuned, or if the engine is not learners"))) {
       text.append(CommaLine.of(List.of("summary.csv", line.get(0), line.get(1)))).append('\n');
     }
     return text.toString();
@@ -58,7 +61,8 @@ public final class SweepSummary {
             "theory",
             "theory_kind",
             "deviation",
-            "verdict"));
+            "verdict",
+            "learning_rate"));
     return cells;
   }
 
@@ -77,6 +81,8 @@ public final class SweepSummary {
     cells.add(SweepRow.kindName(result.kind()));
     cells.add(SweepRow.cell(result.deviation()));
     cells.add(result.verdict().label());
+    cells.add(
+        result.point().trial().learningRate().map(rate -> SweepRow.cell(rate.value())).orElse(""));
     return cells;
   }
 }

@@ -17,11 +17,13 @@ public final class SweepTable {
 
   private final List<SweepResult> results;
   private final List<SweepKey> varied;
+  private final LearningRates rates;
   private final boolean hasPredictions;
   private final List<String> notes = new ArrayList<>();
   private final List<List<String>> cells = new ArrayList<>();
 
   public SweepTable(Experiment experiment, List<SweepResult> results) {
+    rates = new LearningRates(experiment);
     this.results = results;
     varied = settings(experiment, results);
     hasPredictions = results.stream().anyMatch(SweepResult::hasPrediction);
@@ -41,6 +43,10 @@ public final class SweepTable {
               + ": a mean needs a value from every seed, and the column runs says how many have one."
               + " A seed has no value if it missed the target, diverged, or ran before the metric"
               + " was added to measure, or if the metric does not apply.");
+    }
+    if (rates.differ()) {
+      notes.add(
+          "The learning rates (lr) differ, because Starling derives them from the algorithm, the model and the data. To compare at one rate, set steps.size; to tune each arm, set trial.step-sizes.");
     }
     experiment.points().stream()
         .flatMap(point -> point.trial().notes().stream())
@@ -63,6 +69,10 @@ public final class SweepTable {
   public static String setting(SweepPoint point, SweepKey key) {
     double number = point.number(key);
     return Double.isNaN(number) ? point.setting(key) : plain(number);
+  }
+
+  public LearningRates learningRates() {
+    return rates;
   }
 
   /** Returns the header followed by the rows. */
@@ -129,6 +139,9 @@ public final class SweepTable {
     List<String> header = new ArrayList<>();
     header.add("arm");
     varied.forEach(key -> header.add(key.key()));
+    if (rates.differ()) {
+      header.add("lr");
+    }
     header.addAll(List.of("metric", "runs", "measured", "95 % interval"));
     if (hasPredictions) {
       header.addAll(List.of("predicted", "kind", "deviation", "verdict"));
@@ -142,6 +155,7 @@ public final class SweepTable {
     for (SweepKey key : varied) {
       row.add(setting(result.point(), key));
     }
+    rates.of(List.of(result.point())).ifPresent(row::add);
     String unit = result.figure().unit();
     row.add(result.figure().key());
     row.add(result.runsText());

@@ -59,21 +59,24 @@ public final class ExperimentRun {
           directory.resolve("columns.csv"),
           SweepSummary.dictionary(experiment) + (curves.isEmpty() ? "" : MeanCurve.dictionary()));
       Files.writeString(directory.resolve("experiment.conf"), experiment.text());
-      List<Plot> pictures = pictures(experiment, results);
+      SweepTable table = new SweepTable(experiment, results);
+      SeriesNotes notes =
+          new SeriesNotes(table.learningRates(), IneffectiveKeys.byPoint(experiment, rows));
+      List<Plot> pictures = pictures(experiment, results, notes);
       SweepPage.Curves drawn =
           new SweepPage.Curves(
-              LearningCurveChart.plots(experiment, curves),
+              LearningCurveChart.plots(experiment, curves, notes),
               curves.stream().anyMatch(MeanCurve::lacksSeeds));
       write(pictures, directory);
       write(drawn.plots(), directory);
       List<String> identical = IneffectiveKeys.afterRuns(experiment, rows);
       List<String> warnings = Stream.concat(ignored.stream(), identical.stream()).toList();
-      SweepTable table = new SweepTable(experiment, results);
       Files.writeString(
           directory.resolve("report.html"),
           SweepPage.of(experiment, table, pictures, drawn, warnings, command));
       Files.writeString(
-          directory.resolve(SECTION), ResultsSection.of(experiment, results, warnings, command));
+          directory.resolve(SECTION),
+          ResultsSection.of(experiment, results, table.learningRates(), warnings, command));
       List<String> lines = new ArrayList<>(table.lines());
       experiment.refused().forEach(each -> lines.add("skipped: " + each));
       ResultsSection.best(experiment, results).forEach(each -> lines.add(String.join("  ", each)));
@@ -99,14 +102,15 @@ public final class ExperimentRun {
   }
 
   /** Returns one plot per metric, or one per condition if the arms are ranked. */
-  private static List<Plot> pictures(Experiment experiment, List<SweepResult> results) {
+  private static List<Plot> pictures(
+      Experiment experiment, List<SweepResult> results, SeriesNotes notes) {
     if (experiment.ranking().isPresent()) {
-      return RankingPicture.plots(experiment, results);
+      return RankingPicture.plots(experiment, results, notes);
     }
     List<Plot> pictures = new ArrayList<>();
     for (SweptFigure figure : experiment.figures()) {
       String name = experiment.name() + (pictures.isEmpty() ? "" : "-" + figure.key());
-      pictures.add(SweepChart.plot(name, experiment, figure, results));
+      pictures.add(new SweepChart(experiment, figure, results, notes).plot(name));
     }
     return pictures;
   }

@@ -5,20 +5,24 @@ import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.LearningCurve.Axis;
+import dev.starling.sim.experiment.PlotAxes;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.sweep.MeanCurve;
 import dev.starling.sim.sweep.MeanCurve.Value;
+import java.awt.BasicStroke;
+import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.geom.Path2D;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.knowm.xchart.XYSeries;
 import org.knowm.xchart.style.XYStyler;
-import org.knowm.xchart.style.lines.SeriesLines;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /**
@@ -29,15 +33,44 @@ final class LearningCurveChart {
   /** Limits the size of the report; the CSV file has all curves. */
   private static final int MAX_PANELS = 6;
 
+  private static final List<BasicStroke> STROKES =
+      List.of(
+          new BasicStroke(2),
+          dashed(8, 4),
+          dashed(2, 3),
+          dashed(9, 3, 2, 3),
+          dashed(16, 4),
+          dashed(2, 8));
+
+  private static final int MAX_CURVES = Palette.RUNS.size() * STROKES.size();
+
   private final SweepCanvas canvas;
   private final List<MeanCurve> curves;
+  private final boolean hasBands;
+  private final List<Color> colours = new ArrayList<>();
 
-  private LearningCurveChart(List<MeanCurve> curves, Map<SweepPoint, String> labels) {
+  /** Gives each arm a colour and each of its points a line style, if there are enough of both. */
+  private LearningCurveChart(
+      List<MeanCurve> curves, Map<SweepPoint, String> labels, PlotAxes axes) {
     this.curves = curves;
+    // More bands would hide the lines.
+    hasBands =
+        curves.size() <= Palette.RUNS.size()
+            && curves.stream().anyMatch(LearningCurveChart::hasInterval);
+    Axis axis = curves.get(0).axis();
     canvas =
         new SweepCanvas(
-            "mean over seeds, with 95 % intervals",
-            curves.get(0).axis().title(), MeanCurve.title(curves.get(0).metric()));
+            "mean over seeds" + (hasBands ? ", with 95 % intervals" : ""),
+            axes.of(PlotAxes.nameOf(axis), axis.title()),
+            axes.of(PlotAxes.CURVES, MeanCurve.title(curves.get(0).metric())));
+    List<String> armOfCurve = curves.stream().map(curve -> curve.point().arm()).toList();
+    List<String> arms = armOfCurve.stream().distinct().toList();
+    int hues = Palette.RUNS.size();
+    boolean isByArm =
+        arms.size() > 1
+            && arms.size() <= hues
+            && arms.stream()
+                .allMatch(arm -> Collections.frequency(armOfCurve, arm) <= STROKES.size());
     for (int i = 0; i < curves.size(); i++) {
       List<Value> values = curves.get(i).values();
       String label = labels.get(curves.get(i).point());
@@ -48,18 +81,26 @@ final class LearningCurveChart {
               isUsable ? label : label + " (" + (i + 1) + ")",
               values.stream().mapToDouble(Value::position).toArray(),
               values.stream().mapToDouble(value -> value.estimate().mean()).toArray());
+      colours.add(Palette.RUNS.get(isByArm ? arms.indexOf(armOfCurve.get(i)) : i % hues));
+      int style =
+          isByArm ? Collections.frequency(armOfCurve.subList(0, i), armOfCurve.get(i)) : i / hues;
       series.setMarker(SeriesMarkers.NONE);
-      series.setLineColor(Palette.RUNS.get(i));
-      series.setLineStyle(i % 2 == 0 ? SeriesLines.SOLID : SeriesLines.DASH_DASH);
+      series.setLineColor(colours.get(i));
+      series.setLineStyle(STROKES.get(style));
     }
     fit(curves.stream().flatMap(curve -> curve.values().stream()).toList());
   }
 
+  private static BasicStroke dashed(float... pattern) {
+    return new BasicStroke(2, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1, pattern, 0);
+  }
+
   /**
-   * Returns the plots over each axis, for the experiment's first metric that has a curve. If there
-   * are more points than colours, an arm with several points gets plots of its own.
+   * Returns the plots over each axis, for the experiment's first metric that has a curve. All
+   * curves share one plot. If there are more points than colours, further plots show them arm by
+   * arm.
    */
-  static List<Plot> plots(Experiment experiment, List<MeanCurve> all) {
+  static List<Plot> plots(Experiment experiment, List<MeanCurve> all, SeriesNotes notes) {
     SweptFigure metric =
         Stream.concat(
                 experiment.figures().stream(),
@@ -67,24 +108,36 @@ final class LearningCurveChart {
             .filter(figure -> all.stream().anyMatch(curve -> figure.equals(curve.metric())))
             .findFirst()
             .orElse(LearnerFigure.WORST_LOSS);
-    Map<SweepPoint, String> labels = PointLabels.of(experiment, point -> "");
+    Map<SweepPoint, String> labels = PointLabels.of(experiment, arm -> Optional.empty());
+    labels.replaceAll((point, label) -> notes.legend(label, List.of(point)));
     List<Plot> plots = new ArrayList<>();
     for (Axis axis : Axis.values()) {
-      List<List<MeanCurve>> panels =
-          panels(all.stream().filter(c -> metric.equals(c.metric()) && c.axis() == axis).toList());
+      List<MeanCurve> curves =
+          all.stream().filter(c -> metric.equals(c.metric()) && c.axis() == axis).toList();
+      List<List<MeanCurve>> panels = panels(curves);
+      String name = experiment.name() + "-curves-" + axis.key();
+      if (panels.size() > 1 && curves.size() <= MAX_CURVES) {
+        plots.add(
+            new LearningCurveChart(curves, labels, experiment.axes()).plot(name + "-all", ""));
+      }
       for (int i = 0; i < Math.min(MAX_PANELS, panels.size()); i++) {
-        String name = experiment.name() + "-curves-" + axis.key() + (i == 0 ? "" : "-" + (i + 1));
         String part = panels.size() == 1 ? "" : " (part %d of %d)".formatted(i + 1, panels.size());
         plots.add(
-            new Plot(
-                name,
-                MeanCurve.title(panels.get(i).get(0).metric()) + " over " + axis.title() + part,
-                SweepCanvas.WIDTH,
-                SweepCanvas.HEIGHT,
-                new LearningCurveChart(panels.get(i), labels)::paint));
+            new LearningCurveChart(panels.get(i), labels, experiment.axes())
+                .plot(name + (i == 0 ? "" : "-" + (i + 1)), part));
       }
     }
     return plots;
+  }
+
+  private Plot plot(String name, String part) {
+    MeanCurve first = curves.get(0);
+    return new Plot(
+        name,
+        MeanCurve.title(first.metric()) + " over " + first.axis().title() + part,
+        SweepCanvas.WIDTH,
+        SweepCanvas.heightFor(canvas.getSeriesMap().keySet()),
+        this::paint);
   }
 
   private static List<List<MeanCurve>> panels(List<MeanCurve> curves) {
@@ -111,21 +164,24 @@ final class LearningCurveChart {
   /** Fits the y axis to the means, so that a wide interval of few seeds does not flatten them. */
   private void fit(List<Value> values) {
     double end = values.stream().mapToDouble(Value::position).max().orElseThrow();
-    canvas.across(SweepCanvas.ticksUpTo(end), false);
+    canvas.acrossMeasured(0, end, false);
     DoubleSummaryStatistics means =
         values.stream().mapToDouble(value -> value.estimate().mean()).summaryStatistics();
-    canvas.upFitted(means.getMin(), means.getMax());
+    canvas.upLinear(means.getMin(), means.getMax());
   }
 
   private void paint(Graphics2D graphics, int width, int height) {
     canvas.paint(graphics, width, height);
     for (int i = 0; i < curves.size(); i++) {
-      List<Value> values = curves.get(i).values();
-      if (values.get(0).estimate().runs() > 1) {
-        graphics.setColor(Palette.faint(Palette.RUNS.get(i)));
-        graphics.fill(band(values));
+      if (hasBands && hasInterval(curves.get(i))) {
+        graphics.setColor(Palette.faint(colours.get(i)));
+        graphics.fill(band(curves.get(i).values()));
       }
     }
+  }
+
+  private static boolean hasInterval(MeanCurve curve) {
+    return curve.values().get(0).estimate().runs() > 1;
   }
 
   private Path2D band(List<Value> values) {
@@ -140,7 +196,9 @@ final class LearningCurveChart {
   }
 
   private double x(Value value) {
-    return canvas.getScreenXFromChart(value.position());
+    XYStyler styler = canvas.getStyler();
+    return canvas.getScreenXFromChart(
+        Math.max(styler.getXAxisMin(), Math.min(styler.getXAxisMax(), value.position())));
   }
 
   private double y(double score) {

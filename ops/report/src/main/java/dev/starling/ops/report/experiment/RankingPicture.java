@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 final class RankingPicture {
   private static final int MARGIN = 16;
   private static final int NAMES = 190 + MARGIN;
+  private static final int RATE = 80;
   private static final int NUMBERS = 70;
   private static final int SECOND_COLUMN = 110;
   private static final int LINE = 20;
@@ -44,11 +45,13 @@ final class RankingPicture {
   /** Ranking of the arms by the second metric; null if the experiment ranks only one. */
   private final Ranking second;
 
+  private final SeriesNotes notes;
   private final List<SweepResult> lines;
   private final double least;
   private final double most;
 
-  private RankingPicture(Ranking ranking, Ranking second) {
+  private RankingPicture(Ranking ranking, Ranking second, SeriesNotes notes) {
+    this.notes = notes;
     this.ranking = ranking;
     this.second = second;
     Comparator<SweepResult> byMean = Comparator.comparingDouble(each -> each.measured().mean());
@@ -61,7 +64,7 @@ final class RankingPicture {
   }
 
   /** Returns one plot per condition, with one panel per task. */
-  static List<Plot> plots(Experiment experiment, List<SweepResult> results) {
+  static List<Plot> plots(Experiment experiment, List<SweepResult> results, SeriesNotes notes) {
     List<Ranking> first = Ranking.of(experiment, experiment.figures().get(0), results);
     Optional<List<Ranking>> second =
         experiment.figures().stream()
@@ -73,7 +76,9 @@ final class RankingPicture {
     for (int i = 0; i < first.size(); i++) {
       panels
           .computeIfAbsent(first.get(i).condition(), condition -> new ArrayList<>())
-          .add(new RankingPicture(first.get(i), second.isPresent() ? second.get().get(i) : null));
+          .add(
+              new RankingPicture(
+                  first.get(i), second.isPresent() ? second.get().get(i) : null, notes));
     }
     return panels.entrySet().stream()
         .map(each -> plot(experiment.name() + "-" + each.getKey(), each.getValue()))
@@ -117,7 +122,8 @@ final class RankingPicture {
       double mean = result.measured().mean();
       int y = top + HEAD + LINE * line + LINE / 2;
       style(graphics, false);
-      graphics.drawString(result.point().arm(), MARGIN, y + 5);
+      graphics.drawString(
+          notes.withRate(result.point().arm(), List.of(result.point())), MARGIN, y + 5);
       drawValue(graphics, ranking, result.point(), right - MARGIN, y + 5);
       if (second != null) {
         drawValue(graphics, second, result.point(), width - MARGIN, y + 5);
@@ -161,6 +167,7 @@ final class RankingPicture {
 
   private double x(double value, int width) {
     double share = most > least ? (value - least) / (most - least) : 0.5;
-    return NAMES + share * (width - NAMES - NUMBERS);
+    int left = NAMES + (notes.rates().differ() ? RATE : 0);
+    return left + share * (width - left - NUMBERS);
   }
 }

@@ -4,6 +4,7 @@ import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.SweptFigure;
+import dev.starling.sim.sweep.LearningRates;
 import dev.starling.sim.sweep.Ranking;
 import dev.starling.sim.sweep.SweepResult;
 import dev.starling.sim.sweep.SweepTable;
@@ -31,7 +32,11 @@ final class ResultsSection {
    * @param command the command that reproduces the experiment
    */
   static String of(
-      Experiment experiment, List<SweepResult> results, List<String> warnings, String command) {
+      Experiment experiment,
+      List<SweepResult> results,
+      LearningRates rates,
+      List<String> warnings,
+      String command) {
     StringBuilder text = new StringBuilder("## ").append(experiment.name()).append("\n\n");
     text.append("```\n").append(command).append("\n```\n\n");
     text.append("Claim under test: ").append(escaped(experiment.claim())).append("\n\n");
@@ -49,9 +54,9 @@ final class ResultsSection {
       text.append('\n');
     }
     List<SweepKey> settings = SweepTable.settings(experiment, results);
-    line(text, header(experiment, settings));
-    line(text, header(experiment, settings).stream().map(cell -> "---").toList());
-    byPoint(results).forEach((point, ofPoint) -> line(text, row(point, settings, ofPoint)));
+    line(text, header(experiment, settings, rates));
+    line(text, header(experiment, settings, rates).stream().map(cell -> "---").toList());
+    byPoint(results).forEach((point, ofPoint) -> line(text, row(point, settings, rates, ofPoint)));
     if (!experiment.refused().isEmpty()) {
       text.append("\nSkipped configurations:\n\n");
       experiment.refused().forEach(each -> text.append("- ").append(escaped(each)).append('\n'));
@@ -81,7 +86,8 @@ final class ResultsSection {
     return points;
   }
 
-  private static List<String> header(Experiment experiment, List<SweepKey> settings) {
+  private static List<String> header(
+      Experiment experiment, List<SweepKey> settings, LearningRates rates) {
     List<String> cells = new ArrayList<>(List.of("arm"));
     settings.forEach(key -> cells.add(key.key()));
     experiment
@@ -91,15 +97,19 @@ final class ResultsSection {
                 cells.add(
                     figure.key() + (figure.unit().isEmpty() ? "" : " (" + figure.unit() + ")")));
     cells.add("runs");
+    if (rates.differ()) {
+      cells.add("learning rate");
+    }
     return cells;
   }
 
   private static List<String> row(
-      SweepPoint point, List<SweepKey> settings, List<SweepResult> results) {
+      SweepPoint point, List<SweepKey> settings, LearningRates rates, List<SweepResult> results) {
     List<String> cells = new ArrayList<>(List.of(point.arm()));
     settings.forEach(key -> cells.add(SweepTable.setting(point, key)));
     results.forEach(result -> cells.add(cell(result)));
     cells.add(Integer.toString(point.seeds()));
+    rates.of(List.of(point)).ifPresent(cells::add);
     return cells;
   }
 

@@ -3,19 +3,25 @@ package dev.starling.ops.report.experiment;
 import dev.starling.ops.report.Palette;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.PlotAxes.Axis;
+import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.sweep.SweepResult;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
+import java.awt.geom.Rectangle2D;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
+import java.util.stream.DoubleStream;
 import org.knowm.xchart.XYSeries;
 import org.knowm.xchart.style.lines.SeriesLines;
 import org.knowm.xchart.style.markers.Marker;
@@ -36,7 +42,7 @@ final class SweepChart {
   private static final double LINE_MOST = 3.2;
   private static final double LINE_LEAST = 1.6;
 
-  /** A metric whose max/min ratio exceeds this always gets a logarithmic axis. */
+  /** Unless the file states the scale, a metric whose max/min ratio exceeds this is logarithmic. */
   private static final double LINEAR_UP_TO = 100;
 
   private static final Color[] COLOURS = {
@@ -64,39 +70,52 @@ final class SweepChart {
 
   private final Experiment experiment;
   private final SweepCanvas canvas;
+  private final Axis xAxis;
+  private final Axis yAxis;
 
   /** The metric on the x axis; empty if that axis has the swept value. */
   private final Optional<SweptFigure> against;
 
-  private final Map<SweepPoint, Double> measuredXs = new HashMap<>();
-  private double largest = Double.NEGATIVE_INFINITY;
-  private double least = Double.POSITIVE_INFINITY;
+  /** The swept values in the file's order, if they are not numbers; else empty. */
+  private final List<String> texts;
 
-  private SweepChart(Experiment experiment, SweptFigure figure, List<SweepResult> results) {
+  private final Map<SweepPoint, Double> measuredXs = new HashMap<>();
+  private final List<String> legend = new ArrayList<>();
+
+  /**
+   * Builds the chart of one metric.
+   *
+   * @param results the results of all metrics
+   */
+  SweepChart(
+      Experiment experiment, SweptFigure figure, List<SweepResult> results, SeriesNotes notes) {
     this.experiment = experiment;
     against = experiment.against().filter(other -> !other.equals(figure));
     results.stream()
         .filter(result -> against.equals(Optional.of(result.figure())))
         .forEach(result -> measuredXs.put(result.point(), result.measured().mean()));
+    texts = against.isPresent() ? List.of() : sweptTexts(experiment);
+    SweepKey across = experiment.across();
+    xAxis =
+        experiment
+            .axes()
+            .of(
+                against.map(SweptFigure::key).orElse(across.key()),
+                against.map(SweptFigure::title).orElse(across.title()));
+    yAxis = experiment.axes().of(figure.key(), figure.title());
+    List<SweepResult> all =
+        results.stream().filter(result -> result.figure().equals(figure)).toList();
+    boolean isXLogarithmic = isXLogarithmic(all);
     List<SweepResult> drawn =
-        results.stream()
-            .filter(result -> result.figure() == figure)
-            .filter(result -> against.isEmpty() || Double.isFinite(x(result)))
-            .filter(result -> x(result) > 0 || !experiment.scales().across())
+        all.stream()
+            .filter(result -> Double.isFinite(x(result)) && (x(result) > 0 || !isXLogarithmic))
+            .filter(result -> !Double.isInfinite(result.measured().mean()))
             .sorted(Comparator.comparingDouble(this::x))
             .toList();
-    boolean isMeasuredAlone = drawn.stream().allMatch(result -> Double.isNaN(result.theory()));
-    canvas =
-        new SweepCanvas(
-            isMeasuredAlone
-                ? "measured, with 95 % intervals over seeds"
-                : "points: measured, with 95 % intervals over seeds; lines: theory",
-            against.map(SweptFigure::title).orElse(experiment.across().title()),
-            figure.title());
+    canvas = new SweepCanvas(title(all, drawn), xAxis, yAxis);
     // Keep the arms in file order, whatever x range each covers.
-    Map<SweepPoint, String> names = seriesNames(experiment);
-    List<String> arms =
-        results.stream().map(result -> names.get(result.point())).distinct().toList();
+    Map<SweepPoint, String> names = seriesNames(experiment, against.isPresent());
+    List<String> arms = experiment.points().stream().map(names::get).distinct().toList();
     List<String> families = arms.stream().map(SweepChart::family).distinct().toList();
     List<String> members = arms.stream().map(SweepChart::member).distinct().toList();
     for (int i = 0; i < arms.size(); i++) {
@@ -111,29 +130,65 @@ final class SweepChart {
               (float) between(LINE_MOST, LINE_LEAST, share));
       List<SweepResult> points =
           drawn.stream().filter(result -> names.get(result.point()).equals(arm)).toList();
+      String entry =
+          notes.legend(
+              arm,
+              experiment.points().stream().filter(point -> names.get(point).equals(arm)).toList());
+      legend.add(entry);
       theory(arm, points, pen);
-      measured(arm, points, pen);
+      measured(entry, points, pen);
     }
-    fit(drawn);
+    fitAcross(drawn, isXLogarithmic);
+    fitUp(drawn);
   }
 
-  /**
-   * Builds the plot of one metric.
-   *
-   * @param name the file name, without extension
-   * @param results the experiment's results; those of other metrics are ignored
-   */
-  static Plot plot(
-      String name, Experiment experiment, SweptFigure figure, List<SweepResult> results) {
-    SweepCanvas canvas = new SweepChart(experiment, figure, results).canvas;
-    return new Plot(name, figure.title(), SweepCanvas.WIDTH, SweepCanvas.HEIGHT, canvas::paint);
+  SweepCanvas canvas() {
+    return canvas;
+  }
+
+  /** Returns the plot under a file name without extension. */
+  Plot plot(String name) {
+    return new Plot(
+        name, yAxis.label(), SweepCanvas.WIDTH, SweepCanvas.heightFor(legend), canvas::paint);
   }
 
   /**
    * Names the series of each point: its arm, and the settings that vary at one x within that arm.
+   *
+   * @param isXMeasured whether each arm may reach its x values by a key of its own
    */
-  static Map<SweepPoint, String> seriesNames(Experiment experiment) {
-    return PointLabels.of(experiment, point -> point.setting(experiment.across()));
+  static Map<SweepPoint, String> seriesNames(Experiment experiment, boolean isXMeasured) {
+    return PointLabels.of(
+        experiment,
+        arm ->
+            isXMeasured ? PointLabels.sweptBy(experiment, arm) : Optional.of(experiment.across()));
+  }
+
+  private static List<String> sweptTexts(Experiment experiment) {
+    SweepKey key = experiment.across();
+    List<SweepPoint> stating =
+        experiment.points().stream().filter(point -> !point.setting(key).isEmpty()).toList();
+    return stating.stream().noneMatch(point -> Double.isNaN(point.number(key)))
+        ? List.of()
+        : stating.stream().map(point -> point.setting(key)).distinct().toList();
+  }
+
+  /** Explains the marks, and counts the measured points that the plot cannot show. */
+  private String title(List<SweepResult> all, List<SweepResult> drawn) {
+    long shown =
+        drawn.stream()
+            .filter(result -> result.measured().runs() > 0)
+            .filter(result -> xAxis.shows(x(result)) && yAxis.shows(result.measured().mean()))
+            .count();
+    long hidden = all.stream().filter(result -> result.measured().runs() > 0).count() - shown;
+    boolean hasTheory = drawn.stream().anyMatch(result -> !Double.isNaN(result.theory()));
+    boolean hasIntervals = drawn.stream().anyMatch(result -> !Double.isNaN(result.halfWidth()));
+    return (hasTheory ? "points: measured" : "measured")
+        + (hasIntervals ? ", with 95 % intervals over seeds" : "")
+        + (hasTheory ? "; solid lines: theory" : "")
+        + (hidden == 0
+            ? ""
+            : "; %d %s not shown".formatted(hidden, hidden == 1 ? "point" : "points"));
   }
 
   private void theory(String arm, List<SweepResult> points, Pen pen) {
@@ -147,9 +202,9 @@ final class SweepChart {
             arm + ", theory", values(known, this::x), values(known, SweepResult::theory));
     series.setLineColor(pen.colour());
     series.setLineStyle(new BasicStroke(pen.line()));
-    series.setMarker(SeriesMarkers.NONE);
+    series.setMarker(known.size() == 1 ? new Dash(pen.line()) : SeriesMarkers.NONE);
+    series.setMarkerColor(pen.colour());
     series.setShowInLegend(false);
-    known.forEach(result -> note(result.theory()));
   }
 
   private void measured(String arm, List<SweepResult> points, Pen pen) {
@@ -173,14 +228,6 @@ final class SweepChart {
     series.setLineStyle(isLed ? SeriesLines.NONE : SeriesLines.DOT_DOT);
     series.setMarker(pen.shape());
     series.setMarkerColor(pen.colour());
-    for (SweepResult result : run) {
-      note(result.measured().mean());
-      note(high(result));
-      if (against.isPresent()) {
-        // This axis does not begin at 0.
-        note(low(result));
-      }
-    }
   }
 
   /** Draws the error bars around invisible midpoints, since XChart's bars are symmetric. */
@@ -225,43 +272,61 @@ final class SweepChart {
     return comma < 0 ? arm : arm.substring(comma + 1);
   }
 
+  /** Returns NaN for a point that has no value on the x axis. */
   private double x(SweepResult result) {
-    return against.isPresent()
-        ? measuredXs.get(result.point())
-        : result.point().number(experiment.across());
+    if (against.isPresent()) {
+      return measuredXs.get(result.point());
+    }
+    int position = texts.indexOf(result.point().setting(experiment.across()));
+    return position < 0 ? result.point().number(experiment.across()) : position;
   }
 
-  private void note(double y) {
-    largest = Math.max(largest, y);
-    least = Math.min(least, y);
+  /** Unless the file states the scale, it is logarithmic wherever that hides no point. */
+  private boolean isXLogarithmic(List<SweepResult> all) {
+    return texts.isEmpty()
+        && experiment
+            .axes()
+            .isXLogarithmic()
+            .orElseGet(
+                () -> xAxis.isPositive() && all.stream().noneMatch(result -> x(result) <= 0));
   }
 
-  private void fit(List<SweepResult> drawn) {
+  private void fitAcross(List<SweepResult> drawn, boolean isLogarithmic) {
     double[] numbers = drawn.stream().mapToDouble(this::x).distinct().sorted().toArray();
-    boolean isLogarithmic = experiment.scales().across();
-    if (numbers.length > 0) {
-      canvas.across(
-          against.isEmpty() ? numbers : roundTicks(numbers, isLogarithmic), isLogarithmic);
-    }
-    if (least > 0 && (experiment.scales().up() || largest > LINEAR_UP_TO * least)) {
-      canvas.upLogarithmic(least, largest);
-    } else if (against.isPresent() && largest > least) {
-      canvas.upFitted(least, largest);
+    if (!texts.isEmpty()) {
+      canvas.acrossTexts(texts);
+    } else if (numbers.length == 0) {
+      canvas.acrossMeasured(0, 1, false);
+    } else if (against.isPresent()) {
+      canvas.acrossMeasured(numbers[0], numbers[numbers.length - 1], isLogarithmic);
     } else {
-      canvas.upLinear(least, largest);
+      canvas.across(numbers, isLogarithmic);
     }
   }
 
-  /** Returns ticks that enclose measured values, which are given in ascending order. */
-  private static double[] roundTicks(double[] values, boolean isLogarithmic) {
-    double last = values[values.length - 1];
-    if (isLogarithmic) {
-      return IntStream.rangeClosed(
-              Math.getExponent(values[0]), Math.getExponent(Math.nextDown(last)) + 1)
-          .mapToDouble(exponent -> Math.scalb(1.0, exponent))
-          .toArray();
+  private void fitUp(List<SweepResult> drawn) {
+    DoubleSummaryStatistics centres =
+        range(drawn, result -> DoubleStream.of(result.measured().mean(), result.theory()));
+    DoubleSummaryStatistics bars =
+        range(drawn, result -> DoubleStream.of(low(result), high(result), result.theory()));
+    if (centres.getCount() == 0) {
+      canvas.upLinear(0, 1);
+    } else if (centres.getMin() > 0
+        && yAxis.isPositive()
+        && experiment
+            .axes()
+            .isYLogarithmic()
+            .orElse(centres.getMax() > LINEAR_UP_TO * centres.getMin())) {
+      // An interval may reach 0, which this scale cannot show.
+      canvas.upLogarithmic(centres.getMin(), bars.getMax());
+    } else {
+      canvas.upLinear(bars.getMin(), bars.getMax());
     }
-    return values[0] >= 0 && last > 0 ? SweepCanvas.ticksUpTo(last) : values;
+  }
+
+  private static DoubleSummaryStatistics range(
+      List<SweepResult> drawn, Function<SweepResult, DoubleStream> values) {
+    return drawn.stream().flatMapToDouble(values).filter(Double::isFinite).summaryStatistics();
   }
 
   private static double between(double first, double last, double share) {
@@ -270,6 +335,21 @@ final class SweepChart {
 
   private static double[] values(List<SweepResult> points, ToDoubleFunction<SweepResult> number) {
     return points.stream().mapToDouble(number).toArray();
+  }
+
+  /** A short level line for a single prediction, which has no neighbour to be joined to. */
+  private static final class Dash extends Marker {
+    private final float width;
+
+    Dash(float width) {
+      this.width = width;
+    }
+
+    @Override
+    public void paint(Graphics2D graphics, double x, double y, int ignoredSize) {
+      graphics.fill(
+          new Rectangle2D.Double(x - 2 * POINT_MOST, y - width / 2, 4 * POINT_MOST, width));
+    }
   }
 
   /** A marker with its own size, since XChart has only one size per chart. */

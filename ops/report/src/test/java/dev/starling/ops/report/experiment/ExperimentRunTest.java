@@ -168,7 +168,7 @@ class ExperimentRunTest {
     assertThat(Files.readString(directory.resolve("report.html")))
         .contains("no analytical prediction")
         .doesNotContain("NO THEORY", "TOO COARSE");
-    assertThat(Files.readString(directory.resolve("summary.csv"))).contains(",NO THEORY\n");
+    assertThat(Files.readString(directory.resolve("summary.csv"))).contains(",NO THEORY,");
   }
 
   @Test
@@ -186,7 +186,7 @@ class ExperimentRunTest {
     Experiment experiment = ExperimentFile.read(file, List.of(), OptionalInt.empty(), ENGINES);
 
     assertThat(experiment.across().key()).isEqualTo("gossip-rate");
-    assertThat(experiment.points().stream().map(SweepChart.seriesNames(experiment)::get))
+    assertThat(experiment.points().stream().map(SweepChart.seriesNames(experiment, false)::get))
         .containsExactly("scheme = push", "scheme = push", "scheme = pull", "scheme = pull");
   }
 

@@ -88,8 +88,22 @@ class LearningCurvesTest {
   }
 
   @Test
-  void shouldPutRoundTicksBeyondTheEndOfTheCurves() {
-    assertThat(SweepCanvas.ticksUpTo(230)).containsExactly(0, 50, 100, 150, 200, 250);
+  void shouldPutRoundTicksWithinTheRangeOfTheCurves() {
+    assertThat(SweepCanvas.roundTicks(-10, 230)).containsExactly(0, 50, 100, 150, 200);
+  }
+
+  @Test
+  void shouldDrawMoreCurvesThanColoursInOnePlotAndArmByArm() throws Exception {
+    Path out =
+        run(
+            "many",
+            "sweep.run.updates=25",
+            "sweep.steps.size=[0.1, 0.2, 0.3, 0.4, 0.5]",
+            "arms=[{label=a}, {label=b, steps.batch=4}]");
+
+    for (String plot : List.of("steps-all", "steps", "steps-2")) {
+      assertThat(out.resolve("mine-curves-" + plot + ".svg")).isNotEmptyFile();
+    }
   }
 
   private Path run(String name, String... sets) throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package dev.starling.ops.report.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.sim.experiment.LearnerFigure;
+import dev.starling.sim.experiment.PlotAxes.Axis;
 import dev.starling.sim.experiment.StalenessFigure;
 import dev.starling.sim.experiment.SweptFigure;
 import java.awt.Color;
@@ -19,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SweepCanvasTest {
   private static final int TITLE_MOST = 440;
 
-  private final SweepCanvas canvas = new SweepCanvas("title", "across", "up");
+  private final SweepCanvas canvas =
+      new SweepCanvas("title", Axis.fitted("across"), Axis.fitted("up"));
 
   @ParameterizedTest
   @CsvSource({"0.04, 0.63", "0.99, 1.01", "0.5, 66", "5e-5, 0.06", "1, 1e10"})
