@@ -10,6 +10,8 @@ import dev.starling.ops.report.Plots;
 import dev.starling.ops.report.XAxis;
 import dev.starling.ops.runs.RunStore;
 import dev.starling.ops.runs.RunsJson;
+import dev.starling.ops.runs.SitesSummary;
+import dev.starling.ops.runs.SitesTable;
 import dev.starling.ops.runs.StoredRun;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
@@ -42,7 +44,8 @@ import picocli.CommandLine.Spec;
           + " standard output. The HTML page overlays the curves of all runs against updates,"
           + " seconds and bytes, and lists their metrics; its first plot is also saved as an"
           + " image. Plots show the median learner (thick line), the worst learner (thin"
-          + " line) and, for up to four runs, the range over all learners (band).",
+          + " line) and, for up to four runs, the range over all learners (band). Runs among sites, from"
+          + " the submitter's or a site's directory, get a table of their own and no plot.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -118,21 +121,44 @@ public final class CompareCommand implements Callable<Integer> {
               + (typed.size() < RUNS_MIN ? ": " + typed.get(0) : ""));
     }
     folders = typed.stream().map(RunStore::locate).toList();
-    List<RunDirectory> runs = folders.stream().map(RunDirectory::open).toList();
-    List<RunSummary> summaries = runs.stream().map(RunDirectory::readSummary).toList();
     List<String> names = ComparedRuns.names(folders);
+    List<RunSummary> summaries = new ArrayList<>();
+    List<MetricsSeries> series = new ArrayList<>();
+    List<SitesSummary> amongSites = new ArrayList<>();
+    List<String> namesAmongSites = new ArrayList<>();
+    for (int i = 0; i < folders.size(); i++) {
+      Optional<SitesSummary> sites = SitesSummary.read(folders.get(i));
+      if (sites.isPresent()) {
+        amongSites.add(sites.get());
+        namesAmongSites.add(names.get(i));
+      } else {
+        RunDirectory run = RunDirectory.open(folders.get(i));
+        summaries.add(run.readSummary());
+        series.add(new MetricsSeries(names.get(i), run.readMetrics()));
+      }
+    }
+    List<String> tables = new ArrayList<>();
+    if (!summaries.isEmpty()) {
+      tables.add(CompareTable.of(series.stream().map(MetricsSeries::name).toList(), summaries));
+    }
+    if (!amongSites.isEmpty()) {
+      tables.add(SitesTable.ofRuns(namesAmongSites, amongSites));
+    }
     console
         .result()
         .print(
             format == OutputFormat.JSON
                 ? RunsJson.whole(folders.stream().map(StoredRun::read).toList())
-                : CompareTable.of(names, summaries));
+                : String.join("\n", tables));
     console.result().flush();
-    List<MetricsSeries> series = new ArrayList<>();
-    for (int i = 0; i < runs.size(); i++) {
-      series.add(new MetricsSeries(names.get(i), runs.get(i).readMetrics()));
+    if (!amongSites.isEmpty()) {
+      console
+          .people()
+          .println("starling: runs among sites are not plotted, because they have no metrics.csv");
     }
-    draw(summaries, series);
+    if (!summaries.isEmpty()) {
+      draw(summaries, series);
+    }
     return ExitCode.OK.number();
   }
 

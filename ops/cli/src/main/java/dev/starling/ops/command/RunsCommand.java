@@ -7,6 +7,8 @@ import dev.starling.ops.process.Interruption;
 import dev.starling.ops.runs.RunStore;
 import dev.starling.ops.runs.RunsJson;
 import dev.starling.ops.runs.RunsTable;
+import dev.starling.ops.runs.SitesSummary;
+import dev.starling.ops.runs.SitesTable;
 import dev.starling.ops.runs.StoredRun;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
@@ -23,6 +25,7 @@ import dev.starling.summary.SummaryJson;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -41,7 +44,8 @@ import picocli.CommandLine.ScopeType;
       "",
       "Refer to a run by its directory name or by any unique part of that name, such as"
           + " the time. 'result' is the median learner's accuracy on the test set, or R² for"
-          + " regression.",
+          + " regression. For a run among sites it is the shared model's accuracy or RMSE, and"
+          + " --in SITE/runs lists the runs of a site.",
       ""
     },
     synopsisSubcommandLabel = "[COMMAND]",
@@ -106,7 +110,16 @@ public final class RunsCommand implements Callable<Integer> {
           String name,
       @Mixin WebOption web)
       throws InterruptedException {
-    RunDirectory run = RunDirectory.open(name == null ? newest() : store().find(name));
+    Path directory = name == null ? newest(web.address().isPresent()) : store().find(name);
+    StoredRun stored = StoredRun.read(directory);
+    if (stored.amongSites().isPresent()) {
+      if (web.address().isPresent()) {
+        throw new IllegalArgumentException(
+            directory + " is a run among sites, which has no metrics to serve: leave out --web");
+      }
+      return show(stored, stored.amongSites().get());
+    }
+    RunDirectory run = RunDirectory.open(directory);
     RunSummary summary = run.readSummary();
     if (format == OutputFormat.JSON) {
       console.result().print(SummaryJson.write(summary));
@@ -118,6 +131,16 @@ public final class RunsCommand implements Callable<Integer> {
     }
     if (web.address().isPresent()) {
       serve(web.address().get(), run, summary);
+    }
+    return end();
+  }
+
+  private int show(StoredRun run, SitesSummary sites) {
+    if (format == OutputFormat.JSON) {
+      console.result().println(sites.json().toPrettyString());
+    } else {
+      console.result().print(SitesTable.ofRun(run.name(), sites));
+      console.result().println("results     " + run.directory());
     }
     return end();
   }
@@ -157,7 +180,11 @@ public final class RunsCommand implements Callable<Integer> {
     List<StoredRun> runs = names.stream().distinct().map(this::removable).distinct().toList();
     runs.stream().filter(StoredRun::isUnderWay).findFirst().ifPresent(this::refuseUnderWay);
     if (!force) {
-      runs.stream().filter(run -> run.summary().isEmpty()).findFirst().ifPresent(this::refuse);
+      runs.stream()
+          .filter(run -> SitesSummary.isAtASite(run.directory()))
+          .findFirst()
+          .ifPresent(this::refuseOfSite);
+      runs.stream().filter(run -> !run.isFinished()).findFirst().ifPresent(this::refuse);
     }
     for (StoredRun run : runs) {
       run.remove();
@@ -184,6 +211,13 @@ public final class RunsCommand implements Callable<Integer> {
             + " first");
   }
 
+  private void refuseOfSite(StoredRun run) {
+    throw new IllegalArgumentException(
+        run.directory()
+            + " is a site's record of a run, which the site needs for a restart and for starling"
+            + " fetch; use --force to remove it anyway");
+  }
+
   private void refuse(StoredRun run) {
     throw new IllegalArgumentException(
         run.directory()
@@ -191,9 +225,15 @@ public final class RunsCommand implements Callable<Integer> {
             + " resumable (starling train --resume); use --force to remove it anyway");
   }
 
-  private Path newest() {
+  /**
+   * Programs expect the keys of a summary, and the page needs metrics; runs among sites have
+   * neither.
+   */
+  private Path newest(boolean isServed) {
+    boolean needsSummary = isServed || format == OutputFormat.JSON;
     return store().all().stream()
-        .filter(run -> run.summary().isPresent())
+        .filter(StoredRun::isFinished)
+        .sorted(Comparator.comparing(run -> needsSummary && run.summary().isEmpty()))
         .findFirst()
         .map(StoredRun::directory)
         .orElseThrow(() -> new IllegalArgumentException("there is no finished run in " + folder));

@@ -2,6 +2,7 @@ package dev.starling.ops.options;
 
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsSeries;
+import dev.starling.ops.runs.SitesSummary;
 import dev.starling.rundir.RunDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,12 @@ public record ComparedRuns(String name, List<MetricsSeries> others) {
    *     finished run
    */
   static ComparedRuns of(Path directory, String schedule, List<Path> earlier) {
+    for (Path run : earlier) {
+      if (SitesSummary.read(run).isPresent()) {
+        throw new IllegalArgumentException(
+            run + " is a run among sites, which has no metrics.csv to plot: use starling compare");
+      }
+    }
     List<RunDirectory> runs = earlier.stream().map(RunDirectory::open).toList();
     List<String> schedules =
         Stream.concat(Stream.of(schedule), runs.stream().map(ComparedRuns::schedule)).toList();

@@ -34,6 +34,7 @@ public final class RunsJson {
       node.put("begun", run.begun().toString());
       node.put("bytes", run.bytes());
       run.summary().ifPresent(summary -> addAll(node, SummaryJson.tree(summary), whole));
+      run.amongSites().ifPresent(sites -> node.set("amongSites", sites.json()));
     }
     return array.toPrettyString().replace(System.lineSeparator(), "\n") + "\n";
   }

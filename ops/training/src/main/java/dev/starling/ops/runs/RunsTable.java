@@ -26,6 +26,7 @@ public final class RunsTable {
       table.add(
           run.summary()
               .map(summary -> row(run, summary))
+              .or(() -> run.amongSites().map(sites -> row(run, sites)))
               .orElseGet(
                   () ->
                       row(
@@ -36,6 +37,15 @@ public final class RunsTable {
                           "unfinished")));
     }
     return table.text();
+  }
+
+  private static List<String> row(StoredRun run, SitesSummary sites) {
+    return row(
+        run,
+        sites.scope(),
+        NumberFormats.ABSENT,
+        NumberFormats.count(sites.sites()),
+        SitesTable.result(sites));
   }
 
   private static List<String> row(StoredRun run, RunSummary summary) {

@@ -20,10 +20,15 @@ import java.util.Optional;
  *
  * @param begun the start time, in the local time zone
  * @param bytes the total size of the run's files
- * @param summary empty until the run has finished
+ * @param summary empty until the run has finished, and for a run among sites
+ * @param amongSites empty unless the run is a finished run among sites
  */
 public record StoredRun(
-    Path directory, LocalDateTime begun, long bytes, Optional<RunSummary> summary) {
+    Path directory,
+    LocalDateTime begun,
+    long bytes,
+    Optional<RunSummary> summary,
+    Optional<SitesSummary> amongSites) {
   private static final String DATED_FILE = "metrics-columns.csv";
 
   /**
@@ -33,11 +38,17 @@ public record StoredRun(
    */
   public static StoredRun read(Path directory) {
     Optional<RunSummary> summary = summary(directory);
-    String id = summary.map(of -> of.run().id()).orElse(name(directory));
+    Optional<SitesSummary> amongSites =
+        summary.isPresent() ? Optional.empty() : SitesSummary.read(directory);
+    String id =
+        summary
+            .map(of -> of.run().id())
+            .or(() -> amongSites.map(SitesSummary::runId))
+            .orElse(name(directory));
     try {
       LocalDateTime begun = RunId.time(id).orElse(null);
       return new StoredRun(
-          directory, begun == null ? age(directory) : begun, bytes(directory), summary);
+          directory, begun == null ? age(directory) : begun, bytes(directory), summary, amongSites);
     } catch (IOException fault) {
       throw new UncheckedIOException(
           "cannot read " + directory + ": " + IoErrors.reason(fault), fault);
@@ -46,7 +57,11 @@ public record StoredRun(
 
   /** Returns whether a run has started writing to {@code directory}. */
   static boolean isIn(Path directory) {
-    return Files.isRegularFile(directory.resolve(DATED_FILE));
+    return Files.isRegularFile(directory.resolve(DATED_FILE)) || SitesSummary.isIn(directory);
+  }
+
+  public boolean isFinished() {
+    return summary.isPresent() || amongSites.isPresent();
   }
 
   /** Returns the directory's name, which identifies the run. */
@@ -83,7 +98,8 @@ public record StoredRun(
 
   /** Returns the modification time of a file that is written once, at the start of the run. */
   private static LocalDateTime age(Path directory) throws IOException {
-    Path dated = isIn(directory) ? directory.resolve(DATED_FILE) : directory;
+    Path file = directory.resolve(DATED_FILE);
+    Path dated = Files.isRegularFile(file) ? file : directory;
     return LocalDateTime.ofInstant(
         Files.getLastModifiedTime(dated).toInstant(), ZoneId.systemDefault());
   }

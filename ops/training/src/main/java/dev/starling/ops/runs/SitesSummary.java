@@ -1,0 +1,75 @@
+package dev.starling.ops.runs;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.starling.saved.IoErrors;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The results of a run among sites, as any release has written them: the submitter's {@code
+ * sites.json}, or a site's {@code report.json}.
+ *
+ * @param json the file's content
+ */
+public record SitesSummary(JsonNode json) {
+  private static final String OF_SUBMITTER = "sites.json";
+  private static final String OF_SITE = "report.json";
+
+  /** Returns whether a directory is of a run among sites, finished or not. */
+  static boolean isIn(Path directory) {
+    return Files.isRegularFile(directory.resolve(OF_SUBMITTER)) || isAtASite(directory);
+  }
+
+  /** Returns whether a directory is a site's own record of a run. */
+  public static boolean isAtASite(Path directory) {
+    return Files.isRegularFile(directory.resolve("data.sha256"))
+        && (Files.isRegularFile(directory.resolve(OF_SITE))
+            || Files.isRegularFile(directory.resolve("request.json")));
+  }
+
+  /** Returns empty if the directory has neither file, or that file is corrupt. */
+  public static Optional<SitesSummary> read(Path directory) {
+    Path file = directory.resolve(isAtASite(directory) ? OF_SITE : OF_SUBMITTER);
+    if (!Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(new JsonMapper().readTree(Files.readAllBytes(file)))
+          .filter(json -> json.path("run").isTextual())
+          .map(SitesSummary::new);
+    } catch (JacksonException corrupt) {
+      return Optional.empty();
+    } catch (IOException fault) {
+      throw new UncheckedIOException("cannot read " + file + ": " + IoErrors.reason(fault), fault);
+    }
+  }
+
+  String runId() {
+    return json.path("run").asText();
+  }
+
+  /** Names the owner of the scored rows. */
+  String scope() {
+    return json.has("site") ? "site " + SitesTable.plain(json.path("site").asText()) : "all sites";
+  }
+
+  /** Returns the number of sites that took part. Early releases list only those of the mean. */
+  int sites() {
+    return Math.max(json.path("sites").size(), json.path("mixed").size());
+  }
+
+  /** Returns whether the run has given the submitter a model. */
+  boolean hasModel() {
+    return !json.has("withheld") && !json.path("mixed").isEmpty();
+  }
+
+  /** Returns the object that has the scores {@code together} and {@code alone}. */
+  JsonNode scores() {
+    return json.has("site") ? json : json.path("all");
+  }
+}
