@@ -19,7 +19,8 @@ final class PersonalStep {
   private PersonalStep() {}
 
   /**
-   * Takes the step on the site's worker, if it is due. A fault costs only the personal model.
+   * Takes the step on the site's worker, if it is due, and then writes the run's page. A fault
+   * costs only the personal model.
    *
    * @param localOnly the run's baseline; empty to train it here
    */
@@ -27,10 +28,12 @@ final class PersonalStep {
     site.worker()
         .run(
             () -> {
-              files
-                  .state()
-                  .filter(PersonalStep::isDue)
-                  .ifPresent(saved -> take(site, files, saved, localOnly));
+              Optional<SavedRun> due = files.state().filter(PersonalStep::isDue);
+              try {
+                due.ifPresent(saved -> take(site, files, saved, localOnly));
+              } finally {
+                ReportPageStep.take(site, files, localOnly, due.isPresent());
+              }
               return true;
             },
             done -> {},

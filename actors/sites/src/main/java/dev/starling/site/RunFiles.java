@@ -3,6 +3,7 @@ package dev.starling.site;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.federation.SiteReportJson;
 import dev.starling.federation.SiteRequest;
+import dev.starling.federation.SiteResults;
 import dev.starling.policy.RunCheck;
 import dev.starling.policy.RunKeys;
 import dev.starling.run.RunDescription;
@@ -22,6 +23,7 @@ final class RunFiles {
 
   private static final String MODEL = "model.npy";
   private static final String PERSONAL = "personal";
+  private static final String PAGE = "report.html";
 
   private final SiteDisk disk;
   private final String runId;
@@ -130,6 +132,19 @@ final class RunFiles {
   /** Writes the directory of the personal model. */
   void writePersonal(ModelDescription model, float[] theta) {
     disk.writeModelDirectory(path(PERSONAL), model, theta);
+  }
+
+  /** Returns the personal model's θ; empty if there is none. */
+  Optional<float[]> personal() {
+    return disk.readModel(path(PERSONAL + "/" + MODEL));
+  }
+
+  boolean hasPage() {
+    return disk.read(path(PAGE)).isPresent();
+  }
+
+  void writePage(SiteResults results) {
+    disk.writePage(path(PAGE), results);
   }
 
   void writeReport(Header header, SavedRun state) {

@@ -7,6 +7,7 @@ import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteTables;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.federation.SitePrivacy;
+import dev.starling.federation.SiteResults;
 import dev.starling.platform.Platform;
 import dev.starling.policy.AuditLog;
 import dev.starling.policy.SitePolicy;
@@ -17,6 +18,7 @@ import dev.starling.saved.ModelJson;
 import dev.starling.saved.NpyFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -142,6 +144,11 @@ public final class SiteDirectory implements SiteDisk {
     } catch (IOException unwritable) {
       throw new UncheckedIOException("cannot write " + target, unwritable);
     }
+  }
+
+  @Override
+  public void writePage(String file, SiteResults results) {
+    exports.page(results).ifPresent(html -> write(file, html.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.starling.site;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteTables;
 import dev.starling.data.table.format.PartFolder;
+import dev.starling.federation.SiteResults;
 import dev.starling.policy.AuditLog;
 import dev.starling.privacy.PrivacyLedger;
 import dev.starling.saved.ModelDescription;
@@ -41,6 +42,9 @@ public interface SiteDisk {
    * directory must be either complete or absent. Replaces an earlier one.
    */
   void writeModelDirectory(String directory, ModelDescription model, float[] theta);
+
+  /** Writes a run's results as an HTML page, like {@link #write}, if this program has reports. */
+  void writePage(String file, SiteResults results);
 
   /**
    * Reverses {@link #writeModel}; empty if there is no such file.

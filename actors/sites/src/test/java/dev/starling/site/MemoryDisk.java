@@ -7,6 +7,7 @@ import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteTables;
+import dev.starling.federation.SiteResults;
 import dev.starling.policy.AuditLog;
 import dev.starling.privacy.LedgerStore;
 import dev.starling.privacy.PrivacyLedger;
@@ -45,6 +46,10 @@ final class MemoryDisk implements SiteDisk {
   int blockers;
 
   boolean areModelsUnreadable;
+  boolean cannotDraw;
+
+  /** The content of the latest {@code report.html}; null before the first. */
+  SiteResults page;
 
   /** The steps of DP-SGD in the ledger's lines, summed without the ledger's own code. */
   long chargedSteps;
@@ -195,6 +200,16 @@ final class MemoryDisk implements SiteDisk {
   public void writeModelDirectory(String directory, ModelDescription model, float[] theta) {
     requireSpace();
     models.put(directory, theta.clone());
+    models.put(directory + "/model.npy", theta.clone());
+  }
+
+  @Override
+  public void writePage(String file, SiteResults results) {
+    if (cannotDraw) {
+      throw new InternalError("no fonts");
+    }
+    write(file, new byte[0]);
+    page = results;
   }
 
   @Override

@@ -44,7 +44,10 @@ public final class ModelSections {
 
   /** Names the target and the task. */
   public String headline() {
-    Target target = report.target();
+    return headline(report.target());
+  }
+
+  static String headline(Target target) {
     String task =
         target.isNumber()
             ? "regression"
@@ -177,7 +180,7 @@ public final class ModelSections {
     page.close("section").line();
   }
 
-  private static Markup open(Markup page, String title) {
+  static Markup open(Markup page, String title) {
     return page.open("section").element("h2", title).line();
   }
 }

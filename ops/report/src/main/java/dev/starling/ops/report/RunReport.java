@@ -1,5 +1,7 @@
 package dev.starling.ops.report;
 
+import dev.starling.federation.SiteResults;
+import dev.starling.ops.results.ReleasedResults;
 import dev.starling.ops.results.ReportInput;
 import dev.starling.ops.results.ReportWriter;
 import dev.starling.rundir.RunDirectory;
@@ -9,6 +11,9 @@ import java.util.List;
 
 /** Writes the plots, as SVG and PNG, and the HTML report of a finished run. Stateless. */
 public final class RunReport implements ReportWriter {
+  /** Keeps a site's workers from initializing Java 2D at the same time. */
+  private static final Object DRAWING = new Object();
+
   @Override
   public void write(RunDirectory directory, ReportInput input) {
     List<Plot> plots = new ArrayList<>(Plots.all(input));
@@ -23,6 +28,20 @@ public final class RunReport implements ReportWriter {
       directory.write(directory.plot(plot.name, "png"), plot.png);
     }
     directory.write(directory.report(), HtmlReport.render(input, plots));
+  }
+
+  @Override
+  public String sitePage(SiteResults results) {
+    synchronized (DRAWING) {
+      return new SitePage(results).render();
+    }
+  }
+
+  @Override
+  public String submitterPage(ReleasedResults results) {
+    synchronized (DRAWING) {
+      return new SubmitterPage(results).render();
+    }
   }
 
   private static final class Rendered {

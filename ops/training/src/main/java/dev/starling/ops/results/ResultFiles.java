@@ -17,7 +17,6 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.ServiceLoader;
 
 /**
  * Writes the result files of a run and prints its summary. Numbers are written as soon as they are
@@ -112,9 +111,7 @@ public final class ResultFiles {
    */
   public void draw(PrintStream people) {
     try {
-      ServiceLoader.load(ReportWriter.class, ReportWriter.class.getClassLoader())
-          .findFirst()
-          .ifPresent(writer -> writer.write(directory, reportInput()));
+      ReportWriter.find().ifPresent(writer -> writer.write(directory, reportInput()));
     } catch (UncheckedIOException cannotWrite) {
       throw cannotWrite;
     } catch (RuntimeException | LinkageError | InternalError cannotDraw) {

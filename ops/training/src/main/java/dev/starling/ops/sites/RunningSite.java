@@ -2,26 +2,40 @@ package dev.starling.ops.sites;
 
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.site.SiteNode;
+import dev.starling.federation.SiteResults;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.results.ModelFiles;
+import dev.starling.ops.results.ReportWriter;
 import dev.starling.ops.terminal.Console;
 import dev.starling.policy.AuditLog;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.ModelDescription;
 import dev.starling.site.SiteExports;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Runs a site until it is stopped. Stateless. */
 public final class RunningSite {
-  /** Exports a site's personal model as ONNX. */
+  /** Exports a site's personal model as ONNX, and draws its report. */
   public static final SiteExports EXPORTS =
-      (directory, model) ->
+      new SiteExports() {
+        @Override
+        public void exportModel(RunDirectory directory, ModelDescription model) {
           new ModelFiles(directory, model)
               .writeForOthers(
                   new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        }
+
+        @Override
+        public Optional<String> page(SiteResults results) {
+          return ReportWriter.find().map(writer -> writer.sitePage(results));
+        }
+      };
 
   private RunningSite() {}
 

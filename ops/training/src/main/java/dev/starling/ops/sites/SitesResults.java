@@ -2,6 +2,7 @@ package dev.starling.ops.sites;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.schema.SchemaJson;
+import dev.starling.federation.LearningCurve;
 import dev.starling.federation.Participation;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteReport;
@@ -11,6 +12,8 @@ import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.results.ModelFiles;
+import dev.starling.ops.results.ReleasedResults;
+import dev.starling.ops.results.ReportWriter;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -90,18 +94,16 @@ final class SitesResults {
   /**
    * Writes and prints the results.
    *
+   * @param report finds the writer of {@code report.html}; empty for no page
    * @throws RunFailedException afterwards, if the submitter has got no model
    */
-  void write(RunDirectory directory) {
+  void write(RunDirectory directory, Supplier<Optional<ReportWriter>> report) {
     Optional<Answer.Outcome> chosen = choice.chosen();
     List<String> mixed = chosen.map(outcome -> outcome.mean().sites()).orElse(List.of());
     if (chosen.filter(outcome -> outcome.endCause().equals(RunEnd.PATIENCE.label())).isPresent()) {
       output.say("stopped early: the loss on the sites' validation rows no longer falls");
     }
-    choice.holders().stream()
-        .flatMap(site -> outcomes.get(site).curve().stream())
-        .findFirst()
-        .ifPresent(curve -> output.say(SitesText.ending(curve)));
+    curve().ifPresent(curve -> output.say(SitesText.ending(curve)));
     String observer = observer();
     List<SiteReportJson.Entry> entries = entries(observer);
     entries.forEach(
@@ -123,15 +125,28 @@ final class SitesResults {
       output.console().result().print(json);
     }
     chosen.ifPresent(outcome -> writeModel(outcome, directory));
-    chosen
-        .or(() -> outcomes.values().stream().findFirst())
-        .ifPresent(outcome -> writeSummary(outcome, entries, directory));
+    Optional<Answer.Outcome> described = chosen.or(() -> outcomes.values().stream().findFirst());
+    described.ifPresent(outcome -> writeSummary(outcome, entries, directory));
     provenance
         .unverified()
         .forEach(line -> output.text().println("unverified  " + SitesText.plain(line)));
     output
         .text()
         .println("results     " + directory.root() + ", and runs/" + runId + " at each site");
+    if (described.isPresent()) {
+      writePage(
+          report,
+          new ReleasedResults(
+              runId,
+              described.get().model(),
+              SchemaJson.read(described.get().schema()).data().target(),
+              mixed,
+              entries,
+              curve(),
+              output.warnings(),
+              provenance.unverified()),
+          directory);
+    }
     if (!choice.conflicting().isEmpty()) {
       throw new RunFailedException(
           SitesText.plain(
@@ -151,6 +166,26 @@ final class SitesResults {
               + reasons()
               + (mayCome ? "; try again later with starling fetch " + runId : ""),
           ExitCode.FAILED);
+    }
+  }
+
+  private Optional<LearningCurve> curve() {
+    return choice.holders().stream()
+        .flatMap(site -> outcomes.get(site).curve().stream())
+        .findFirst();
+  }
+
+  /** A fault costs only the page. */
+  private void writePage(
+      Supplier<Optional<ReportWriter>> report, ReleasedResults results, RunDirectory directory) {
+    try {
+      Optional<String> page = report.get().map(writer -> writer.submitterPage(results));
+      if (page.isPresent()) {
+        directory.write(directory.report(), page.get());
+        output.text().println("report      " + directory.report());
+      }
+    } catch (RuntimeException | Error fault) {
+      output.note("no report.html: " + fault);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.starling.federation.SiteRequest;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.RunFailedException;
+import dev.starling.ops.results.ReportWriter;
 import dev.starling.ops.results.ResultFiles;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.runs.RunStore;
@@ -71,7 +72,8 @@ public final class SitesRun {
       ResultFiles.discard(directory, fault);
       throw fault;
     }
-    results.write(directory);
+    results.write(
+        directory, asked.config().own().isReportDrawn() ? ReportWriter::find : Optional::empty);
     return interruption.isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
   }
 
@@ -106,7 +108,7 @@ public final class SitesRun {
       ResultFiles.discard(directory, fault);
       throw fault;
     }
-    results.write(directory);
+    results.write(directory, ReportWriter::find);
     return ExitCode.OK;
   }
 

@@ -9,7 +9,11 @@ import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
+import dev.starling.federation.SiteResults;
 import dev.starling.federation.TestScore;
+import dev.starling.ops.results.ReleasedResults;
+import dev.starling.ops.results.ReportInput;
+import dev.starling.ops.results.ReportWriter;
 import dev.starling.ops.terminal.Console;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.site.Answer;
@@ -23,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -43,6 +48,7 @@ class SitesResultsTest {
 
   private final SortedMap<String, SitesFollower.Latest> answers = new TreeMap<>();
   private boolean isCertified = true;
+  private Optional<ReportWriter> report = Optional.empty();
 
   private static List<String> names(String letters) {
     return letters.chars().mapToObj(Character::toString).toList();
@@ -87,8 +93,36 @@ class SitesResultsTest {
         new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     SitesOutput output = new SitesOutput(new Console(nowhere, nowhere, 0), false, true);
     Path out = folder.resolve("out");
-    new SitesResults("run", Map.of(), isCertified, answers, output).write(RunDirectory.create(out));
+    new SitesResults("run", Map.of(), isCertified, answers, output)
+        .write(RunDirectory.create(out), () -> report);
     return new JsonMapper().readTree(out.resolve("sites.json").toFile());
+  }
+
+  @Test
+  void shouldLoseOnlyThePageIfItCannotBeDrawn() throws IOException {
+    hold("abc", "abc", mean("abc", false), false);
+    report =
+        Optional.of(
+            new ReportWriter() {
+              @Override
+              public void write(RunDirectory directory, ReportInput input) {
+                throw new AssertionError("the submitter has no such report");
+              }
+
+              @Override
+              public String sitePage(SiteResults results) {
+                throw new AssertionError("the submitter has no such report");
+              }
+
+              @Override
+              public String submitterPage(ReleasedResults results) {
+                throw new InternalError("no fonts");
+              }
+            });
+
+    assertThat(sitesJson().get("mixed")).hasSize(3);
+    assertThat(folder.resolve("out/model.npy")).exists();
+    assertThat(folder.resolve("out/report.html")).doesNotExist();
   }
 
   @Test

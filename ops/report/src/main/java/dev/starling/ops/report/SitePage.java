@@ -1,0 +1,203 @@
+package dev.starling.ops.report;
+
+import dev.starling.algorithm.Setting;
+import dev.starling.data.DataSet;
+import dev.starling.data.Target;
+import dev.starling.federation.Benefit;
+import dev.starling.federation.PersonalModel;
+import dev.starling.federation.SiteReport;
+import dev.starling.federation.SiteResults;
+import dev.starling.federation.TestScore;
+import dev.starling.federation.Verdict;
+import dev.starling.ops.results.ModelReport;
+import dev.starling.ops.results.NamedScore;
+import dev.starling.ops.results.RowPredictions;
+import dev.starling.summary.ClassScore;
+import dev.starling.summary.EvaluationSet;
+import dev.starling.summary.ModelScore;
+import dev.starling.summary.NumberFormats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A site's {@code report.html}: the results of a run on its own rows. Not thread-safe. */
+final class SitePage {
+  private final SiteResults results;
+  private final SiteReport report;
+  private final Benefit benefit;
+  private final Target target;
+  private final Markup page = new Markup();
+
+  SitePage(SiteResults results) {
+    this.results = results;
+    report = results.report();
+    benefit = report.benefit().stream().findFirst().orElse(Benefit.NONE);
+    target = results.model().data().target();
+  }
+
+  String render() {
+    Optional<ModelSections> model =
+        report.together().rows() > 0 ? Optional.of(new ModelSections(model())) : Optional.empty();
+    String title = "Starling run %s at site %s".formatted(results.runId(), report.site());
+    PageHead.open(page, title);
+    header(title, model);
+    if (model.isPresent()) {
+      model.get().write(page);
+    } else {
+      SitePageParts.lines(page, "Scores", List.of("The site has no test scores" + reason()));
+      SitePageParts.curveSection(page, results.curve(), results.isAgreed());
+    }
+    SitePageParts.lines(page, "Warnings", warnings());
+    return SitePageParts.close(page);
+  }
+
+  private String reason() {
+    return report.note().isEmpty() ? "." : ": " + report.note() + ".";
+  }
+
+  private void header(String title, Optional<ModelSections> model) {
+    Verdict verdict = benefit.verdict();
+    boolean isHarmed = verdict.isPresent() && verdict.outcome() == Verdict.Outcome.HARMED;
+    page.open("header", "class", isHarmed || !results.isAgreed() ? "failed" : "");
+    page.element("p", title, "class", "kicker").element("h1", headline());
+    if (!results.withheld().isEmpty()) {
+      page.element(
+          "p", "The submitter gets no model: " + results.withheld() + ".", "class", "problem");
+    }
+    if (verdict.isPresent()) {
+      lead(SitePageParts.sentence(verdict.text("the " + finalModelName())));
+    }
+    if (!benefit.choice().isEmpty()) {
+      lead(personal());
+    }
+    if (report.privacy().isPrivate()) {
+      page.element("p", privacy(), "class", "problem");
+    }
+    page.element(
+        "p",
+        ModelSections.headline(target) + "." + model.map(of -> " " + of.lead()).orElse(""),
+        "class",
+        "lead");
+    page.element("p", facts(), "class", "facts").close("header").line();
+  }
+
+  private void lead(String text) {
+    page.element("p", text, "class", "lead");
+  }
+
+  private String headline() {
+    if (!results.isAgreed()) {
+      return "The run ended without a shared model";
+    }
+    if (!benefit.verdict().isPresent()) {
+      return "The site has no verdict on the shared model";
+    }
+    return switch (benefit.verdict().outcome()) {
+      case GAINED -> "The shared model is better for this site than local-only training";
+      case NO_CLEAR_DIFFERENCE ->
+          "The shared model is not clearly better or worse than local-only training";
+      case HARMED -> "The shared model is worse for this site than local-only training";
+    };
+  }
+
+  private String finalModelName() {
+    if (results.isAgreed()) {
+      return "shared model";
+    }
+    return results.mixed().equals(List.of(report.site())) ? "site's last model" : "proposed mean";
+  }
+
+  private String personal() {
+    String text =
+        "The site's validation rows chose the %s model as its personal model, in runs/%s/personal."
+            .formatted(benefit.choice(), results.runId());
+    // The verdict on any other choice repeats the first, or compares the baseline with itself.
+    boolean isFineTuned = benefit.choice().equals(PersonalModel.Kind.FINE_TUNED.label());
+    return isFineTuned && benefit.personalVerdict().isPresent()
+        ? text + " " + SitePageParts.sentence(benefit.personalVerdict().text("the personal model"))
+        : text;
+  }
+
+  private String privacy() {
+    return "With this run, DP-SGD has spent ε = %s at δ = %s. That covers neither the local-only baseline nor this page."
+            .formatted(
+                NumberFormats.precise(report.privacy().epsilon()),
+                Setting.format(report.privacy().delta()))
+        + (benefit.choice().isEmpty() ? "" : " " + SitePageParts.sentence(Benefit.NOT_PRIVATE));
+  }
+
+  private String facts() {
+    List<String> facts = new ArrayList<>(List.of(results.model().model()));
+    if (results.isAgreed()) {
+      facts.add("mean of " + String.join(", ", results.mixed()));
+    }
+    if (report.trainRows() > 0) {
+      facts.add(NumberFormats.count(report.trainRows()) + " training rows");
+    }
+    facts.add(NumberFormats.count(report.steps()) + " steps");
+    facts.add("submitted by " + results.submitter());
+    return String.join(" · ", facts);
+  }
+
+  private ModelReport model() {
+    SiteResults.Models models = results.models();
+    NamedScore first = new NamedScore(finalModelName(), score(report.together(), models.shared()));
+    List<NamedScore> scores = new ArrayList<>(List.of(first));
+    add(scores, "local-only baseline", report.alone(), models.localOnly());
+    add(scores, "personal model (" + benefit.choice() + ")", benefit.personal(), models.personal());
+    add(scores, "start model", benefit.start(), models.start());
+    first.constant().ifPresent(scores::add);
+    ModelReport model =
+        ModelReport.of(scoredTarget(first.score()), "the site's test rows", scores)
+            .withCurve(
+                results
+                    .curve()
+                    .map(curve -> SitePageParts.curve(curve, results.isAgreed()))
+                    .orElse(null));
+    String baseline = "The local-only baseline was trained on this site's rows alone.";
+    if (results.test().isEmpty()) {
+      return model.withNotes(
+          List.of(
+              baseline
+                  + " The site's tables have changed since the run began, so this page has only the recorded scores."));
+    }
+    model =
+        model.withNotes(
+            List.of(baseline + " The predictions below are those of the " + first.name() + "."));
+    DataSet test = results.test().get();
+    return first.score().classes() == null && first.score().rmse() == null
+        ? model
+        : model.withPredictions(RowPredictions.of(results.model().spec(), models.shared(), test));
+  }
+
+  private void add(List<NamedScore> scores, String name, TestScore recorded, float[] theta) {
+    if (recorded.rows() > 0) {
+      scores.add(new NamedScore(name, score(recorded, theta)));
+    }
+  }
+
+  /** Evaluates θ anew if possible, which gives more metrics than were recorded. */
+  private ModelScore score(TestScore recorded, float[] theta) {
+    return results
+        .test()
+        .filter(any -> theta.length > 0)
+        .map(test -> new EvaluationSet(test, target).evaluate(results.model().spec(), theta))
+        .orElseGet(() -> SitePageParts.score(recorded, target));
+  }
+
+  /** A binary classifier on a numeric target has classes that the schema lacks. */
+  private Target scoredTarget(ModelScore score) {
+    return score.classes() == null
+        ? target
+        : Target.ofClasses(
+            target.name(), score.classes().rows().stream().map(ClassScore::name).toList());
+  }
+
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>(results.warnings());
+    if (report.isDataChanged()) {
+      warnings.add("The site's tables changed during the run.");
+    }
+    return warnings;
+  }
+}
