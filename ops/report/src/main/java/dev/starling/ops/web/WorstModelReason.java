@@ -64,7 +64,7 @@ final class WorstModelReason {
   private static String data(RunFacts facts, int learner) {
     String own = facts.dataOf(learner);
     if (own.isEmpty()) {
-      return "neither slow nor stale, so its local data may differ";
+      return "neither slow nor stale";
     }
     return facts.hasUnusualData(learner)
         ? "its local data differ: " + own

@@ -173,6 +173,64 @@ class ProblemDetectorTest {
   }
 
   @Test
+  void shouldNotBlameNonIidDataInAnIidRun() {
+    RunSummary apart = ofAccuracy(0.5, 0.9);
+
+    assertThat(under(apart, "data.split=iid").cause())
+        .isEqualTo("too little gossip for the learners to share one model");
+    assertThat(under(apart, "data.split=copies:2:iid").cause()).doesNotContain("non-IID");
+    assertThat(under(apart, "data.split=copies:2:sorted").cause()).contains("non-IID");
+  }
+
+  @Test
+  void shouldNotBlameGossipIfAllLearnersAreNearTheTrivialScore() {
+    RunSummary even =
+        ofR2(-0.001, 0.002).toBuilder().loss(new Spread(0.5, 0.5, 0.5)).bounds(null).build();
+
+    assertThat(onlyOf(judge(even, numbers(-1, 1))).cause()).startsWith("mlp:64 cannot predict");
+    assertThat(onlyOf(judge(even.toBuilder().gossip(null).build(), numbers(-1, 1))).cause())
+        .startsWith("gossip is off");
+    assertThat(
+            under(ofAccuracy(0.75, 0.76).toBuilder().gossip(null).build(), "data.split=iid")
+                .cause())
+        .startsWith("mlp:64 cannot predict");
+  }
+
+  @Test
+  void shouldNotBlameGossipForASingleLearner() {
+    RunSummary alone =
+        ofAccuracy(0.6, 0.6).toBuilder()
+            .bounds(BaselineSummary.of(true, 0.95, BAD_LOSS))
+            .gossip(null)
+            .build();
+
+    assertThat(under(alone, "run.learners=1").cause()).startsWith("mlp:64 can learn these data");
+  }
+
+  @Test
+  void shouldAdviseNoStalenessTargetToAnAlgorithmWithoutOne() {
+    assertThat(under(ofAccuracy(0.5, 0.9), "algorithm.name=dsgd").remedy())
+        .isEqualTo("more --updates, or an algorithm or a topology that mixes faster");
+  }
+
+  @Test
+  void shouldBlameAnAttackOrTheNoiseOnlyInARunThatHasThem() {
+    RunSummary bad = ofAccuracy(0.6, 0.6);
+
+    assertThat(
+            under(bad, "algorithm.name=dsgd", "faults.enabled=true", "faults.attack=sign-flip 3")
+                .cause())
+        .startsWith("the Byzantine learners");
+    assertThat(under(bad, "privacy.epsilon=1").cause()).startsWith("the noise of DP-SGD");
+    assertThat(under(bad).cause()).doesNotContain("Byzantine", "DP-SGD");
+  }
+
+  private static Problem under(RunSummary summary, String... settings) {
+    RunDescription run = RunConfig.load(Optional.empty(), List.of(settings)).describe();
+    return onlyOf(ProblemDetector.detect(summary, List.of(), run, PETS, List.of()));
+  }
+
+  @Test
   void shouldRecommendTheStalenessBoundIfTheLinkSetTheStaleness() {
     ControlSummary control =
         new ControlSummary(8, 40, 0, 1, 1, 1, 1e5, "bandwidth", true, null, null);

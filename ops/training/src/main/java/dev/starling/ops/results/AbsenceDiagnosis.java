@@ -26,7 +26,7 @@ public final class AbsenceDiagnosis {
   private AbsenceDiagnosis() {}
 
   /**
-   * Returns empty if all learners were present, or if the run's own schedule removed IID
+   * Returns empty if all learners were present, or if the run's own schedule removed IID or copied
    * partitions.
    *
    * @param scores the final scores; a stage has the score of its replica
@@ -42,7 +42,10 @@ public final class AbsenceDiagnosis {
             .toList();
     List<String> nodes = unrecovered.stream().map(NodeDeparture::node).distinct().toList();
     boolean isScheduled = nodes.isEmpty() && (run.churn().changesLearners() || !host.isRealTime());
-    if (absent.isEmpty() || (isScheduled && ProblemDetector.isIid(run))) {
+    boolean othersHaveSuchData =
+        ProblemDetector.isIid(run)
+            || (!run.data().placement().isLocal() && run.data().split().startsWith("copies"));
+    if (absent.isEmpty() || (isScheduled && othersHaveSuchData)) {
       return Optional.empty();
     }
     double[] starts =
@@ -64,7 +67,7 @@ public final class AbsenceDiagnosis {
       return Optional.of(
           new Problem(
               what,
-              "the run's churn kept them away, and the partitions are non-IID",
+              "the run's churn kept them away, and the other partitions may lack data like theirs",
               "churn in which they return well before the end"));
     }
     if (nodes.isEmpty()) {

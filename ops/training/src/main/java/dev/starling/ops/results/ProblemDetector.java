@@ -102,7 +102,7 @@ public final class ProblemDetector {
       problems.add(diverged());
     }
     Optional<Problem> ofStragglers =
-        problems.isEmpty() && summary.gossip() != null && !isIid(run) && !BestModel.isKeptIn(run)
+        problems.isEmpty() && gossips() && !isIid(run) && !BestModel.isKeptIn(run)
             ? StragglerDiagnosis.of(scoredRows(), run.limits(), run.privacy().isEnabled())
             : Optional.empty();
     if (!ofCluster.isEmpty()) {
@@ -226,10 +226,37 @@ public final class ProblemDetector {
   }
 
   private Problem diverged() {
+    String what =
+        "learners with diverged models: " + DivergedText.of(summary.divergence(), run.learners());
+    return isAttacked()
+        ? attack(what)
+        : new Problem(
+            what,
+            "the learning rate %s is too high for this data".formatted(stepSize()),
+            smallerSteps());
+  }
+
+  /** Returns whether Byzantine learners reach the others, in a run that may work without them. */
+  private boolean isAttacked() {
+    return !run.faults().attack().isBlank()
+        && gossips()
+        && (isPooledBetter() || !hasPooledBaseline());
+  }
+
+  private static Problem attack(String what) {
     return new Problem(
-        "learners with diverged models: " + DivergedText.of(summary.divergence(), run.learners()),
-        "the learning rate %s is too high for this data".formatted(stepSize()),
-        smallerSteps());
+        what,
+        "the Byzantine learners of faults.attack spoiled the models",
+        "a robust gossip.mixing that tolerates as many, or a run without the attack");
+  }
+
+  /** The stages of one pipeline share a partition and a model. */
+  private boolean hasSeveralModels() {
+    return run.learners() > run.stages();
+  }
+
+  private boolean gossips() {
+    return hasSeveralModels() && summary.gossip() != null;
   }
 
   private Problem constantTarget() {
@@ -306,16 +333,21 @@ public final class ProblemDetector {
               .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
           "let the run finish");
     }
-    if (run.learners() > 1
+    // Learners that all lie near the trivial score fall on either side of it by chance.
+    boolean doModelsDiffer = isOnlyWorst && hasMedianLearnt();
+    if (hasSeveralModels()
         && summary.gossip() == null
-        && (isOnlyWorst || isPooledBetter() || (!isIid(run) && !hasPooledBaseline()))) {
+        && (doModelsDiffer || isPooledBetter() || (!isIid(run) && !hasPooledBaseline()))) {
       return new Problem(
           what,
           "gossip is off, so each learner trains only on its own partition",
           "set --gossip-rate above 0, or omit it for an automatic rate");
     }
     boolean hasBegun = summary.run().updatesPerLearner() >= FEW_UPDATES;
-    if (hasBegun && !isOnlyWorst && isOverfitted() && !(hasMixedLittle() && isPooledBetter())) {
+    if (hasBegun && isAttacked()) {
+      return attack(what);
+    }
+    if (hasBegun && !doModelsDiffer && isOverfitted() && !(hasMixedLittle() && isPooledBetter())) {
       return overfitting(what);
     }
     // A randomly initialised model is itself worse than the trivial predictor.
@@ -326,7 +358,7 @@ public final class ProblemDetector {
               .formatted(stepSize()),
           "a higher " + rateOption());
     }
-    if (hasBegun && !isStillLearning() && isGuessedByAll()) {
+    if (hasBegun && !isStillLearning() && isGuessedByAll() && !run.privacy().isEnabled()) {
       return new Problem(
           what,
           ("%s cannot predict the target from these features, since the centralised and"
@@ -346,15 +378,21 @@ public final class ProblemDetector {
               .formatted(stepSize(), run.model()),
           "lower " + rateOption() + ", and check the target column");
     }
+    if (hasBegun && hasLossRisen() && hasImprovedOnWarmStart()) {
+      return new Problem(
+          what,
+          "the model of --from is far from these data, and training has not yet made up for it",
+          longerRun() + ", or a run without --from");
+    }
     if (hasBegun && hasLossRisen()) {
       return new Problem(
           what,
-          "the learning rate %s made the loss worse than that of an untrained model"
-              .formatted(stepSize()),
+          "the learning rate %s%s made the loss worse than that of an untrained model"
+              .formatted(stepSize(), run.from().isEmpty() ? "" : " or the model of --from"),
           smallerSteps());
     }
     // The loss of a collapsed model still falls as the learning rate decays, so this comes first.
-    Optional<String> collapse = hasBegun && !isOnlyWorst ? collapse() : Optional.empty();
+    Optional<String> collapse = hasBegun && !doModelsDiffer ? collapse() : Optional.empty();
     if (collapse.isPresent()) {
       return new Problem(
           what,
@@ -366,11 +404,24 @@ public final class ProblemDetector {
           what,
           "%s updates per learner were too few"
               .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
-          "more --updates");
+          longerRun());
     }
-
-    if (isOnlyWorst || isPooledBetter()) {
+    if (run.privacy().isEnabled() && !doModelsDiffer) {
+      return new Problem(
+          what,
+          "the noise of DP-SGD hides the signal, or %s cannot predict the target from these features"
+              .formatted(run.model()),
+          "more rows or a higher privacy.epsilon, and check the target column");
+    }
+    if (gossips() && (doModelsDiffer || isPooledBetter())) {
       return tooLittleMixing(what);
+    }
+    if (doModelsDiffer || isPooledBetter()) {
+      return new Problem(
+          what,
+          "%s can learn these data, so the run was too short or the learning rate %s is unsuitable"
+              .formatted(run.model(), stepSize()),
+          longerRun() + ", or another " + rateOption());
     }
     return new Problem(
         what,
@@ -378,6 +429,32 @@ public final class ProblemDetector {
                 + " unsuitable")
             .formatted(run.model(), stepSize()),
         "another " + rateOption() + " or --model, and check the target column");
+  }
+
+  /** Returns whether the median learner clearly beats the trivial predictor, if it does at all. */
+  private boolean hasMedianLearnt() {
+    if (summary.weighted() != null) {
+      return true; // Only an outlying loss singles out a learner of such a run.
+    }
+    return summary.accuracy() == null
+        ? summary.r2().median() > CLEARLY
+        : summary.accuracy().spread().median() > summary.classes().largestShare() + CLEARLY;
+  }
+
+  private boolean hasImprovedOnWarmStart() {
+    List<MetricsRow> scored = scoredRows();
+    return !run.from().isEmpty()
+        && isStillLearning()
+        && scored.stream().allMatch(row -> row.loss().median() <= scored.get(0).loss().median());
+  }
+
+  /** Advises raising the limit that ended the run. */
+  private String longerRun() {
+    return switch (String.valueOf(summary.run().exit())) {
+      case "seconds" -> "more --seconds";
+      case "patience" -> "more --patience";
+      default -> "more --updates";
+    };
   }
 
   /** Returns a learner that restarted from a fresh model in the second half of its updates. */
@@ -391,21 +468,17 @@ public final class ProblemDetector {
 
   private Problem tooLittleMixing(String what) {
     ControlSummary control = summary.gossip() == null ? null : summary.gossip().control();
-    String cause = "too little gossip for strongly non-IID partitions";
-    String remedy =
-        "more --updates, or more gossip with "
-            + (run.gossip().isFixedRate()
-                ? "a higher --gossip-rate"
-                : "a lower --staleness-target");
+    String cause = "too little gossip " + purposeOfGossip();
+    String remedy = longerRun() + ", or " + moreGossip();
     if (control != null && control.lackedCores()) {
       cause = "busy cores allowed " + cause;
-      remedy = "fewer other processes or --lanes on the nodes' machines, or more --updates";
+      remedy = "fewer other processes or --lanes on the nodes' machines, or " + longerRun();
     } else if (control != null && control.lackedPeers()) {
       cause = "the loss of a node left " + cause;
-      remedy = "another run, or more --updates";
+      remedy = "another run, or " + longerRun();
     } else if (control != null && control.leftStalenessToLink()) {
       cause = "the link between machines carried " + cause;
-      remedy = "more --updates, or fresher models with --max-staleness";
+      remedy = longerRun() + ", or fresher models with --max-staleness";
     }
     if (hasMixedLittle()) {
       cause +=
@@ -421,8 +494,26 @@ public final class ProblemDetector {
     return new Problem(what, cause, remedy);
   }
 
+  private String purposeOfGossip() {
+    if (isIid(run)) {
+      return "for the learners to share one model";
+    }
+    return run.data().placement().isLocal()
+        ? "for the nodes' own data, which may be non-IID"
+        : "for strongly non-IID partitions";
+  }
+
+  private String moreGossip() {
+    if (run.gossip().isByUpdates()) {
+      return "an algorithm or a topology that mixes faster";
+    }
+    return "more gossip with "
+        + (run.gossip().isFixedRate() ? "a higher --gossip-rate" : "a lower --staleness-target");
+  }
+
   private boolean hasMixedLittle() {
-    return !isIid(run)
+    return gossips()
+        && !isIid(run)
         && summary.staleness() != null
         && summary.staleness().steps() != null
         && summary.staleness().steps() >= STALE_STEPS;
@@ -430,8 +521,9 @@ public final class ProblemDetector {
 
   /** Returns whether all partitions are known to be samples of one distribution. */
   static boolean isIid(RunDescription run) {
+    String split = run.data().split().replaceFirst("^(copies:[^:]*:)+", "");
     return !run.data().placement().isLocal()
-        && Stream.of("iid", "quantity", "copies").anyMatch(run.data().split()::startsWith);
+        && Stream.of("iid", "quantity").anyMatch(split::startsWith);
   }
 
   private boolean hasPooledBaseline() {
@@ -554,9 +646,10 @@ public final class ProblemDetector {
   }
 
   private String smallerSteps() {
-    return "lower "
-        + rateOption()
-        + (isTabular() ? "" : ", and scale the features to about [-1, 1]");
+    boolean isScaled =
+        isTabular()
+            || (run.data().here().isTable() && !run.data().source().option("scale").equals("none"));
+    return "lower " + rateOption() + (isScaled ? "" : ", and scale the features to about [-1, 1]");
   }
 
   /**
