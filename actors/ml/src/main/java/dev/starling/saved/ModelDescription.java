@@ -1,12 +1,17 @@
 package dev.starling.saved;
 
 import dev.starling.data.DataSchema;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.drift.ColumnProfile;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.Layer;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
 import dev.starling.model.Models;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -22,6 +27,7 @@ import java.util.Objects;
  * @param definition see {@link ModelSpec#definition()}; empty if {@code model} fully defines the
  *     architecture
  * @param data the encoding of input columns as features, and the meaning of the outputs
+ * @param profile see {@link ColumnProfile#of}; empty if the run has recorded none
  */
 public record ModelDescription(
     String starling,
@@ -30,7 +36,8 @@ public record ModelDescription(
     List<ColumnEmbedding> embeddings,
     List<Layer> layers,
     String definition,
-    DataSchema data) {
+    DataSchema data,
+    List<ColumnProfile> profile) {
   private static final List<String> BINARY = List.of("0", "1");
 
   public ModelDescription {
@@ -40,6 +47,52 @@ public record ModelDescription(
     Objects.requireNonNull(data, "data");
     embeddings = List.copyOf(embeddings);
     layers = List.copyOf(layers);
+    profile = List.copyOf(profile);
+    if (!profile.isEmpty()
+        && profile.size() != data.columns().size() + (data.target().isNumber() ? 1 : 0)) {
+      throw new IllegalArgumentException("damaged: 'profile' does not match 'features'");
+    }
+  }
+
+  /** Creates a description without a profile. */
+  public ModelDescription(
+      String starling,
+      String model,
+      int parameters,
+      List<ColumnEmbedding> embeddings,
+      List<Layer> layers,
+      String definition,
+      DataSchema data) {
+    this(starling, model, parameters, embeddings, layers, definition, data, List.of());
+  }
+
+  /**
+   * Returns the profile, or else the part of it that the embeddings hold: the rows of each
+   * category. Empty if the model has neither.
+   */
+  public List<ColumnProfile> knownProfile() {
+    if (!profile.isEmpty() || embeddings.isEmpty()) {
+      return profile;
+    }
+    Map<Integer, int[]> rowsByFeature = new HashMap<>();
+    for (ColumnEmbedding embedding : embeddings) {
+      if (embedding instanceof ColumnEmbedding.Categorical categorical) {
+        rowsByFeature.put(categorical.feature(), categorical.rows());
+      }
+    }
+    List<ColumnProfile> known = new ArrayList<>();
+    int feature = 0;
+    for (FeatureColumn column : data.columns()) {
+      int[] rows = rowsByFeature.get(feature);
+      known.add(rows == null ? ColumnProfile.NONE : ColumnProfile.ofCategories(column, rows));
+      feature += column.features();
+    }
+    return known;
+  }
+
+  public ModelDescription withProfile(List<ColumnProfile> columns) {
+    return new ModelDescription(
+        starling, model, parameters, embeddings, layers, definition, data, columns);
   }
 
   /**

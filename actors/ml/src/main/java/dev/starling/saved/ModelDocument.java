@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.NumberedColumns;
+import dev.starling.data.drift.ColumnProfile;
 import dev.starling.data.schema.SchemaEntries.ColumnEntry;
 import dev.starling.data.schema.SchemaEntries.TargetEntry;
 import dev.starling.model.ColumnEmbedding;
@@ -36,7 +37,8 @@ record ModelDocument(
     @JsonInclude(JsonInclude.Include.NON_NULL) List<ColumnEntry> features,
     @JsonInclude(JsonInclude.Include.NON_NULL) NumberedEntry numbered,
     TargetEntry target,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> units) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> units,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ColumnProfile> profile) {
 
   /** More numbered features than this would take over 10 MB with an entry each. */
   private static final int MAX_LISTED_FEATURES = 100_000;
@@ -63,7 +65,8 @@ record ModelDocument(
         isNumbered ? null : columns.stream().map(ColumnEntry::of).toList(),
         isNumbered ? NumberedEntry.of((NumberedColumns) columns) : null,
         TargetEntry.of(model.data().target()),
-        model.data().units());
+        model.data().units(),
+        model.profile());
   }
 
   /**
@@ -89,7 +92,8 @@ record ModelDocument(
                     ? whole("features", features).stream().map(ColumnEntry::column).toList()
                     : numbered.columns(),
                 present("target", target).target(),
-                units == null ? Map.of() : units));
+                units == null ? Map.of() : units),
+            profile == null ? List.of() : whole("profile", profile));
     if (embeds && !EmbeddingFit.matches(description.embeddings(), description.data())) {
       throw new IllegalArgumentException("damaged: 'embeddings' does not match 'features'");
     }

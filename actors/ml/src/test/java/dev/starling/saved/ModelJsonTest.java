@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
 import dev.starling.data.Target;
+import dev.starling.data.drift.ColumnProfile;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.source.DataSources;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +97,26 @@ class ModelJsonTest {
 
     assertThat(SchemaJson.read(ModelJson.write(ModelDescription.of("1", "softmax", fitted))).data())
         .isEqualTo(fitted);
+  }
+
+  @Test
+  void shouldKeepTheProfileInAFormatThatEarlierVersionsRead() {
+    List<Double> deciles = List.of(1.0, 1.0, 1.5, 2.0, 2.5, 3.0, 3.0, 4.0, 7.0);
+    ColumnProfile height = new ColumnProfile(90, 4, 0, 2, List.of(0.5, 8.0), deciles, 0.5);
+    ColumnProfile colour = new ColumnProfile(90, 1, 3, 0, List.of(), List.of(), 0);
+    ModelDescription profiled =
+        MODEL.withProfile(
+            Stream.concat(
+                    Stream.of(height),
+                    Stream.generate(() -> colour).limit(MODEL.data().columns().size() - 1L))
+                .toList());
+
+    String json = ModelJson.write(profiled);
+
+    assertThat(json).contains("\"format\" : 1");
+    assertThat(ModelJson.read(json)).isEqualTo(profiled);
+    assertThat(SchemaJson.read(json).data()).isEqualTo(MODEL.data());
+    assertThatIllegalArgumentException().isThrownBy(() -> MODEL.withProfile(List.of(height)));
   }
 
   @Test

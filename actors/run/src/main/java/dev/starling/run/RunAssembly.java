@@ -9,6 +9,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.LoadProgress;
 import dev.starling.data.ShareableText;
+import dev.starling.data.drift.ColumnProfile;
 import dev.starling.data.partition.Partitions;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LocalTask;
@@ -313,6 +314,11 @@ public final class RunAssembly {
    */
   public Optional<float[]> start() {
     return from.map(SavedModel::theta);
+  }
+
+  /** Returns the column profiles of the warm start's model; empty if there are none. */
+  public List<ColumnProfile> startProfile() {
+    return from.map(saved -> saved.description().knownProfile()).orElse(List.of());
   }
 
   /** Returns a sample of the validation set, from which learning curves are computed. */

@@ -9,6 +9,7 @@ import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
+import dev.starling.data.drift.DriftCheck;
 import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
@@ -153,7 +154,12 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
         wanted.part() == null && isTable
             ? DataSources.readAll(source, known, warnings::add)
             : wanted.partOrTest().of(DataSources.open(source, run.dataSeed(), known));
-    warnings.addAll(DataSources.unknownCategories(source, known));
+    if (isTable) {
+      warnings.addAll(
+          new DriftCheck(known, model.description().knownProfile(), true)
+              .add(samples)
+              .warnings(DataSources.unknownCategories(source, known)));
+    }
     if (wanted.part() != null && isTable) {
       warnings.add(newSplitWarning(wanted.data()));
     }

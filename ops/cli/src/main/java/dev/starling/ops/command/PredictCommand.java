@@ -158,7 +158,9 @@ public final class PredictCommand implements Callable<Integer> {
         return ExitCode.OK.number();
       }
     }
-    input.warnings().forEach(warning -> console.people().println("starling: " + warning));
+    predictions
+        .warnings(input)
+        .forEach(warning -> console.people().println("starling: " + warning));
     return ExitCode.OK.number();
   }
 

@@ -1,11 +1,13 @@
 package dev.starling.ops.predict;
 
+import dev.starling.data.drift.DriftCheck;
 import dev.starling.data.parquet.OutputColumn;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.saved.SavedModel;
 import dev.starling.summary.NumberFormats;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
@@ -28,6 +30,7 @@ public final class Predictions {
   private final Optional<Threshold> threshold;
   private final int threads;
   private final Queue<Predictor> idle = new ConcurrentLinkedQueue<>();
+  private final DriftCheck drift;
   private long rows;
   private boolean hasReadAll;
 
@@ -38,6 +41,7 @@ public final class Predictions {
   public Predictions(SavedModel model, Optional<Threshold> threshold, int cores) {
     this.model = model;
     this.threshold = threshold;
+    drift = new DriftCheck(model.description().data(), model.description().knownProfile(), false);
     long bytes = THREAD_BYTES + (long) Float.BYTES * model.theta().length;
     threads = (int) Math.max(1, Math.min(cores, Runtime.getRuntime().maxMemory() / 2 / bytes));
   }
@@ -70,6 +74,7 @@ public final class Predictions {
         input.forEachBlock(
             block -> {
               rows += block.rows().size();
+              drift.add(block.rows());
               chunker.add(block);
             });
         chunker.flush();
@@ -83,6 +88,11 @@ public final class Predictions {
       CloseHelper.closeAll(idle);
       idle.clear();
     }
+  }
+
+  /** Returns a line for each column whose written rows are unlike the model's training rows. */
+  public List<String> warnings(PredictionInput input) {
+    return drift.warnings(input.warnings());
   }
 
   private PredictionWriter.Encoded encode(RowChunk chunk, PredictionWriter writer) {

@@ -1,11 +1,19 @@
 package dev.starling.ops.results;
 
+import dev.starling.change.Change;
+import dev.starling.data.DataSplit;
+import dev.starling.data.NumberedColumns;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
+import dev.starling.data.drift.ColumnProfile;
 import dev.starling.model.LibraryModel;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
 import dev.starling.model.Models;
 import dev.starling.ops.onnx.OnnxFile;
+import dev.starling.ops.process.Versions;
+import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
@@ -15,6 +23,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,6 +31,24 @@ import java.util.Optional;
  * export as {@code model.onnx} or in the format of the model's library.
  */
 public record ModelFiles(RunDirectory directory, ModelDescription model) {
+  /** Describes the model that a run is about to train. */
+  public static ModelFiles of(RunDirectory directory, RunAssembly assembly) {
+    RunDescription run = assembly.description();
+    DataSplit data = assembly.data();
+    // Under DP-SGD and with local data, no statistic of the training rows may leave with the model.
+    boolean isProfiled =
+        !run.privacy().isEnabled()
+            && !run.data().placement().isLocal()
+            && run.data().here().isTable()
+            && !data.train().isSparse()
+            && !(data.schema().columns() instanceof NumberedColumns)
+            && ReadingVersion.of(run.data().source()).has(Change.PREPROCESSING);
+    return new ModelFiles(
+        directory,
+        ModelDescription.of(Versions.starling(), run.model(), data.schema(), assembly.embeddings())
+            .withProfile(isProfiled ? ColumnProfile.of(data.schema(), data.train()) : List.of()));
+  }
+
   public void writeJson() {
     directory.write(directory.modelDescription(), ModelJson.write(model));
   }

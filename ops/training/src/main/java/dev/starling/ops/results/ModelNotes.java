@@ -4,6 +4,7 @@ import dev.starling.config.RunConfig;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.NumberedColumns;
+import dev.starling.data.drift.DriftCheck;
 import dev.starling.data.source.UnusedData;
 import dev.starling.keys.Keys;
 import dev.starling.model.Model;
@@ -42,13 +43,30 @@ final class ModelNotes {
         run.from().isEmpty()
             && assembly.data().train().isSparse()
             && ModelTraits.of(run.model()) == ModelTraits.LINEAR;
-    if (run.data().placement().isLocal() || !isTable(assembly.data())) {
+    if (!isTable(assembly.data())) {
       ofData = List.of();
-    } else if (assembly.start().isPresent()) {
-      ofData = UnusedData.notes(run.data().here(), assembly.data());
+    } else if (isContinued) {
+      ofData = differencesFromStart(assembly);
     } else {
       ofData = tabularAdvice(assembly).stream().toList();
     }
+  }
+
+  /** With local data, the rows that are compared are those of the held-out table. */
+  private List<String> differencesFromStart(RunAssembly assembly) {
+    DataSplit data = assembly.data();
+    List<String> unused =
+        run.data().placement().isLocal() ? List.of() : UnusedData.notes(run.data().here(), data);
+    // The findings quote statistics of the rows, which the budget of DP-SGD does not cover.
+    if (run.privacy().isEnabled()) {
+      return unused;
+    }
+    return new DriftCheck(data.schema(), assembly.startProfile(), true)
+        .add(data.train()).warnings(unused).stream()
+            .map(
+                line ->
+                    line.startsWith("column") ? "compared with the model of --from, " + line : line)
+            .toList();
   }
 
   private boolean isTable(DataSplit data) {
@@ -66,6 +84,7 @@ final class ModelNotes {
         run.model().equals(Keys.MODEL.defaultText())
             && rows >= LARGE_TABLE_ROWS
             && !run.privacy().isEnabled()
+            && !run.data().placement().isLocal()
             && !run.isStaged();
     return applies
         ? Optional.of(

@@ -11,7 +11,6 @@ import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.RunFailedException;
-import dev.starling.ops.process.Versions;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.ModelFiles;
 import dev.starling.ops.results.Outcome;
@@ -28,7 +27,6 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.RunLock;
-import dev.starling.saved.ModelDescription;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunEnd;
 import java.io.PrintStream;
@@ -158,11 +156,7 @@ public final class TrainingRun {
 
   private ExitCode execute(RunAssembly assembly, RunDisplay page, RunDirectory directory)
       throws InterruptedException {
-    model =
-        new ModelFiles(
-            directory,
-            ModelDescription.of(
-                Versions.starling(), run.model(), assembly.data().schema(), assembly.embeddings()));
+    model = ModelFiles.of(directory, assembly);
     interruption.endAfter(() -> discard(directory, new RunFailedException("", null)));
     interruption.noticeWith(
         () ->
