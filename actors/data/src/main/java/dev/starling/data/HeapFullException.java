@@ -18,8 +18,15 @@ public final class HeapFullException extends DataException {
   /** Heap that a run needs in addition to its data. */
   private static final int REST_MEGABYTES = 100;
 
+  private final boolean hasOtherRemedy;
+
   private HeapFullException(String message, OutOfMemoryError cause) {
+    this(message, cause, false);
+  }
+
+  private HeapFullException(String message, OutOfMemoryError cause, boolean hasOtherRemedy) {
     super(message, cause);
+    this.hasOtherRemedy = hasOtherRemedy;
   }
 
   /**
@@ -40,6 +47,28 @@ public final class HeapFullException extends DataException {
             + "%dm",
         1 + bytes / MEGABYTE,
         roundedMegabytes(heapFor(bytes)));
+  }
+
+  /**
+   * Returns the error of an input that is past a limit which follows the heap.
+   *
+   * @param cause names the input, its size and the limit
+   * @param bytes the memory with which the input can be read
+   * @param otherRemedy what helps without a larger heap, as an imperative
+   */
+  public static HeapFullException pastLimit(String cause, long bytes, String otherRemedy) {
+    String remedy = "increase the heap with " + remedy(heapFor(bytes));
+    return ShareableText.attach(
+        new HeapFullException("%s: %s, or %s".formatted(cause, remedy, otherRemedy), null, true),
+        "reading the data takes more memory than the Java heap allows: increase the heap with "
+            + REMEDY
+            + "%dm",
+        suggestedMegabytes(bytes));
+  }
+
+  /** Returns a size as "12 MB", rounded down. */
+  public static String megabytes(long bytes) {
+    return "%,d MB".formatted(bytes / MEGABYTE);
   }
 
   /**
@@ -66,8 +95,11 @@ public final class HeapFullException extends DataException {
     return roundedMegabytes(heapFor(bytes));
   }
 
-  /** Returns this error with a constant hint after both of its texts. */
+  /** Returns this error with a constant hint after both of its texts, unless it has its own. */
   public HeapFullException withHint(String hint) {
+    if (hasOtherRemedy) {
+      return this;
+    }
     HeapFullException hinted =
         new HeapFullException(getMessage() + "; " + hint, (OutOfMemoryError) getCause());
     return ShareableText.attach(
@@ -80,7 +112,12 @@ public final class HeapFullException extends DataException {
   }
 
   public static boolean fits(long bytes, long heapBytes) {
-    return bytes <= heapBytes / 4 * 3;
+    return bytes <= usableBytes(heapBytes);
+  }
+
+  /** Returns the largest size that {@link #fits}. */
+  public static long usableBytes(long heapBytes) {
+    return heapBytes / 4 * 3;
   }
 
   /**
@@ -114,8 +151,7 @@ public final class HeapFullException extends DataException {
    * is unknown, so the advice suggests a much larger heap.
    */
   public static String line(OutOfMemoryError full, long heapBytes) {
-    return ("out of memory (%s): increase the heap with %s, use fewer learners or a smaller"
-            + " model, or split the model with --stages")
+    return "out of memory (%s): increase the heap with %s"
         .formatted(full.getMessage(), remedy((heapBytes < LARGE ? 4 : 2) * heapBytes));
   }
 

@@ -34,6 +34,14 @@ class ModelJsonTest {
   }
 
   @Test
+  void shouldReadBackATextBeyondJacksonsDefaultLimit() {
+    ModelDescription model =
+        described("logistic", Schemas.kinds(List.of("a", "b".repeat(20_000_001))));
+
+    assertThat(ModelJson.read(ModelJson.write(model)).equals(model)).isTrue();
+  }
+
+  @Test
   void shouldGiveEachLayerAndColumnALine() {
     assertThat(ModelJson.write(MODEL))
         .isEqualTo(

@@ -102,7 +102,7 @@ record CellReader(ValueType type, ToIntBiFunction<ValuesReader, ColumnBuilder> e
       case FLOAT -> ofReal(ValueType.FLOAT, ValuesReader::readFloat);
       case DOUBLE -> ofReal(ValueType.DOUBLE, ValuesReader::readDouble);
       case INT96 -> new CellReader(ValueType.NANOS, (in, column) -> int96(bytes(in), column));
-      case BINARY, FIXED_LEN_BYTE_ARRAY -> ofText(in -> text(in.readBytes().getBytes()));
+      case BINARY, FIXED_LEN_BYTE_ARRAY -> new CellReader(ValueType.DECIMAL, CellReader::binary);
     };
   }
 
@@ -122,6 +122,15 @@ record CellReader(ValueType type, ToIntBiFunction<ValuesReader, ColumnBuilder> e
           char[] chars = text.apply(in).toCharArray();
           return column.entryOf(chars, 0, chars.length);
         });
+  }
+
+  private static int binary(ValuesReader in, ColumnBuilder column) {
+    Binary value = in.readBytes();
+    if (value.length() > ParquetLimits.MAX_CELL_BYTES) {
+      throw new ParquetLimits.LongCell(column.rows(), value.length());
+    }
+    char[] chars = text(value.getBytes()).toCharArray();
+    return column.entryOf(chars, 0, chars.length);
   }
 
   private static ByteBuffer bytes(ValuesReader in) {

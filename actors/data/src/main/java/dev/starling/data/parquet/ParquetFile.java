@@ -126,6 +126,7 @@ public final class ParquetFile {
   }
 
   private Footer readFooter() {
+    ParquetLimits.requireFooter(name, input);
     try (ParquetFileReader reader = open()) {
       FileMetaData file = reader.getFileMetaData();
       Set<String> filled = new HashSet<>();
@@ -373,10 +374,11 @@ public final class ParquetFile {
             .toList();
     int width = names().size();
     long rowsBefore = Arrays.stream(rowsOfGroups, 0, selection.fromSlice()).sum();
+    List<ColumnDescriptor> requested =
+        Stream.concat(Arrays.stream(used).mapToObj(columns::get), leavesOf(vectors).stream())
+            .toList();
     try (ParquetFileReader reader = open()) {
-      reader.setRequestedSchema(
-          Stream.concat(Arrays.stream(used).mapToObj(columns::get), leavesOf(vectors).stream())
-              .toList());
+      reader.setRequestedSchema(requested);
       for (int group :
           IntStream.range(selection.fromSlice(), selection.toSlice())
               .filter(each -> rowsOfGroups[each] != 0)
@@ -398,6 +400,9 @@ public final class ParquetFile {
             sink.accept(nextBlock(decoders, lists, rowsBefore, rows, selection));
             rowsBefore += rows;
           }
+        } catch (OutOfMemoryError full) {
+          ParquetLimits.blameRowGroup(name, reader.getRowGroups(), group, requested);
+          throw full;
         }
       }
     } catch (IOException error) {
@@ -445,11 +450,16 @@ public final class ParquetFile {
     Column unread = Column.empty(lines.length);
     Parallel.forEach(
         cells.length,
-        i ->
+        i -> {
+          try {
             cells[i] =
                 decoders[i] == null
                     ? unread
-                    : decode(() -> decoders[i].next(rows, wanted, selection.numbers())));
+                    : decode(() -> decoders[i].next(rows, wanted, selection.numbers()));
+          } catch (ParquetLimits.LongCell cell) {
+            throw cell.in(name, lines, nameOf(columns.get(i)));
+          }
+        });
     lists.forEach(
         (vector, decoder) -> {
           double[][] elements = nextElements(vector, decoder, rowsBefore, rows);
@@ -499,6 +509,8 @@ public final class ParquetFile {
   private <T> T decode(Decoding<T> step) {
     try {
       return step.run();
+    } catch (ParquetLimits.LongCell sound) {
+      throw sound;
     } catch (IOException | RuntimeException error) {
       throw damaged(error);
     }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.agrona.BitUtil;
+import org.agrona.collections.Hashing;
 import org.agrona.collections.Object2IntHashMap;
 
 /**
@@ -19,6 +21,14 @@ import org.agrona.collections.Object2IntHashMap;
  */
 public final class CategoryIndex {
   private static final int NOWHERE = -1;
+
+  /** A string and its array with their padding, and a place in the list. */
+  private static final int BYTES_PER_CATEGORY = 49;
+
+  /** A slot of the hash table: a reference and an index. */
+  private static final int BYTES_PER_SLOT = 8;
+
+  private static final int MAX_NEW_IF_SORTED = 100;
 
   private final int maxSize;
   private final List<String> categories = new ArrayList<>();
@@ -95,6 +105,46 @@ public final class CategoryIndex {
   /** Returns the total length of the categories. */
   public long chars() {
     return chars;
+  }
+
+  /**
+   * Estimates the heap that the categories and their counts take.
+   *
+   * @param added the categories that are yet to come
+   */
+  public long bytes(int added) {
+    int size = size() + added;
+    return chars * size / Math.max(1, size())
+        + (long) BYTES_PER_CATEGORY * size
+        + (long) BYTES_PER_SLOT
+            * BitUtil.findNextPositivePowerOfTwo((int) (size / Hashing.DEFAULT_LOAD_FACTOR))
+        + 3L * Long.BYTES * BitUtil.findNextPositivePowerOfTwo(size);
+  }
+
+  /**
+   * Estimates the new categories in further rows, on the low side: by Chao1, extrapolated as in
+   * Shen, Chao and Lin, "Predicting the number of new species in further taxonomic sampling"
+   * (2003).
+   *
+   * @param growth the further rows per row so far
+   */
+  public double fewestNew(double growth) {
+    double once = countOfCount(1);
+    double twice = countOfCount(2);
+    double unseen = once * (once - 1) / (2 * (twice + 1));
+    double found = unseen > 0 ? -unseen * Math.expm1(-growth * once / unseen) : 0;
+    // The estimate needs rows in random order, in which the newest categories repeat too.
+    boolean seemsRandom = Arrays.stream(counts, size() / 4 * 3, size()).anyMatch(rows -> rows > 1);
+    return seemsRandom ? found : Math.min(found, MAX_NEW_IF_SORTED);
+  }
+
+  /** Like {@link #fewestNew}, on the high side: new categories keep their rate (Good–Turing). */
+  public double mostNew(double growth) {
+    return growth * countOfCount(1);
+  }
+
+  private long countOfCount(int count) {
+    return Arrays.stream(counts, 0, size()).filter(each -> each == count).count();
   }
 
   public int maxSize() {

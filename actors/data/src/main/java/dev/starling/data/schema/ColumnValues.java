@@ -57,6 +57,11 @@ final class ColumnValues implements MappedTable.ColumnSink {
     }
   }
 
+  @Override
+  public CategoryIndex categories() {
+    return summary.categories();
+  }
+
   FeatureColumn column() {
     return column;
   }

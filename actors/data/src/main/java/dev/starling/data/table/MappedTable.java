@@ -11,6 +11,7 @@ import dev.starling.data.ShareableText;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.TimeFeatures;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.table.block.Column;
@@ -23,6 +24,7 @@ import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableLimits;
 import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.table.survey.ColumnSurvey;
+import dev.starling.data.table.survey.CountingLimit;
 import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.table.survey.TimeSurvey;
 import dev.starling.data.text.NumberText;
@@ -60,6 +62,9 @@ public final class MappedTable implements AutoCloseable {
      * @param values for each entry NaN if it is missing, and else any number or time that it holds
      */
     void add(Column cells, double[] values);
+
+    /** Returns the categories that this sink has counted, so that their memory can be checked. */
+    CategoryIndex categories();
   }
 
   /**
@@ -261,6 +266,9 @@ public final class MappedTable implements AutoCloseable {
     targetPosition(columns.get(columns.size() - 1).name());
     List<ColumnEncoder> encoders = encoders(columns);
     ColumnEncoder target = encoders.get(encoders.size() - 1);
+    List<CategoryIndex> counted = sinks.stream().map(ColumnSink::categories).toList();
+    CountingLimit limit = new CountingLimit(table.name(), counted, any -> TableSurvey.MAX_COUNTED);
+    long[] rows = {0};
     table.forEachBlock(
         all -> {
           Column targets = all.column(target.column());
@@ -276,6 +284,8 @@ public final class MappedTable implements AutoCloseable {
                 values, entry -> isMissing(encoder, cells, entry) ? Double.NaN : values[entry]);
             sinks.get(i).add(cells, values);
           }
+          rows[0] += all.rows();
+          limit.require(rows[0], survey.column(0).rows(), List::of);
         });
   }
 

@@ -100,7 +100,12 @@ public final class ScanSurvey {
     boolean infers = table.known == null;
     cells =
         infers
-            ? new TableSurvey(table.name(), table.format, TableOptions.of(features), table.target)
+            ? new TableSurvey(
+                table.name(),
+                table.expectedRows() / table.chunks(),
+                table.format,
+                TableOptions.of(features),
+                table.target)
             : null;
 
     samplesOfClasses = new long[infers ? 0 : table.known.target().classes().size()];

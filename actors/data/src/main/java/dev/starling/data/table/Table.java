@@ -129,7 +129,7 @@ record Table(
 
   /** Surveys the rows that may be samples; see {@link TableSurvey#requireWholeRows}. */
   TableSurvey survey(TableOptions wanted, int target) {
-    TableSurvey survey = new TableSurvey(name(), format, wanted, target);
+    TableSurvey survey = new TableSurvey(name(), file.expectedRows(), format, wanted, target);
     forEachBlock(survey::add);
     return survey.requireWholeRows();
   }

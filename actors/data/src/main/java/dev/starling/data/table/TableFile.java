@@ -113,7 +113,8 @@ public final class TableFile implements AutoCloseable {
           options.reading().has(Change.STRATIFIED_SPLIT)
               && spec.option("holdout-by").isEmpty()
               && !spec.option("task").equals("regression");
-      TableSurvey survey = new TableSurvey(file.name(), format, options, target);
+      TableSurvey survey =
+          new TableSurvey(file.name(), file.expectedRows(), format, options, target);
       table =
           Table.parse(
               file,

@@ -20,6 +20,7 @@ import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableLimits;
 import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.table.survey.ColumnSummary;
+import dev.starling.data.table.survey.CountingLimit;
 import dev.starling.data.table.survey.TableSurvey;
 import java.nio.DoubleBuffer;
 import java.util.ArrayList;
@@ -194,10 +195,15 @@ record TableSamples(
         encoders.stream().filter(encoder -> encoder.categories() != null).toList();
     List<CategoryIndex> counted =
         columns.stream().map(column -> new CategoryIndex(TableSurvey.MAX_COUNTED)).toList();
+    CountingLimit limit = new CountingLimit(name(), counted, any -> TableSurvey.MAX_COUNTED);
+    long[] rows = {0};
     forEachOfSamples(
         any -> true,
-        block ->
-            Parallel.forEach(columns.size(), i -> columns.get(i).count(block, counted.get(i))));
+        block -> {
+          Parallel.forEach(columns.size(), i -> columns.get(i).count(block, counted.get(i)));
+          rows[0] += block.rows();
+          limit.require(rows[0], size, List::of);
+        });
     return counted;
   }
 

@@ -99,10 +99,11 @@ final class LineLimit extends InputStream {
 
   private DataException tooLong(long bytes) {
     if (bytes <= MAX_BYTES) {
-      return HeapFullException.of(
-          "%s: line %d has %,d bytes, and parsing it".formatted(name, line, bytes),
+      return HeapFullException.pastLimit(
+          "%s: line %d has %,d bytes, and the Java heap limits a line to %,d"
+              .formatted(name, line, bytes, limitBytes),
           bytes * HEAP_PER_BYTE,
-          null);
+          "shorten the line");
     }
     return ShareableText.attach(
         new DataException(

@@ -105,7 +105,7 @@ class TableTest {
     TableInput input = TableInput.of(TextFile.of("f", () -> new ByteArrayInputStream(text), ""));
     TableOptions parsed = TableOptions.of(SourceSpec.parse("csv:f" + options));
     TableFormat format = input.format(parsed, null);
-    TableSurvey survey = new TableSurvey("f", format, parsed, 4);
+    TableSurvey survey = new TableSurvey("f", 0, format, parsed, 4);
     input.read(format, input.allRows(column -> true, parsed.numbers(format)), survey::add);
 
     assertThat(survey.minValues(4, false)).isEqualTo(values);

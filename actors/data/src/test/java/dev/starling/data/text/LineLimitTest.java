@@ -22,10 +22,11 @@ class LineLimitTest {
   }
 
   @Test
-  void shouldNameTheLineItsWholeLengthAndTheMemory() {
+  void shouldNameTheLineItsWholeLengthAndTheLimit() {
     assertThatThrownBy(() -> limited("a\r\nb\n" + "x".repeat(1_000_000) + "\nc").readAllBytes())
         .isInstanceOf(HeapFullException.class)
-        .hasMessageStartingWith("f: line 3 has 1,000,000 bytes, and parsing it takes 23 MB");
+        .hasMessageStartingWith(
+            "f: line 3 has 1,000,000 bytes, and the Java heap limits a line to 100: increase");
   }
 
   @Test

@@ -6,10 +6,23 @@ import java.util.List;
 
 /** Builds the embeddings of the model {@code tabular}. */
 final class EmbeddingNodes {
+  private static final int ENTRIES_OF_LOOKUP = 4;
+  private static final int ENTRIES_OF_INTERPOLATION = 23;
+  private static final int ENTRIES_OF_SEARCH_STEP = 5;
+
   private final Graph graph;
 
   EmbeddingNodes(Graph graph) {
     this.graph = graph;
+  }
+
+  /** Returns the number of nodes and constants that an embedding and its input add. */
+  static int entries(ColumnEmbedding embedding) {
+    if (!(embedding instanceof ColumnEmbedding.Numeric numeric)) {
+      return ENTRIES_OF_LOOKUP;
+    }
+    int searchSteps = Integer.SIZE - Integer.numberOfLeadingZeros(numeric.knots().length - 2);
+    return ENTRIES_OF_INTERPOLATION + ENTRIES_OF_SEARCH_STEP * searchSteps;
   }
 
   /**

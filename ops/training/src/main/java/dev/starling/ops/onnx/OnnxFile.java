@@ -1,6 +1,7 @@
 package dev.starling.ops.onnx;
 
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.HeapFullException;
 import dev.starling.saved.ModelDescription;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,12 @@ public final class OnnxFile {
    */
   private static final int MAX_PARAMETERS = 500_000_000;
 
+  /** Heap for a node or a constant, with its name. */
+  private static final long BYTES_PER_ENTRY = 450;
+
+  /** A category has four spellings, each as a string and as bytes. */
+  private static final long SPELLING_COPIES = 8;
+
   private static final String INPUTS =
       "Pass numbers as float64, with NaN for a missing value and 1 and 0 for true and false. Pass"
           + " categories as strings with at most one space on either side.";
@@ -32,15 +39,35 @@ public final class OnnxFile {
 
   /** Returns why {@code model} cannot be exported; empty if it can. */
   public static Optional<String> obstacle(ModelDescription model) {
+    return obstacle(model, Runtime.getRuntime().maxMemory());
+  }
+
+  static Optional<String> obstacle(ModelDescription model, long heapBytes) {
     if (model.layers().isEmpty()) {
       return Optional.of(
           model.model() + " is a custom model whose computation Starling cannot export");
     }
-    return model.parameters() <= MAX_PARAMETERS
+    if (model.parameters() > MAX_PARAMETERS) {
+      return Optional.of(
+          "%,d parameters exceed the ONNX export limit of %,d"
+              .formatted(model.parameters(), MAX_PARAMETERS));
+    }
+    long bytes = minBytes(model);
+    return HeapFullException.fits(bytes, heapBytes)
         ? Optional.empty()
-        : Optional.of(
-            "%,d parameters exceed the ONNX export limit of %,d"
-                .formatted(model.parameters(), MAX_PARAMETERS));
+        // Serializing takes up to as much again.
+        : Optional.of(HeapFullException.of("the export", 2 * bytes, null).getMessage());
+  }
+
+  /** Returns a lower bound on the heap for θ and the graph. */
+  private static long minBytes(ModelDescription model) {
+    long entries = model.embeddings().stream().mapToLong(EmbeddingNodes::entries).sum();
+    long categories =
+        model.data().columns().stream()
+            .flatMap(column -> column.categories().stream())
+            .mapToLong(category -> SPELLING_COPIES * category.length())
+            .sum();
+    return BYTES_PER_ENTRY * entries + categories + 2L * Float.BYTES * model.parameters();
   }
 
   /** Returns what the caller must know beyond the types of the inputs, one line each. */

@@ -12,13 +12,16 @@ import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
+import dev.starling.model.ColumnEmbedding;
 import dev.starling.ops.predict.Predictor;
 import dev.starling.random.RandomStream;
 import dev.starling.saved.ModelDescription;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import onnx.Onnx;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -140,6 +143,33 @@ class OnnxFileTest {
         .asString()
         .contains("class:com.example.Mine is a custom model");
     assertThat(OnnxFile.obstacle(described("linear", Schemas.weight()))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "2", "6", "512"})
+  void shouldDeclineAGraphThatTheHeapCannotHold(int bins) throws IOException {
+    int columns = 50;
+    float[] knots = new float[bins + 1];
+    IntStream.rangeClosed(0, bins).forEach(i -> knots[i] = i);
+    List<ColumnEmbedding> embeddings =
+        IntStream.range(0, columns)
+            .<ColumnEmbedding>mapToObj(i -> new ColumnEmbedding.Numeric(i, 1, knots, 0, 1))
+            .toList();
+    DataSchema data =
+        new DataSchema(
+            IntStream.range(0, columns)
+                .mapToObj(i -> FeatureColumn.ofNumbers("c" + i, 0, Scale.NONE))
+                .toList(),
+            Schemas.weight());
+    ModelDescription model = ModelDescription.of("1.2", "tabular:2", data, embeddings);
+
+    Onnx.GraphProto graph = Onnx.ModelProto.parseFrom(OnnxFile.of(model, theta(model))).getGraph();
+
+    // The entries that all columns share are fewer than the columns.
+    assertThat((graph.getNodeCount() + graph.getInitializerCount()) / columns)
+        .isEqualTo(EmbeddingNodes.entries(embeddings.get(0)));
+    assertThat(OnnxFile.obstacle(model, 4_000_000)).isEmpty();
+    assertThat(OnnxFile.obstacle(model, 500_000)).get().asString().contains("-Xmx");
   }
 
   private static ModelDescription described(String name, Target target) {

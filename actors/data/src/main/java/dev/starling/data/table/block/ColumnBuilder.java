@@ -27,6 +27,10 @@ public final class ColumnBuilder {
     this.numbers = numbers;
   }
 
+  public int rows() {
+    return rows;
+  }
+
   /** Appends a row. */
   public void add(int entry) {
     if (rows == codes.length) {

@@ -36,7 +36,7 @@ final class BackslashQuotes extends Reader {
       boolean isOpen = false;
       long left = file.scannedLines() > 0 ? Long.MAX_VALUE : HEAD_CHARS;
       for (int before = '\n', c = text.next();
-          c >= 0 && --left > (isOpen ? -Separator.LONGEST_CELL : 0);
+          c >= 0 && --left > (isOpen ? -QuoteLimit.MAX_CHARS : 0);
           before = c, c = text.next()) {
         if (isOpen && c == escape && (text.peek() == '"' || text.peek() == escape)) {
           text.next();

@@ -20,12 +20,6 @@ enum Separator implements RowSyntax.Delimited {
   /** Hive's Ctrl-A, which is recognized without a score. */
   HIVE('\u0001');
 
-  /**
-   * Maximum cell length in characters. A longer cell means a missing quote, or that the file is not
-   * a table.
-   */
-  static final int LONGEST_CELL = 1 << 20;
-
   private final char mark;
 
   Separator(char mark) {
@@ -77,8 +71,8 @@ enum Separator implements RowSyntax.Delimited {
             .allowMissingFields(true)
             .allowExtraFields(true)
             .trimWhitespacesAroundQuotes(mayHaveQuotes)
-            .maxBufferSize(LONGEST_CELL)
-            .build(buffer, marked)) {
+            .maxBufferSize(Integer.MAX_VALUE / 2)
+            .build(buffer, new QuoteLimit(name, marked, buffer))) {
       for (Row row : rows) {
         if (row.hasCellsFrom(0) && !wanted.test(row)) {
           return;
@@ -87,7 +81,9 @@ enum Separator implements RowSyntax.Delimited {
     } catch (UncheckedIOException error) {
       throw error.getCause();
     } catch (CsvParseException error) {
-      throw refused(name, buffer.line(), error);
+      throw error.getCause() instanceof DataException own
+          ? own
+          : refused(name, buffer.line(), error);
     }
   }
 

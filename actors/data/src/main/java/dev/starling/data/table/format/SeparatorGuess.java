@@ -40,6 +40,10 @@ record SeparatorGuess(Separator separator, List<SampleRow> rows, int columns, do
       if (guess != null && guess.columns > 1 && (best == null || guess.score > best.score)) {
         best = guess;
       }
+      // No score is higher, and the words of a long cell must not be refused as too many columns.
+      if (best != null && best.score == 1) {
+        break;
+      }
     }
     return best == null ? by(Separator.COMMA, name, head) : best;
   }
@@ -112,7 +116,7 @@ record SeparatorGuess(Separator separator, List<SampleRow> rows, int columns, do
         return separator == Separator.BLANKS && other == Separator.COMMA && isNumber(cell);
       }
     }
-    String[] words = cell.split(" +", -1);
+    String[] words = cell.split(" +", 3);
     return words.length < 2 || isNumber(cell) || !(isNumber(words[0]) && isNumber(words[1]));
   }
 

@@ -7,13 +7,15 @@ import dev.starling.data.RowLayout;
 /** Refuses a table that cannot fit the Java heap, before the memory is allocated. Stateless. */
 public final class TableLimits {
   /** Heap for one column's statistics, name and encoder, without its distinct values. */
-  private static final long BYTES_PER_COLUMN = 1_400;
+  public static final long BYTES_PER_COLUMN = 1_400;
 
-  /** Heap for one distinct value that a column's statistics keep. */
-  private static final long BYTES_PER_VALUE = 90;
+  /** Heap to suggest for one column: enough for its embedding and for its part of model.onnx. */
+  public static final long ADVISED_BYTES_PER_COLUMN = 32_000;
 
   /** Heap for one numbered feature: its scale, and its share of the saved and exported model. */
   private static final long BYTES_PER_FEATURE = 120;
+
+  public static final String FEWER_COLUMNS = "write the table with fewer columns";
 
   private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
@@ -29,26 +31,13 @@ public final class TableLimits {
   }
 
   private static void requireColumns(String file, long line, int columns, long bytesEach) {
-    HeapFullException.require(
-        columns * bytesEach,
-        () ->
-            "%s: row %d has %,d columns or more, and inferring their types"
-                .formatted(file, line, columns));
-  }
-
-  /**
-   * Checks the distinct values that type inference has kept so far.
-   *
-   * @param values their number over all columns
-   * @param valuesAtEnd their number if they go on to grow as they did
-   */
-  public static void requireDistinctValues(
-      String file, int columns, long values, long valuesAtEnd) {
-    if (!HeapFullException.fits(columns * BYTES_PER_COLUMN + values * BYTES_PER_VALUE)) {
-      throw HeapFullException.of(
-          "%s has %,d columns, and inferring their types".formatted(file, columns),
-          columns * BYTES_PER_COLUMN + valuesAtEnd * BYTES_PER_VALUE,
-          null);
+    if (!HeapFullException.fits(columns * bytesEach)) {
+      throw HeapFullException.pastLimit(
+          "%s: row %d has %,d columns or more, and the Java heap limits a row to %,d"
+              .formatted(
+                  file, line, columns, HeapFullException.usableBytes(MAX_HEAP_BYTES) / bytesEach),
+          columns * Math.max(bytesEach, ADVISED_BYTES_PER_COLUMN),
+          FEWER_COLUMNS);
     }
   }
 

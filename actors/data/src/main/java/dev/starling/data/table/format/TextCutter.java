@@ -40,10 +40,12 @@ final class TextCutter {
     boolean hasQuotes = false;
     int opened = -1;
     int closed = -1;
+    int firstBreakInCell = -1;
     int rows = 0;
     int end = 0;
     // The parser refuses a quote that stays open for so long, so the rest need not be held.
-    while (has(end) && (opened < 0 || end - opened < 3 * Separator.LONGEST_CELL)) {
+    while (has(end)
+        && (firstBreakInCell < 0 || end - firstBreakInCell < 3 * QuoteLimit.MAX_CHARS)) {
       end = skipPlain(end);
       char c = text[end++];
       if (c == '"') {
@@ -51,12 +53,16 @@ final class TextCutter {
         if (opened >= 0) {
           opened = -1;
           closed = end;
+          firstBreakInCell = -1;
         } else if (closed == end - 1 || startsCell(end - 1)) {
           opened = end;
         }
       }
       if (c == '\n' || !has(end) || (c == '\r' && text[end] != '\n')) {
         lines++;
+        if (opened >= 0 && firstBreakInCell < 0) {
+          firstBreakInCell = end;
+        }
         if (opened < 0 && (++rows == maxRows || end >= maxChars)) {
           break;
         }

@@ -259,6 +259,13 @@ public final class ColumnSurvey {
     return mayBeCategorical() && texts.hasOverflowed() && !isFull && !hasStrayText();
   }
 
+  /** Returns about how many distinct values are counted at most, if the column keeps its type. */
+  int maxCounted() {
+    long fitting = texts.size() * (long) MAX_COUNTED_CHARS / Math.max(1, texts.chars());
+    boolean countsMany = countsAll || mayBeCategorical();
+    return (int) Math.max(maxFew + 1, countsMany ? Math.min(texts.maxSize(), fitting) : 0);
+  }
+
   /** Returns an empty survey that counts every value from the first row on. */
   ColumnSurvey restarted() {
     ColumnSurvey empty = new ColumnSurvey(maxFew, texts.maxSize(), hasMarkers, reading);

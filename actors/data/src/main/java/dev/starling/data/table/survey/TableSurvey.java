@@ -6,12 +6,12 @@ import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.RowErrors;
 import dev.starling.data.table.format.TableFormat;
-import dev.starling.data.table.format.TableLimits;
 import dev.starling.data.table.format.TableOptions;
 import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -43,6 +43,7 @@ public final class TableSurvey {
   private static final int LEAST_COUNTED_ROWS = 10;
 
   private final String file;
+  private final long expectedRows;
   private final TableFormat format;
   private final TableOptions options;
   private final int target;
@@ -58,11 +59,14 @@ public final class TableSurvey {
   private DataException firstLongRow;
 
   /**
+   * @param expectedRows approximate; 0 if unknown
    * @param target the target column, whose distinct values are kept up to the maximum number of
    *     classes; −1 if only the types are wanted, so that identifiers need not be held
    */
-  public TableSurvey(String file, TableFormat format, TableOptions options, int target) {
+  public TableSurvey(
+      String file, long expectedRows, TableFormat format, TableOptions options, int target) {
     this.file = file;
+    this.expectedRows = expectedRows;
     this.format = format;
     this.options = options;
     this.target = target;
@@ -131,14 +135,22 @@ public final class TableSurvey {
     return surveyed.length > 0;
   }
 
-  /** Checks the memory for distinct values, of which the first rows add most. */
   private void requireHeap() {
-    long rows = columns.get(0).rows();
-    if (rows > 0) {
-      long values = columns.stream().mapToLong(column -> column.texts().size()).sum();
-      TableLimits.requireDistinctValues(
-          file, columns.size(), values, Math.max(values, values * FEW_CATEGORIES / rows));
-    }
+    long rows = columns.stream().mapToLong(ColumnSurvey::rows).max().orElse(0);
+    // After a restart only some columns grow, so the rows predict nothing.
+    long predicting = surveyed.length == columns.size() ? expectedRows : 0;
+    new CountingLimit(
+            file, columns.stream().map(ColumnSurvey::texts).toList(), i -> column(i).maxCounted())
+        .require(rows, predicting, this::featuresWithManyValues);
+  }
+
+  private List<String> featuresWithManyValues() {
+    return IntStream.range(0, columns.size())
+        .filter(i -> target >= 0 && i != target && column(i).texts().size() > FEW_CATEGORIES + 1)
+        .boxed()
+        .sorted(Comparator.comparingLong(i -> -column(i).texts().bytes(0)))
+        .map(format::nameOf)
+        .toList();
   }
 
   /**
@@ -206,5 +218,6 @@ public final class TableSurvey {
     for (ColumnSurvey column : columns) {
       column.merge(in);
     }
+    requireHeap();
   }
 }

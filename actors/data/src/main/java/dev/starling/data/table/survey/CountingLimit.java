@@ -1,0 +1,70 @@
+package dev.starling.data.table.survey;
+
+import dev.starling.data.HeapFullException;
+import dev.starling.data.preprocessing.CategoryIndex;
+import dev.starling.data.table.format.ColumnNames;
+import dev.starling.data.table.format.TableLimits;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Limits the distinct values that are counted in a table to 70 % of the heap, about the size of the
+ * old generation. Near that limit, the collector takes nearly all time. From half of it on, a table
+ * is therefore also refused if a low estimate of its final counts is past the limit.
+ *
+ * @param counted the values of each column so far
+ * @param maxCounted maps a column's position to the number of values at which its counting stops
+ */
+public record CountingLimit(
+    String file, List<CategoryIndex> counted, IntUnaryOperator maxCounted, long heapBytes) {
+
+  public CountingLimit(String file, List<CategoryIndex> counted, IntUnaryOperator maxCounted) {
+    this(file, counted, maxCounted, Runtime.getRuntime().maxMemory());
+  }
+
+  /**
+   * @param rows the rows that have been counted
+   * @param expectedRows all rows; fewer than {@code rows} if unknown
+   * @param excludable returns the columns whose exclusion frees much memory, the largest first
+   * @throws HeapFullException if the table is past the limit
+   */
+  public void require(long rows, long expectedRows, Supplier<List<String>> excludable) {
+    long limit = heapBytes / 10 * 7;
+    double growth = (double) Math.max(0, expectedRows - rows) / Math.max(1, rows);
+    if (bytes(column -> 0) <= limit / 2 || bytes(column -> column.fewestNew(growth)) <= limit) {
+      return;
+    }
+    double mostGrowth = expectedRows < rows ? TableSurvey.MAX_COUNTED : growth;
+    // The samples and the model come after the counts are freed.
+    long later =
+        counted.size()
+            * (Math.max(rows, expectedRows) * Float.BYTES + TableLimits.ADVISED_BYTES_PER_COLUMN);
+    List<String> largest = excludable.get();
+    throw HeapFullException.pastLimit(
+        "%s has %,d distinct values in the first %,d rows of its %,d columns, and counting all takes more than the %s that the Java heap allows"
+            .formatted(
+                file,
+                counted.stream().mapToLong(CategoryIndex::size).sum(),
+                rows,
+                counted.size(),
+                HeapFullException.megabytes(limit)),
+        Math.max(later, bytes(column -> column.mostNew(mostGrowth))),
+        largest.isEmpty()
+            ? TableLimits.FEWER_COLUMNS
+            : "use --without on the columns with most values: " + ColumnNames.listed(largest));
+  }
+
+  private long bytes(ToDoubleFunction<CategoryIndex> newValues) {
+    long bytes = 0;
+    for (int i = 0; i < counted.size(); i++) {
+      CategoryIndex column = counted.get(i);
+      int room = Math.max(0, maxCounted.applyAsInt(i) - column.size());
+      bytes +=
+          TableLimits.BYTES_PER_COLUMN
+              + column.bytes((int) Math.min(room, newValues.applyAsDouble(column)));
+    }
+    return bytes;
+  }
+}
