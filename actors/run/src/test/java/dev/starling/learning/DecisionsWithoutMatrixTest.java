@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ObjDoubleConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,6 +42,8 @@ class DecisionsWithoutMatrixTest {
           GossipPlan.class,
           // Two update counts, which follow from the validation loss.
           Anneal.class,
+          // Receives the metrics of a user's algorithm, and returns nothing to the learner.
+          ObjDoubleConsumer.class,
           StateReader.class,
           StateWriter.class);
 
