@@ -2,10 +2,12 @@ package dev.starling.federation;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
 import dev.starling.data.preprocessing.FeatureHistogram;
 import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.model.EmbeddingFit;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.function.BiFunction;
@@ -34,7 +36,7 @@ public final class BinnedTable {
         schema.scaled(Collections.nCopies(schema.features(), Scale.NONE), schema.target().scale());
     unscaled =
         withNumbers(
-            RareCategories.hide(reader.apply(plain), plain, minCount),
+            withoutRareUnknowns(RareCategories.hide(reader.apply(plain), plain, minCount)),
             (part, numbers) -> binned(numbers));
   }
 
@@ -52,6 +54,31 @@ public final class BinnedTable {
     return new TableHistograms(
         counted.rows(),
         counted.histograms().stream().map(histogram -> histogram.mergedBelow(minCount)).toList());
+  }
+
+  /**
+   * Gives the rows of an unknown category the most frequent one, if they are too few. An embedding
+   * has a vector for the unknown category, whose updates would spell out those rows.
+   */
+  private DataSet withoutRareUnknowns(DataSet rows) {
+    RowLayout layout = rows.layout();
+    float[] stored = rows.storedRows().clone();
+    for (TableHistograms.Part part : TableHistograms.parts(schema)) {
+      if (part.categories() > 0) {
+        float[] categories = part.categoriesIn(rows);
+        FeatureHistogram counted = FeatureHistogram.of(categories);
+        float mode = counted.mode();
+        int value = layout.valueOf(part.feature());
+        // A column of one category is stored as 0 or 1.
+        float frequent = layout.isOneHot(value) ? part.feature() + mode : 1;
+        for (int row = 0; mode < part.categories() && row < categories.length; row++) {
+          if (counted.counts()[Arrays.binarySearch(counted.values(), categories[row])] < minCount) {
+            stored[row * layout.values() + value] = frequent;
+          }
+        }
+      }
+    }
+    return rows.withRows(stored, rows.imputed());
   }
 
   private float[] binned(float[] numbers) {

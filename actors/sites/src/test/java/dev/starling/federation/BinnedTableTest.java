@@ -74,6 +74,20 @@ class BinnedTableTest {
   }
 
   @Test
+  void shouldTrainNoVectorOfACategoryOnFewRowsNotEvenThatOfTheUnknownOne() throws IOException {
+    TableHistograms.Part column = TableHistograms.parts(schema(Scale.NONE)).get(1);
+    for (long seed = 0; seed < 40; seed++) {
+      writeTable(new Random(seed));
+
+      FeatureHistogram trained = FeatureHistogram.of(column.categoriesIn(read(Scale.NONE).rows()));
+
+      assertThat(Arrays.stream(trained.counts()))
+          .as("seed " + seed)
+          .allMatch(count -> count >= MIN_COUNT);
+    }
+  }
+
+  @Test
   void shouldReleaseTheSameBinsUnderAnyScaleAndTrainOnTheirValues() throws IOException {
     writeTable(new Random(1));
     FeatureHistogram plain = read(Scale.NONE).histograms().histograms().get(0);

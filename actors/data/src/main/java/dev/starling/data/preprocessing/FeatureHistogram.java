@@ -67,15 +67,25 @@ public record FeatureHistogram(float[] values, int[] counts) {
   /** Returns a copy in which the rows of each bin below {@code minCount} are in the largest bin. */
   public FeatureHistogram mergedBelow(int minCount) {
     SortedMap<Float, Long> merged = new TreeMap<>();
-    int largest = 0;
-    for (int i = 0; i < counts.length; i++) {
-      largest = counts[i] > counts[largest] ? i : largest;
-    }
+    int largest = largestBin();
     for (int i = 0; i < counts.length; i++) {
       merged.merge(values[counts[i] < minCount ? largest : i], (long) counts[i], Long::sum);
     }
     merged.values().removeIf(count -> count < minCount);
     return of(merged);
+  }
+
+  /** Returns the most frequent value, and of several the least. Requires a row. */
+  public float mode() {
+    return values[largestBin()];
+  }
+
+  private int largestBin() {
+    int largest = 0;
+    for (int i = 0; i < counts.length; i++) {
+      largest = counts[i] > counts[largest] ? i : largest;
+    }
+    return largest;
   }
 
   public long rows() {
