@@ -54,6 +54,15 @@ public final class PooledValidation {
       return mark < losses.length && Float.isFinite(losses[mark]);
     }
 
+    private boolean hasLossAt(int mark) {
+      return hasModelAt(mark) && losses[mark] > 0;
+    }
+
+    /** Returns the marks at which the site has released a loss. */
+    private IntStream marksWithLoss() {
+      return IntStream.range(0, losses.length).filter(this::hasLossAt);
+    }
+
     /**
      * Returns the latest loss up to a mark, or else the first after it; 0 if there is none. A site
      * that leaves or joins therefore does not shift the pooled curve.
@@ -61,7 +70,7 @@ public final class PooledValidation {
     double lossNear(int mark) {
       double found = 0;
       for (int each = 0; each < losses.length && (each <= mark || found == 0); each++) {
-        found = hasModelAt(each) && losses[each] > 0 ? losses[each] : found;
+        found = hasLossAt(each) ? losses[each] : found;
       }
       return found;
     }
@@ -179,23 +188,34 @@ public final class PooledValidation {
    * @param awaited those of them that train, and so will reach the next mark
    */
   void judge(List<State> peers, List<State> awaited, long meanUpdates) {
-    List<State> all = with(peers);
     while (hasOpenMarks()) {
       int mark = own.judgedMarks;
       if (own.losses.length - mark <= MAX_OPEN_MARKS
           && awaited.stream().anyMatch(peer -> peer.losses.length <= mark)) {
         return;
       }
-      double loss = pooledLoss(all, mark);
+      List<State> sites = stillValidating(with(peers), mark);
+      double loss = pooledLoss(sites, mark);
       boolean isBest =
           with(awaited).stream().filter(site -> site.hasModelAt(mark)).count() >= quorum
-              && (own.bestMark == NO_MARK || !(pooledLoss(all, own.bestMark) <= loss));
+              && (own.bestMark == NO_MARK || !(pooledLoss(sites, own.bestMark) <= loss));
       Anneal anneal = own.anneal;
-      if (run.endsOnPlateau() && !anneal.isPresent() && Double.isFinite(loss)) {
-        anneal = plateau.annealAfter(points(all, mark + 1), meanUpdates);
+      List<ValidationPoint> curve = points(sites, mark + 1);
+      if (run.endsOnPlateau() && !anneal.isPresent() && !curve.isEmpty()) {
+        anneal = plateau.annealAfter(curve, meanUpdates);
       }
       decide(mark + 1, isBest ? mark : own.bestMark, anneal);
     }
+  }
+
+  /**
+   * Leaves out the sites that have no loss from {@code mark} on, unless none has. The last loss of
+   * an absent site may be a spike, which would count against every later model.
+   */
+  private static List<State> stillValidating(List<State> sites, int mark) {
+    List<State> current =
+        sites.stream().filter(site -> site.marksWithLoss().anyMatch(each -> each >= mark)).toList();
+    return current.isEmpty() ? sites : current;
   }
 
   /** Returns whether the run's result is a mean of snapshots, and not of the last models. */
@@ -213,31 +233,30 @@ public final class PooledValidation {
 
   /** Returns the pooled curve; empty if no site has released a loss. */
   Optional<LearningCurve> curve(List<State> peers) {
-    List<ValidationPoint> points =
-        points(with(peers), Math.min(own.judgedMarks, own.losses.length));
-    boolean hasBest = hasBestMark() && own.bestMark < points.size();
+    int marks = Math.min(own.judgedMarks, own.losses.length);
+    List<ValidationPoint> points = points(with(peers), marks);
+    long bestUpdates = hasBestMark() && own.bestMark < marks ? updatesAt(own.bestMark) : 0;
     return points.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            new LearningCurve(
-                points, hasBest ? points.get(own.bestMark).updates() : 0, own.anneal));
+        : Optional.of(new LearningCurve(points, bestUpdates, own.anneal));
   }
 
   private List<State> with(List<State> peers) {
     return Stream.concat(Stream.of(own), peers.stream()).toList();
   }
 
+  /** Returns the curve from the first loss that any of the sites has released. */
   private List<ValidationPoint> points(List<State> sites, int marks) {
-    return IntStream.range(0, marks)
-        .mapToObj(
-            mark -> {
-              long limit = own.anneal.shorten(run.limits().updates());
-              long updates = scheduledUpdates(mark);
-              return new ValidationPoint(
-                  limit == 0 ? updates : Math.min(limit, updates), pooledLoss(sites, mark));
-            })
+    int first = sites.stream().flatMapToInt(State::marksWithLoss).min().orElse(marks);
+    return IntStream.range(first, marks)
+        .mapToObj(mark -> new ValidationPoint(updatesAt(mark), pooledLoss(sites, mark)))
         .filter(ValidationPoint::isPresent)
         .toList();
+  }
+
+  private long updatesAt(int mark) {
+    long limit = own.anneal.shorten(run.limits().updates());
+    return limit == 0 ? scheduledUpdates(mark) : Math.min(limit, scheduledUpdates(mark));
   }
 
   /** Returns NaN if no site has released a loss. */

@@ -198,7 +198,8 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
   }
 
   private Optional<PooledValidation.Measurement> measure() {
-    if (!learner.state().isActive()) {
+    // A snapshot may become the final model, so it needs the policy's steps itself.
+    if (!learner.state().isActive() || progress().steps() < site.policy().minSteps()) {
       return Optional.empty();
     }
     return Optional.of(

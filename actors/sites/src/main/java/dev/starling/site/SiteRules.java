@@ -12,6 +12,7 @@ import dev.starling.federation.SitePrivacy;
 import dev.starling.federation.SiteRequest;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.model.ModelTraits;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Rule;
 import dev.starling.policy.RunCheck;
@@ -69,9 +70,15 @@ final class SiteRules {
               .formatted(SiteRequest.MIN_WAIT_SECONDS, SiteRequest.MAX_WAIT_SECONDS));
     }
     Map<String, String> all = new TreeMap<>(keys);
-    if (request.schema().isEmpty() && !policy.models().isEmpty()) {
-      // The default model depends on the schema, and is checked with the outline.
-      all.putIfAbsent(Keys.MODEL.name(), policy.models().get(0).replaceFirst("^mlp$", "mlp:1"));
+    if (request.schema().isEmpty()) {
+      // The default model depends on the schema, and is checked with the outline. Its stand-in is
+      // never tabular, which has other defaults.
+      String standIn =
+          policy.models().stream()
+              .filter(model -> !ModelTraits.of(model).embedsColumns())
+              .findFirst()
+              .orElse("linear");
+      all.putIfAbsent(Keys.MODEL.name(), standIn.replaceFirst("^mlp$", "mlp:1"));
     }
     RunDescription run = request.describe(all);
     check.requireTraining(run);

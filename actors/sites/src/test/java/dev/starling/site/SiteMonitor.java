@@ -107,6 +107,12 @@ final class SiteMonitor {
   private void onHeartbeat(String to, SiteState state) {
     require(state.fault().text().isEmpty(), "tells a peer the text of an error");
     require(state.marks().isEmpty() || hasOptedIn(), "tells marks without having opted in");
+    for (PooledValidation.State marks : state.marks()) {
+      require(
+          state.progress().steps() >= site.policy.minSteps()
+              || IntStream.range(0, marks.losses().length).noneMatch(marks::hasModelAt),
+          "offers a model of too few steps as the best");
+    }
     if (hasLosses(state)) {
       require(releasesScores(), "releases losses against its policy");
       requireRelease("losses", to, 0);

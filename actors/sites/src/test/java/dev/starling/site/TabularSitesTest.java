@@ -14,11 +14,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The model {@code tabular} among sites, in virtual time. */
 class TabularSitesTest {
@@ -166,18 +169,14 @@ class TabularSitesTest {
   void shouldRefuseToShareSecondMomentsOverPushes() {
     add("a", "").start();
     SiteRequest request =
-        SiteRequest.of(
-            "id",
+        request(
             Map.of(
                 "run.model",
                 "logistic",
                 "algorithm.name",
                 "anchored-gossip",
                 "steps.optimizer",
-                "adam"),
-            Stream.of("a", "b", "c")
-                .map(name -> new SiteRequest.Participant(name, name + ":1", 0))
-                .toList());
+                "adam"));
 
     Answer answer = submitter.ask("a", new Question.Survey(request));
 
@@ -218,5 +217,80 @@ class TabularSitesTest {
 
     assertThat(federation.site("a").disk.audited("event", "error")).isEmpty();
     assertThat(federation.site("a").disk.audited("event", "ended")).hasSize(1);
+  }
+
+  /** Makes a site tell another loss at each mark. */
+  private void alterLosses(String site, IntToDoubleFunction lossAtMark) {
+    federation.site(site).alterMessage =
+        (to, message) -> {
+          if (!(message instanceof RunMessage.Heartbeat beat) || beat.state().marks().isEmpty()) {
+            return List.of(message);
+          }
+          PooledValidation.State marks = beat.state().marks().get(0);
+          float[] losses = new float[marks.losses().length];
+          for (int mark = 0; mark < losses.length; mark++) {
+            losses[mark] =
+                marks.hasModelAt(mark) ? (float) lossAtMark.applyAsDouble(mark) : Float.NaN;
+          }
+          PooledValidation.State altered =
+              new PooledValidation.State(
+                  marks.rows(), losses, marks.judgedMarks(), marks.bestMark(), marks.anneal());
+          return List.of(beat.withState(beat.state().withMarks(List.of(altered))));
+        };
+  }
+
+  @Test
+  void shouldReleaseNoBestModelOfFewerStepsThanThePolicyRequires() {
+    String policy = OPTED_IN + ", min-steps = 60";
+    submit(policy, policy, policy);
+    alterLosses("c", mark -> mark + 1);
+
+    federation.finish(120);
+
+    // The loss only rises, so the first model that may be released is the best.
+    assertThat(curve().bestUpdates())
+        .isEqualTo(curve().points().get(0).updates())
+        .isBetween(60L, 100L);
+    assertThat(submitter.means().get(0).sites()).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void shouldNotHoldTheLastLossOfAnAbsentSiteAgainstLaterModels() {
+    submitter.settings.put("steps.size", "0.002");
+    submit(OPTED_IN, OPTED_IN, OPTED_IN, OPTED_IN);
+    alterLosses("d", mark -> mark < 2 ? 0.7 : 50);
+    federation.clock.runUntil(
+        () ->
+            federation.site("d").hasEntered()
+                && federation.site("d").saved().marks().stream()
+                    .anyMatch(marks -> marks.losses().length > 3),
+        60);
+
+    federation.site("d").crashFor(40);
+
+    federation.finish(120);
+    assertThat(curve().bestUpdates()).isGreaterThan(100);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"steps.tau=4", "clock.kind=paced"})
+  void shouldSurveyARunOfTheDefaultModelAlsoIfThePolicyNamesTabularFirst(String setting) {
+    add("a", "models = [tabular, logistic]").start();
+    String[] parts = setting.split("=", -1);
+
+    Answer answer =
+        submitter.ask(
+            "a", new Question.Survey(request(Map.of("data.target", "ill", parts[0], parts[1]))));
+
+    assertThat(answer).isInstanceOf(Answer.Holdings.class);
+  }
+
+  private static SiteRequest request(Map<String, String> settings) {
+    return SiteRequest.of(
+        "id",
+        settings,
+        Stream.of("a", "b", "c")
+            .map(name -> new SiteRequest.Participant(name, name + ":1", 0))
+            .toList());
   }
 }
