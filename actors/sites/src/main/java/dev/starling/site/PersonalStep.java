@@ -52,9 +52,12 @@ final class PersonalStep {
 
   private static void take(Site site, RunFiles files, SavedRun saved, Optional<float[]> localOnly) {
     RunFiles.Header header = files.header().orElseThrow();
-    SiteTraining training = training(site, header, saved);
+    // The run's split, and so its baseline, fit only the tables that the run has read.
+    boolean isDataSame = !saved.isDataChanged() && site.disk().dataHash().equals(saved.dataHash());
+    SiteTraining training = training(site, header, saved, isDataSame);
     float[] shared = saved.result().theta();
-    float[] alone = localOnly.orElseGet(() -> training.localOnly(saved.progress()));
+    float[] alone =
+        localOnly.filter(any -> isDataSame).orElseGet(() -> training.localOnly(saved.progress()));
     PersonalModel personal = training.personal(shared, alone, saved.progress());
     Benefit known = saved.report().benefit().get(0);
     Benefit benefit = training.completed(known, shared, alone, personal, saved.progress());
@@ -76,13 +79,14 @@ final class PersonalStep {
   }
 
   /** Holds out the run's own validation rows, on which the shared model has not trained. */
-  private static SiteTraining training(Site site, RunFiles.Header header, SavedRun saved) {
+  private static SiteTraining training(
+      Site site, RunFiles.Header header, SavedRun saved, boolean isDataSame) {
     SiteData data = site.disk().tables().read(SchemaJson.read(header.request().schema()));
     return new SiteTraining(
         header.describe().withPrivacy(PrivacySettings.OFF),
         header.describeModel(site.version()),
         data,
-        Math.max(0, data.train().size() - saved.report().trainRows()),
+        isDataSame ? Math.max(0, data.train().size() - saved.report().trainRows()) : 0,
         saved.splitSeed(),
         site.seeds(),
         Optional.empty());

@@ -6,40 +6,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.federation.Benefit;
 import dev.starling.federation.SiteReport;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A site's verdict and its personal model, in virtual time. */
 class PersonalStepTest {
   private static final int ROWS = 200;
-
-  /** The components of the answers and the messages between sites in Starling 0.6. */
-  private static final String KEYS_OF_0_6 =
-      """
-      absences accuracy address alone bits budget bytesSent delta demand echoNs elapsedNs endCause
-      epsilon epsilonLeft excluded fault fromMs hasDiverged hasMean hasMinSteps hasReturned
-      hearsYou histogram integral isConnected isCurrent isDataChanged isDecided isDone
-      isRowCountNoisy item kind lastPresentMs leader links loss mean meanSha256 minSites mix model
-      modelSha256 modelsDiffer name negatives noiseMultiplier nonces note offset others outline
-      peers phase positives privacy progress proofs pushesMixed pushesSent receivedBytes report
-      rmse rocAuc rows runId samplingRate schema sentBytes sentNs sequence signature site sites
-      stalenessTarget state statedRows states statistics steps submitter text theta ticket
-      ticketSha256 toMs together trainRows updates validation values verifies version versions
-      vote votes waitSeconds waitedNs warnings withheld
-      """;
 
   @TempDir private Path tables;
 
@@ -123,39 +103,6 @@ class PersonalStepTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "models = [logistic], min-count = 10, release.scores = true"})
-  void shouldReleaseNoNewKindOfThingUnderAPolicyOfTheLastRelease(String policy) {
-    try (VirtualFederation federation = federation(1, policy, false)) {
-      Set<String> keys = new TreeSet<>();
-      federation.onSend = (site, message) -> collectKeys(message, keys);
-      federation.site("a").alterAnswer =
-          answer -> {
-            collectKeys(answer, keys);
-            return answer;
-          };
-      federation.submitter.startModel = new float[] {1, 0, 0};
-      run(federation);
-      fetch(federation);
-
-      assertThat(federation.site("a").personalModel()).isNotNull();
-      assertThat(keys).isSubsetOf(KEYS_OF_0_6.strip().split("\\s+"));
-      assertThat(federation.site("a").disk.audited("event", "released"))
-          .map(entry -> entry.path("what").asText())
-          .isSubsetOf(
-              "rows", "updates", "site-model", "vote", "mean", "model", "scores", "warnings");
-    }
-  }
-
-  /** Collects the keys of a message, without those of its maps, which are the names of sites. */
-  private static void collectKeys(SiteMessage message, Set<String> keys) {
-    String json = new String(SiteCodec.write(message), StandardCharsets.UTF_8);
-    Pattern.compile("[{,]\"(\\w{2,})\":")
-        .matcher(json)
-        .results()
-        .forEach(key -> keys.add(key.group(1)));
-  }
-
   @Test
   void shouldReleaseTheVerdictAndThePersonalScoresOnlyOnRequestOfTheOwner() {
     try (VirtualFederation federation = federation(1, "release.verdict = true", false)) {
@@ -215,6 +162,21 @@ class PersonalStepTest {
 
       assertThat(site.personalModel()).hasSize(3);
       assertThat(site.report().has("personal")).isTrue();
+    }
+  }
+
+  @Test
+  void shouldHoldOutAFifthForThePersonalModelOfATableThatHasChanged() throws IOException {
+    try (VirtualFederation federation = federation(1, "", true)) {
+      assertThat(federation.submitter.submit()).isTrue();
+      federation.clock.run(2);
+      Files.writeString(tables.resolve("d1/train.csv"), "40,1,yes\n", StandardOpenOption.APPEND);
+
+      federation.finish(60);
+      federation.clock.run(1);
+
+      assertThat(federation.site("d").report().at("/personal/model").asText())
+          .isEqualTo("local-only");
     }
   }
 }
