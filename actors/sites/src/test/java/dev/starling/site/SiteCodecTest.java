@@ -98,7 +98,7 @@ class SiteCodecTest {
 
   private static final String VOTES = "'votes':[{'site':'a','meanSha256':'x','signature':'AQI='}]";
 
-  /** The same kinds with the keys that builds after 0.4 have added. */
+  /** The same kinds with the keys that 0.5 and 0.6 have added; later keys do not belong here. */
   private static final List<String> ADDED =
       Stream.of(
               "Status {'runId':'r','stalenessTarget':1.0,'states':{'a':"
@@ -106,7 +106,8 @@ class SiteCodecTest {
                   + "},'others':[],'excluded':['e']}",
               extended(golden("Holdings"), "'verifies':true"),
               "Scores {'report':" + extended(REPORT, "'modelSha256':'x'") + ",'warnings':[]}",
-              extended(golden("Outcome"), "'statedRows':{'a':40},'verifies':true"),
+              extended(golden("Outcome"), "'statedRows':{'a':40},'verifies':true")
+                  .replace(REPORT.replace('\'', '"'), extended(REPORT, "'modelSha256':'x'")),
               extended(
                   golden("Heartbeat"),
                   VOTES
@@ -114,6 +115,12 @@ class SiteCodecTest {
               extended(golden("Mean"), VOTES))
           .map(text -> text.replace('\'', '"'))
           .toList();
+
+  /** Returns messages that have, between them, every key that Starling 0.6 sends. */
+  static Stream<SiteMessage> messagesOfRelease06() {
+    return Stream.concat(GOLDEN.stream(), ADDED.stream())
+        .map(text -> SiteCodec.decode(bytes(text)));
+  }
 
   private static String golden(String kind) {
     return GOLDEN.stream().filter(text -> text.startsWith(kind + " ")).findFirst().orElseThrow();
