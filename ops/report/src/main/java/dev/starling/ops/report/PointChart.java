@@ -78,6 +78,9 @@ final class PointChart {
   }
 
   Plot plot(String name, String caption) {
+    // XChart puts the ticks on evenly spaced data, such as 0.07, 0.14, …, and not on round numbers.
+    // An invisible point off that grid prevents it.
+    add(offGrid(xs), offGrid(ys), Palette.QUIET).setMarker(SeriesMarkers.NONE);
     XYStyler styler = chart.getStyler();
     styler.setPlotContentSize(1 - MARGIN);
     styler.setXAxisDecimalPattern(pattern(xs));
@@ -90,6 +93,10 @@ final class PointChart {
           chart.paint(graphics, width, plotHeight);
           legend.paint(graphics, width, plotHeight);
         });
+  }
+
+  private static double[] offGrid(DoubleSummaryStatistics values) {
+    return new double[] {values.getMin() + (values.getMax() - values.getMin()) / Math.PI};
   }
 
   /** Returns a format with enough decimals to tell the ticks apart. */

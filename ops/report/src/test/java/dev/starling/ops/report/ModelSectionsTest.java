@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.data.Target;
 import dev.starling.ops.predict.ColumnImportances;
+import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.ops.results.LearningCurve;
 import dev.starling.ops.results.LearningCurve.Point;
 import dev.starling.ops.results.ModelReport;
@@ -11,6 +12,7 @@ import dev.starling.ops.results.NamedScore;
 import dev.starling.ops.results.RowPredictions;
 import dev.starling.summary.ModelScore;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ModelSectionsTest {
@@ -31,6 +33,19 @@ class ModelSectionsTest {
     assertThat(curve.falsePositiveRates()).containsExactly(0, 0, 0.5, 0.5, 1);
     assertThat(curve.truePositiveRates()).containsExactly(0, 0.5, 0.5, 1, 1);
     assertThat(curve.area()).isEqualTo(0.75);
+  }
+
+  @Test
+  void shouldPutTicksOnRoundNumbersAlsoIfTheDataAreEvenlySpaced() {
+    double[] rates = IntStream.rangeClosed(0, 100).mapToDouble(rows -> rows / 100.0).toArray();
+
+    assertThat(axes(rates)).isEqualTo(axes(new double[] {0, 0.3, 1}));
+  }
+
+  /** Returns the lines of a chart's SVG, without that of the data. */
+  private static List<String> axes(double[] values) {
+    PointChart chart = new PointChart("x", "y").line("", values, values, Palette.BLUE, Pen.BOLD);
+    return chart.plot("roc", "").toSvg().lines().filter(line -> !line.contains("#0072b2")).toList();
   }
 
   @Test
