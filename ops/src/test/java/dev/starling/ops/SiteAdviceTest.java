@@ -3,6 +3,7 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.Interruption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,28 @@ class SiteAdviceTest {
         sites.train(folder.resolve(name), ("--target ill --updates 10 " + options).split(" "));
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     return run.out() + run.err();
+  }
+
+  private String trainTabular(Federation sites, String name, String options) {
+    List<String> words = List.of(("--sites --target ill --model tabular:4 " + options).split(" "));
+    Capture run = sites.trainAs("alice", Interruption.none(), folder.resolve(name), words);
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    return run.out() + run.err();
+  }
+
+  @Test
+  void shouldAskForALengthOnlyIfNoneIsStatedAndNoSiteReleasesALoss() throws IOException {
+    try (Federation sites = new Federation(folder, false)) {
+      for (String site : List.of("a", "b")) {
+        sites.add(site, "models = [tabular], min-sites = 2, min-steps = 1, release.scores = false");
+      }
+      sites.awaitSites();
+
+      String open = trainTabular(sites, "open", "");
+
+      assertThat(open).contains("choose the length with --updates").doesNotContain("plateau");
+      assertThat(trainTabular(sites, "stated", "--updates 10")).doesNotContain("choose the length");
+    }
   }
 
   @Test

@@ -212,10 +212,11 @@ final class ScriptedSubmitter {
           sites.add(new SiteRequest.Participant(site, site + ":1", held.rows()));
         });
     AgreedSchema schema = declaresSchema ? SchemaJson.read(MemoryDisk.SCHEMA) : merged(holdings);
+    boolean lacksLosses = holdings.values().stream().allMatch(Answer.Holdings::withholdsLosses);
     return survey
         .openTo(peers)
         .with()
-        .defaults(defaults)
+        .defaults(lacksLosses ? Map.of("steps.schedule", "cosine") : defaults)
         .sites(sites)
         .schema(SchemaJson.write(schema))
         .columns(schema.columnNames())

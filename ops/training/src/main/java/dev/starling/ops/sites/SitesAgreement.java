@@ -104,9 +104,8 @@ final class SitesAgreement {
     schema = declared.orElseGet(this::merge);
     Map<String, String> defaults = new TreeMap<>(linearModel(schema));
     defaults.putAll(budget());
-    if (survey.hasEmbeddings()
-        && holdings.values().stream().allMatch(Answer.Holdings::withholdsLosses)) {
-      defaults.put(Keys.SCHEDULE.name(), "cosine");
+    defaults.putAll(fixedSchedule());
+    if (!fixedSchedule().isEmpty()) {
       warnings.add(
           "no site releases a validation loss, by its policy or for lack of rows, so the run cannot"
               + " find its length or its best model: choose the length with --updates");
@@ -193,6 +192,14 @@ final class SitesAgreement {
 
   private void addWarnings(String site, List<String> texts) {
     texts.forEach(text -> warnings.add("site " + site + ": " + text));
+  }
+
+  /** Replaces a plateau that no site's validation loss could show. */
+  private Map<String, String> fixedSchedule() {
+    return holdings.values().stream().allMatch(Answer.Holdings::withholdsLosses)
+            && survey.describe(RunKeys.admit(survey.keys())).endsOnPlateau()
+        ? Map.of(Keys.SCHEDULE.name(), "cosine")
+        : Map.of();
   }
 
   /** Gives a run without a budget of its own the most that every site's budget allows. */
@@ -322,6 +329,9 @@ final class SitesAgreement {
 
   /** Returns the configuration before its defaults were fixed, which knows the reasons for them. */
   RunConfig unresolved() {
-    return request.configure(RunKeys.admit(request.outline().keys()));
+    SiteRequest outline = request.outline();
+    Map<String, String> defaults = new TreeMap<>(outline.defaults());
+    defaults.putAll(fixedSchedule());
+    return request.configure(RunKeys.admit(outline.withDefaults(defaults).keys()));
   }
 }
