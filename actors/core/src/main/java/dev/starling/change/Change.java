@@ -60,6 +60,10 @@ public enum Change {
   SHARDED_HOLD_OUT(
       Since.READING_6,
       "A sharded table may have held-out files, groups, times, weights or a model's schema, and takes its categories and class weights from the training set."),
+  COPIES_IN_ONE_SET(Since.READING_7, "If many rows are duplicates, copies share one set."),
+  WEIGHTED_TEST(
+      Since.READING_7,
+      "Test rows, and the held-out table of node-local data, keep their sample weights."),
 
   // Behaviour: these changes follow run.behaviour, or the recorded behaviour-version.
   BOUNDED_LEAD(Since.BEHAVIOUR_1, "A free-running learner has a staleness bound.", "clock.lead=0"),
@@ -124,6 +128,10 @@ public enum Change {
   STALER_UNTIL_PLATEAU(
       Since.BEHAVIOUR_8,
       "On non-IID data, a run that ends on a plateau has a higher staleness target."),
+  SCREENED_HOLD_OUT(
+      Since.BEHAVIOUR_8, "Validation leaves out outliers and copies of training rows."),
+  START_MODEL_KEPT(
+      Since.BEHAVIOUR_8, "A run saves the model of run.from rather than a clearly worse one."),
   EPOCH_OF_ALL_NODES(
       Since.BEHAVIOUR_8, "With node-local data, the plateau's epoch counts the rows of all nodes."),
   ;

@@ -14,6 +14,7 @@ enum Since {
   BEHAVIOUR_6(6),
   READING_6(7, 6),
   BEHAVIOUR_7(7),
+  READING_7(8, 7),
   BEHAVIOUR_8(8);
 
   /** A new reading version raises this version too, because an experiment records no other. */

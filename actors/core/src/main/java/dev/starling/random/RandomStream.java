@@ -144,7 +144,8 @@ public final class RandomStream {
     return ExponentialQuantile.of(unit(scramble(after(state))));
   }
 
-  private static long scramble(long z) {
+  /** Mixes the bits of a word, as the finalizer of SplitMix64 does; a bijection. */
+  public static long scramble(long z) {
     long mixed = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
     mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
     return mixed ^ (mixed >>> 31);

@@ -59,6 +59,10 @@ public record DataSplit(
     return new DataSplit(newTrain, validation, test, schema, notes, clients);
   }
 
+  public DataSplit withHeldOut(DataSet newValidation, DataSet newTest) {
+    return new DataSplit(train, newValidation, newTest, schema, notes, clients);
+  }
+
   private static void requireAlike(DataSet train, DataSet part) {
     if (part.features() != train.features() || part.classes() != train.classes()) {
       throw new DataException(

@@ -10,6 +10,8 @@ import dev.starling.params.ParameterVector;
  * the smallest normal float, so a probability of 0 costs 87.3 nats.
  */
 public final class Evaluator {
+  private static final int BATCH_ROWS = 256;
+
   private Evaluator() {}
 
   /**
@@ -30,6 +32,58 @@ public final class Evaluator {
     }
     double accuracy = model.classifies() ? (double) correct / data.size() : Double.NaN;
     return new Evaluation(loss / data.size(), accuracy, data.size());
+  }
+
+  /** Returns the loss of each sample, as in {@link #lossOf(Model, Batch, float[], int)}. */
+  public static double[] lossesOf(ModelSpec kind, float[] theta, DataSet data) {
+    double[] losses = new double[data.size()];
+    forEachBatch(
+        kind,
+        theta,
+        data,
+        (model, batch, outputs, first) -> {
+          for (int row = 0; row < batch.rows(); row++) {
+            losses[first + row] = lossOf(model, batch, outputs, row);
+          }
+        });
+    return losses;
+  }
+
+  /** Returns the predictions for all samples, row by row. */
+  public static float[] outputsOf(ModelSpec kind, float[] theta, DataSet data) {
+    float[][] all = new float[1][];
+    forEachBatch(
+        kind,
+        theta,
+        data,
+        (model, batch, outputs, first) -> {
+          int width = model.outputs();
+          if (first == 0) {
+            all[0] = new float[Math.multiplyExact(data.size(), width)];
+          }
+          System.arraycopy(outputs, 0, all[0], first * width, batch.rows() * width);
+        });
+    return all[0];
+  }
+
+  private interface PredictedBatch {
+    void accept(Model model, Batch batch, float[] outputs, int firstRow);
+  }
+
+  private static void forEachBatch(
+      ModelSpec kind, float[] theta, DataSet data, PredictedBatch sink) {
+    try (Model model = kind.create(data.features(), data.classes(), BATCH_ROWS);
+        ParameterVector values = ParameterVector.allocate(theta.length);
+        Batch batch = Batch.allocate(BATCH_ROWS, data.features())) {
+      values.copyFrom(theta);
+      float[] outputs = new float[Math.multiplyExact(BATCH_ROWS, model.outputs())];
+      for (int first = 0; first < data.size(); first += batch.rows()) {
+        batch.clear();
+        batch.addRange(data, first, Math.min(BATCH_ROWS, data.size() - first));
+        model.predict(values, batch, outputs);
+        sink.accept(model, batch, outputs, first);
+      }
+    }
   }
 
   /** Returns the predicted class for a row of outputs, or -1 if the row contains a NaN. */

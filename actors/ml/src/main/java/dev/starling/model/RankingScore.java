@@ -44,6 +44,47 @@ public record RankingScore(double rocAuc, double prAuc) {
         orderedPairs / positives.length / negatives.length, precisions / positives.length);
   }
 
+  /**
+   * Scores one class against the rest, with each sample counted by its weight.
+   *
+   * @param outputs the predictions for all samples, row by row
+   */
+  public static RankingScore weighted(float[] outputs, DataSet data, int label) {
+    int width = outputs.length / data.size();
+    double[] scores = new double[data.size()];
+    Arrays.setAll(scores, row -> scoreOf(outputs, width, row, label));
+    double[] sorted = Arrays.stream(scores).sorted().toArray();
+    if (!isUsable(sorted)) {
+      return new RankingScore(Double.NaN, Double.NaN);
+    }
+    // The search finds one place for all samples with the same score.
+    double[] positives = new double[sorted.length];
+    double[] negatives = new double[sorted.length];
+    for (int row = 0; row < scores.length; row++) {
+      double[] sums = data.target(row) == label ? positives : negatives;
+      sums[Arrays.binarySearch(sorted, scores[row])] += data.weight(row);
+    }
+    double truePositives = 0;
+    double falsePositives = 0;
+    double orderedPairs = 0;
+    double precisions = 0;
+    for (int place = sorted.length - 1; place >= 0; place--) {
+      orderedPairs += negatives[place] * (truePositives + positives[place] / 2);
+      truePositives += positives[place];
+      falsePositives += negatives[place];
+      if (positives[place] > 0) {
+        precisions += positives[place] * truePositives / (truePositives + falsePositives);
+      }
+    }
+    return new RankingScore(
+        orderedPairs / truePositives / falsePositives,
+        falsePositives == 0 ? Double.NaN : precisions / truePositives);
+  }
+
+  private static double scoreOf(float[] all, int width, int row, int label) {
+    return width > 1 ? all[row * width + label] : label == 1 ? all[row] : -all[row];
+  }
+
   /** NaN sorts last. */
   private static boolean isUsable(double[] sorted) {
     return sorted.length > 0 && !Double.isNaN(sorted[sorted.length - 1]);
@@ -76,8 +117,7 @@ public record RankingScore(double rocAuc, double prAuc) {
   private static double[] scores(float[] all, int width, DataSet data, int label, boolean ofClass) {
     return IntStream.range(0, data.size())
         .filter(row -> (data.target(row) == label) == ofClass)
-        .mapToDouble(
-            row -> width > 1 ? all[row * width + label] : label == 1 ? all[row] : -all[row])
+        .mapToDouble(row -> scoreOf(all, width, row, label))
         .toArray();
   }
 }

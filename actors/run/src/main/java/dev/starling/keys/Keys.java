@@ -102,7 +102,7 @@ public final class Keys {
       choice("run.keep-best", "auto", "on", "off")
           .help(
               "Whether the run saves the model with the lowest validation loss instead of the last one.",
-              "The initial model competes too. Not available with DP-SGD or pipeline stages, and among sites only with tabular.")
+              "The initial model competes too. A stated off also saves a model that is clearly worse than that of run.from. Not available with DP-SGD or pipeline stages, and among sites only with tabular.")
           .auto(
               "off",
               "on for a table without a stated length or run.until, if the run has 10,000 training rows, run.from or steps.schedule = plateau");
@@ -284,7 +284,7 @@ public final class Keys {
                   + " number.",
               "The column is not a feature. LIBSVM labels may be written as label:weight instead. The"
                   + " weights are scaled to a mean of 1 over the training set, or over each node's local data, and"
-                  + " multiply the class weights. Scaling and scores are not weighted.");
+                  + " multiply the class weights. Scaling is not weighted; the summary has weighted scores beside the plain ones.");
 
   public static final Key<Integer> READING =
       integer("data.reading", "auto", "[1, " + ReadingVersion.LATEST + "]")

@@ -6,10 +6,12 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.ShareableText;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.partition.Partitioner;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.partition.Partitions;
 import dev.starling.data.preprocessing.RobustScaling;
+import dev.starling.data.sample.Screening;
 import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
@@ -73,6 +75,18 @@ record NodeShare(
 
   NodeShare withNotes(List<String> notes) {
     return new NodeShare(data.withNotes(notes), partitions, meanSamples, plan, shards, embeddings);
+  }
+
+  /** Returns the same result on all nodes. A site screens its rows when it draws them. */
+  Screening screening(RunDescription run) {
+    if (!run.screensHeldOutRows() || run.data().isAtSites()) {
+      return Screening.none(data);
+    }
+    SourceSpec source = run.data().source();
+    return run.data().placement().isLocal()
+        ? Screening.ofHeldOut(data)
+        : Screening.of(
+            data, !source.option("validation").isEmpty(), !source.option("test").isEmpty());
   }
 
   private List<ColumnEmbedding> fitEmbeddings(RunDescription run) {

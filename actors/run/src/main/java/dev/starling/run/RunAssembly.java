@@ -11,6 +11,7 @@ import dev.starling.data.LoadProgress;
 import dev.starling.data.ShareableText;
 import dev.starling.data.drift.ColumnProfile;
 import dev.starling.data.partition.Partitions;
+import dev.starling.data.sample.Screening;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LocalTask;
 import dev.starling.learning.settings.LearnerSettings;
@@ -56,11 +57,13 @@ import java.util.stream.IntStream;
  * node. Both hosts and the baselines get their learners here, so all start from identical bits.
  */
 public final class RunAssembly {
-  private static final int MAX_CURVE_SAMPLES = 1_000;
+  /** The most rows of {@link #curvePart}. */
+  public static final int MAX_CURVE_SAMPLES = 1_000;
 
   private final RunDescription description;
   private final NodeShare share;
   private final Optional<SavedModel> from;
+  private final Screening screening;
   private final DataSplit data;
   private final DataSet curvePart;
   private final DataSet selectionPart;
@@ -93,7 +96,8 @@ public final class RunAssembly {
     this.description = description;
     this.share = share;
     this.from = from;
-    data = share.data();
+    screening = share.screening(description);
+    data = share.data().withHeldOut(screening.validation(), share.data().test());
     curvePart = sampleOf(data.validation(), MAX_CURVE_SAMPLES);
     selectionPart =
         description.validatesBySteps()
@@ -305,8 +309,28 @@ public final class RunAssembly {
     return share.embeddings();
   }
 
+  /** Returns the data, whose validation set is that of {@link #screening}. */
   public DataSplit data() {
     return data;
+  }
+
+  public Screening screening() {
+    return screening;
+  }
+
+  /** Returns the fingerprint of the data as they were read. */
+  public String dataFingerprint() {
+    return DataFingerprint.of(share.data(), !description.data().placement().isLocal());
+  }
+
+  /** Returns the weight that each row has in the training loss, by its sample and its class. */
+  public double[] lossWeights(DataSet rows) {
+    double[] weights = new double[rows.size()];
+    Arrays.setAll(
+        weights,
+        row ->
+            rows.weight(row) * (classWeights == null ? 1 : classWeights[(int) rows.target(row)]));
+    return weights;
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.change.Behaviour;
+import dev.starling.change.Change;
 import dev.starling.data.Fnv;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.source.DataSource;
@@ -194,6 +195,14 @@ public record RunDescription(
   /** Returns whether each learner validates its model as it steps. */
   public boolean validatesBySteps() {
     return limits.keepsBest() || endsOnPlateau();
+  }
+
+  /**
+   * Returns whether outliers and copies are kept out of validation. Under DP-SGD, the training rows
+   * must decide nothing but the noisy steps.
+   */
+  public boolean screensHeldOutRows() {
+    return behaviour().has(Change.SCREENED_HOLD_OUT) && !privacy().isEnabled();
   }
 
   /** Returns the updates per learner at which the run ends; 0 if none, or while the end is open. */

@@ -120,6 +120,11 @@ public final class RunDirectory {
     return root.resolve("versions.txt");
   }
 
+  /** Returns the path of the hashes of the model's training rows. */
+  public Path trainedRows() {
+    return root.resolve("trained-rows.bin");
+  }
+
   /** Returns the path of the metrics time series. */
   public Path metrics() {
     return root.resolve("metrics.csv");

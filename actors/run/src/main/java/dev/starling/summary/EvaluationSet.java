@@ -23,7 +23,7 @@ public final class EvaluationSet {
   private static final int BATCH_ROWS = 256;
 
   /** ROC AUC and PR AUC need all predictions in memory, and are left out beyond this many. */
-  private static final int MAX_RANKED_OUTPUTS = 10_000_000;
+  static final int MAX_RANKED_OUTPUTS = 10_000_000;
 
   private final DataSet samples;
   private final Target target;
@@ -129,7 +129,7 @@ public final class EvaluationSet {
         ClassifierMetrics.of(names, counts, rankings, score.loss()));
   }
 
-  private List<String> names() {
+  List<String> names() {
     return target.isNumber() ? BINARY : target.classes();
   }
 

@@ -35,6 +35,18 @@ public record ModelScore(
     this(samples, loss, accuracy, rmse, r2, classes, null);
   }
 
+  /** Returns the main scores as a phrase. */
+  public String describe() {
+    if (accuracy == null) {
+      return "rmse %s, R² %s".formatted(NumberFormats.compact(rmse), NumberFormats.fixed(r2, 3));
+    }
+    return "accuracy %s, ROC AUC %s, log loss %s"
+        .formatted(
+            NumberFormats.share(accuracy),
+            NumberFormats.fixed(metrics == null ? null : metrics.rocAuc(), 3),
+            NumberFormats.fixed(loss, 3));
+  }
+
   static ModelScore ofClasses(Evaluation score, ClassesSummary classes, ClassifierMetrics metrics) {
     return new ModelScore(
         score.samples(), score.loss(), score.accuracy(), null, null, classes, metrics);

@@ -27,6 +27,8 @@ import java.util.Objects;
  * @param classes class distribution of the test set, and the saved model's scores per class
  * @param metrics ROC AUC, PR AUC, F1 and log loss of the saved model on the test set
  * @param weighted the weighted loss of the saved model; null without class or sample weights
+ * @param weightedMetrics its scores with sample weights; null without them
+ * @param start the model of {@code run.from}
  * @param fit training against test score of the saved model
  * @param validation the best model and the end of the run, where the validation loss chose them
  * @param sites the scores of each client, in learner order; null unless the partitions are clients
@@ -66,6 +68,8 @@ public record RunSummary(
     ClassesSummary classes,
     ClassifierMetrics metrics,
     WeightedScore weighted,
+    WeightedMetrics weightedMetrics,
+    StartSummary start,
     FitSummary fit,
     ValidationSummary validation,
     List<ClientSummary> sites,

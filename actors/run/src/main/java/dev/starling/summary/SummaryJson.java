@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
 
 /**
  * Converts a {@link RunSummary} to and from the text of {@code summary.json}, and a {@link
@@ -58,10 +59,11 @@ public final class SummaryJson {
     return write(MAPPER.writer(), score);
   }
 
-  /** Returns the JSON of a score with one more key, whose value is a record, on one line. */
-  public static String write(ModelScore score, String key, Record section) {
+  /** Returns the JSON of a score with further sections, by key, on one line. */
+  public static String write(ModelScore score, Map<String, Record> sections) {
     ObjectNode tree = MAPPER.valueToTree(score);
-    return write(MAPPER.writer(), tree.set(key, MAPPER.valueToTree(section)));
+    sections.forEach((key, section) -> tree.set(key, MAPPER.valueToTree(section)));
+    return write(MAPPER.writer(), tree);
   }
 
   private static String write(ObjectWriter writer, Object written) {

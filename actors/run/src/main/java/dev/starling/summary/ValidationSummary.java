@@ -16,6 +16,13 @@ import java.util.Optional;
 public record ValidationSummary(
     Integer bestLearner, Long bestUpdates, Double bestLoss, Long annealFrom, Long annealUntil) {
 
+  /** Returns the summary of a run that has saved its initial model after all. */
+  public ValidationSummary withInitialModel(double loss) {
+    return bestUpdates == null
+        ? this
+        : new ValidationSummary(bestLearner, 0L, loss, annealFrom, annealUntil);
+  }
+
   /** Returns null if the validation loss has decided nothing. */
   static ValidationSummary of(RunMeasurements measured) {
     Optional<LearnerScore> saved = LearnerScore.bestValidated(measured.validation());

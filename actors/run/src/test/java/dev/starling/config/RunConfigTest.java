@@ -243,7 +243,7 @@ class RunConfigTest {
               holdout-by = ""
               class-weights = "none"
               sample-weights = ""
-              reading = 6
+              reading = 7
               seed = auto
               split = "dirichlet:0.1"
               placement = "shared"

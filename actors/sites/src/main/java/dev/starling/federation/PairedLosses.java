@@ -1,10 +1,7 @@
 package dev.starling.federation;
 
 import dev.starling.data.DataSet;
-import dev.starling.model.Batch;
 import dev.starling.model.Evaluator;
-import dev.starling.model.Model;
-import dev.starling.params.ParameterVector;
 import dev.starling.saved.ModelDescription;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
@@ -17,8 +14,6 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
  * @param standardError of the gain; infinite for fewer than two rows
  */
 record PairedLosses(int rows, double gain, double standardError) {
-  private static final int BATCH_ROWS = 256;
-
   /** Takes the loss of each row, under the model and under the baseline. */
   static PairedLosses of(double[] model, double[] baseline) {
     SummaryStatistics gains = new SummaryStatistics();
@@ -35,22 +30,7 @@ record PairedLosses(int rows, double gain, double standardError) {
 
   /** Returns the loss of each row, as in {@link Evaluator#lossOf}. */
   static double[] lossesOf(ModelDescription description, float[] parameters, DataSet rows) {
-    double[] losses = new double[rows.size()];
-    try (Model model = description.create(BATCH_ROWS);
-        ParameterVector theta = ParameterVector.allocate(parameters.length);
-        Batch batch = Batch.allocate(BATCH_ROWS, rows.features())) {
-      theta.copyFrom(parameters);
-      float[] outputs = new float[BATCH_ROWS * model.outputs()];
-      for (int first = 0; first < rows.size(); first += batch.rows()) {
-        batch.clear();
-        batch.addRange(rows, first, Math.min(BATCH_ROWS, rows.size() - first));
-        model.predict(theta, batch, outputs);
-        for (int row = 0; row < batch.rows(); row++) {
-          losses[first + row] = Evaluator.lossOf(model, batch, outputs, row);
-        }
-      }
-    }
-    return losses;
+    return Evaluator.lossesOf(description.spec(), parameters, rows);
   }
 
   /** Returns half the width of the gain's two-sided confidence interval, by Student's t. */

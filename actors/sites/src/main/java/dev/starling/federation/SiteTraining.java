@@ -1,9 +1,9 @@
 package dev.starling.federation;
 
 import dev.starling.baseline.LocalOnlyBaseline;
-import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.sample.Screening;
 import dev.starling.data.schema.SiteData;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.policy.SitePolicy;
@@ -17,13 +17,12 @@ import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.SavedModel;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * One site's share of a run: builds its learner, and evaluates models on its test rows. The learner
@@ -41,15 +40,13 @@ public final class SiteTraining {
   private final DataSplit split;
   private final Optional<DataSet> test;
   private final boolean isValidated;
-  private final long splitSeed;
+  private final SiteHoldOut holdOut;
   private final LongSupplier seeds;
   private final Optional<PrivacyPlans> privacyPlans;
   private final AtomicLong steps = new AtomicLong();
 
   /**
    * @param run as the site's policy admitted it
-   * @param validationRows rows to hold out of the training set; 0 for none
-   * @param splitSeed draws those rows; secret, and the same after a restart
    * @param seeds the site's own source of seeds, which nobody else can predict
    * @param privacyPlans from {@link SitePrivacy#plan}
    */
@@ -57,18 +54,18 @@ public final class SiteTraining {
       RunDescription run,
       ModelDescription model,
       SiteData data,
-      int validationRows,
-      long splitSeed,
+      SiteHoldOut holdOut,
       LongSupplier seeds,
       Optional<PrivacyPlans> privacyPlans) {
     this.run = run;
     this.model = model;
     this.seeds = seeds;
-    this.splitSeed = splitSeed;
+    this.holdOut = holdOut;
     this.privacyPlans = privacyPlans.map(this::counting);
     test = data.test();
-    isValidated = validationRows > 0;
-    split = split(data.train(), validationRows, model.data(), splitSeed);
+    isValidated = holdOut.rows() > 0;
+    List<String> warnings = new ArrayList<>();
+    split = holdOut.split(run, data.train(), model.data(), warnings).withNotes(warnings);
   }
 
   /**
@@ -89,20 +86,19 @@ public final class SiteTraining {
     return heldOut >= policy.minCount() && rows - heldOut >= policy.minRows() ? heldOut : 0;
   }
 
-  private static DataSplit split(DataSet all, int validationRows, DataSchema schema, long seed) {
-    DataSet blank =
-        new DataSet(
-            "no rows", all.features(), all.classes(), new float[all.features()], new float[1]);
-    if (validationRows == 0) {
-      return new DataSplit(all, blank, blank, schema);
-    }
-    int[] rows = IntStream.range(0, all.size()).toArray();
-    RandomStream.named(seed, "split", 0).shuffle(rows);
-    return new DataSplit(
-        all.subset(Arrays.copyOfRange(rows, validationRows, rows.length)),
-        all.subset(Arrays.copyOf(rows, validationRows)),
-        blank,
-        schema);
+  /** Returns the number of held-out rows, including outliers that validation leaves out. */
+  public int validationRows() {
+    return holdOut.rows();
+  }
+
+  /** Names the copies and outliers among the site's rows, in lines that must not leave the site. */
+  public List<String> privateWarnings() {
+    List<String> warnings = new ArrayList<>(split.notes());
+    test.filter(any -> run.screensHeldOutRows())
+        .ifPresent(
+            rows ->
+                warnings.addAll(Screening.warningsOfTest(rows, holdOut.asRead(), model.data())));
+    return warnings;
   }
 
   /**
@@ -191,8 +187,7 @@ public final class SiteTraining {
         run,
         model,
         new SiteData(all, test, List.of(), List.of()),
-        Math.max(1, all.size() / VALIDATION_EVERY),
-        splitSeed,
+        holdOut.withRows(Math.max(1, all.size() / VALIDATION_EVERY)),
         seeds,
         privacyPlans);
   }

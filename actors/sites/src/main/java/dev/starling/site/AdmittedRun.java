@@ -4,6 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteData;
 import dev.starling.federation.RareCategories;
+import dev.starling.federation.SiteHoldOut;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.federation.SiteRequest;
 import dev.starling.federation.SiteTraining;
@@ -63,10 +64,14 @@ record AdmittedRun(
             run,
             model,
             new SiteData(train, data.test(), data.warnings(), data.notes()),
-            SiteTraining.validationRows(run, rows, policy, releasesLosses),
-            splitSeed,
+            new SiteHoldOut(
+                SiteTraining.validationRows(run, rows, policy, releasesLosses),
+                policy.minCount(),
+                splitSeed,
+                data.train()),
             site.seeds(),
             privacy.plan(rows));
+    training.privateWarnings().forEach(line -> site.log().warn("run {}: {}", run.id(), line));
     // Loads the native libraries now. At the start, that would make this site late for the run.
     RunAssembly assembly = training.assembly(request.start());
     try (Workspace workspace = assembly.newWorkspace()) {

@@ -4,6 +4,7 @@ import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteData;
 import dev.starling.federation.Benefit;
 import dev.starling.federation.PersonalModel;
+import dev.starling.federation.SiteHoldOut;
 import dev.starling.federation.SiteTraining;
 import dev.starling.run.PrivacySettings;
 import java.util.List;
@@ -86,8 +87,11 @@ final class PersonalStep {
         header.describe().withPrivacy(PrivacySettings.OFF),
         header.describeModel(site.version()),
         data,
-        isDataSame ? Math.max(0, data.train().size() - saved.report().trainRows()) : 0,
-        saved.splitSeed(),
+        new SiteHoldOut(
+            isDataSame ? Math.max(0, data.train().size() - saved.report().trainRows()) : 0,
+            site.policy().minCount(),
+            saved.splitSeed(),
+            data.train()),
         site.seeds(),
         Optional.empty());
   }

@@ -205,7 +205,7 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     return Optional.of(
         releasesLosses
             ? new PooledValidation.Measurement(
-                theta(), assembly.data().validation().size(), host.validationLoss())
+                theta(), training.validationRows(), host.validationLoss())
             : new PooledValidation.Measurement(theta(), 0, 0));
   }
 
@@ -275,7 +275,9 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     validationDueNs = runNs + intervalNs();
     if (releasesLosses && learner.state().isActive()) {
       Evaluation scores = workspace.evaluate(learner.model(), assembly.curvePart());
-      validation = new SiteState.Validation(scores.samples(), scores.loss(), scores.accuracy());
+      // The count must not show how many outliers validation leaves out.
+      int rows = Math.min(training.validationRows(), RunAssembly.MAX_CURVE_SAMPLES);
+      validation = new SiteState.Validation(rows, scores.loss(), scores.accuracy());
     }
     return true;
   }

@@ -43,8 +43,7 @@ class SiteTrainingTest {
         run(Map.of("run.model", "linear", "steps.batch", "8")),
         ModelDescription.of("test", "linear", schema),
         new SiteData(rows, Optional.of(rows), List.of(), List.of()),
-        0,
-        0,
+        new SiteHoldOut(0, 1, 0, rows),
         () -> seed,
         Optional.empty());
   }

@@ -61,6 +61,11 @@ public interface SampleFile extends SampleBlock.Source {
     return this;
   }
 
+  /** Returns the cells of a table, which do not depend on the schema's scales and categories. */
+  default Optional<Cells> codedCells() {
+    return Optional.empty();
+  }
+
   /** Returns a warning for each column that holds categories for which there is no feature. */
   default List<String> unknownCategories() {
     return List.of();

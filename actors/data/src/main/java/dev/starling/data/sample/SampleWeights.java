@@ -2,11 +2,13 @@ package dev.starling.data.sample;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
 import dev.starling.data.ShareableText;
 import dev.starling.data.table.block.Column;
 import java.util.Arrays;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Validates and normalizes the weights of samples in the training loss. Stateless. */
 public final class SampleWeights {
@@ -15,7 +17,28 @@ public final class SampleWeights {
 
   private SampleWeights() {}
 
-  /** Returns whether a validation file has the training file's column of weights. */
+  /** Returns the warning about weights that only scores need, and that therefore stop no run. */
+  public static String unusable(DataException fault) {
+    return "warning: " + fault.getMessage() + "; the rows of that file are scored without weights";
+  }
+
+  /**
+   * Returns the sets of {@link SampleReader#evaluationSets} with the weights of their file, if it
+   * has usable ones.
+   */
+  public static DataSplit ofEvaluationSets(DataSplit sets, SampleFile file, long seed) {
+    byte[] partOf = HoldOut.evaluationParts(file.name(), file.size(), seed);
+    try {
+      return sets.withHeldOut(
+          ofHeldOut(sets.validation(), file, partOf, (byte) 0),
+          ofHeldOut(sets.test(), file, partOf, (byte) 1));
+    } catch (DataException fault) {
+      return sets.withNotes(
+          Stream.concat(sets.notes().stream(), Stream.of(unusable(fault))).toList());
+    }
+  }
+
+  /** Returns whether a held-out file has the training file's column of weights. */
   public static boolean areIn(Predicate<String> hasColumn, String column) {
     // In a file without weights, a column's number would select another column.
     return !column.matches("\\d*") && hasColumn.test(column);
@@ -55,21 +78,17 @@ public final class SampleWeights {
   }
 
   /**
-   * Returns the held-out validation rows with their weights; unchanged if none of them has any
-   * weight.
+   * Returns the rows of a held-out set with their weights; unchanged if none of them has any.
    *
    * @param partOf the split of each sample of {@code file}
    */
-  public static DataSet ofValidation(DataSet validation, SampleFile file, byte[] partOf) {
+  public static DataSet ofHeldOut(DataSet set, SampleFile file, byte[] partOf, byte part) {
     double[] weights = file.weights();
-    byte part = StratifiedHoldOut.VALIDATION;
     boolean hasWeight =
         weights != null
             && IntStream.range(0, partOf.length)
                 .anyMatch(row -> partOf[row] == part && weights[row] > 0);
-    return hasWeight
-        ? validation.withWeights(normalized(file.name(), weights, partOf, part))
-        : validation;
+    return hasWeight ? set.withWeights(normalized(file.name(), weights, partOf, part)) : set;
   }
 
   /**

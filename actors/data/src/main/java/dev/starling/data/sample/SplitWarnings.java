@@ -98,12 +98,13 @@ public final class SplitWarnings {
     }
   }
 
-  /** Returns a line if rows that were split at random have near duplicates. */
-  public static List<String> ofRows(DataSplit data) {
+  /** Returns a line if rows have near duplicates, and {@code set} was drawn from them at random. */
+  public static List<String> ofRows(DataSplit data, String set) {
     return NearDuplicates.clusterRows(data.train(), data.schema()) == 1
         ? List.of()
         : List.of(
-            "warning: most rows have near duplicates, so the test set flatters the model; if they belong to one person or device, keep them together with --holdout-by");
+            "warning: most rows have near duplicates, so the %s set flatters the model; if they belong to one person or device, keep them together with --holdout-by"
+                .formatted(set));
   }
 
   /** Returns a line for each suspicious column of a table, from a sample of the training set. */

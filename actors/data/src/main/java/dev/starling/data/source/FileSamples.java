@@ -12,6 +12,7 @@ import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
+import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.TableFile;
@@ -111,8 +112,13 @@ final class FileSamples {
         read(
             source,
             schema,
-            files ->
-                SampleReader.evaluationSets(files.samples(notes), seed, schema, isScaled, notes));
+            files -> {
+              SampleFile file = files.samples(notes);
+              DataSplit sets = SampleReader.evaluationSets(file, seed, schema, isScaled, notes);
+              return ReadingVersion.of(spec).has(Change.WEIGHTED_TEST)
+                  ? SampleWeights.ofEvaluationSets(sets, file, seed)
+                  : sets;
+            });
     return scalesAfterwards ? Scaling.applyToEvaluationSets(spec, data) : data;
   }
 

@@ -9,6 +9,7 @@ import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.HoldOutColumn;
+import dev.starling.data.sample.RowCopies;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
 import dev.starling.data.sample.SampleWeights;
@@ -54,6 +55,7 @@ final class FileSplit {
   private final List<String> heldOutWarnings = new ArrayList<>();
   private SampleFile file;
   private boolean hasTestRows;
+  private boolean hasCopies;
   private List<String> testClients = List.of();
 
   private FileSplit(SourceSpec source, FileSamples files, long seed, DataSchema known) {
@@ -97,8 +99,13 @@ final class FileSplit {
     boolean isScaled = known == null && FileSamples.isScaled(source);
     DataSplit data = SampleReader.split(file, parts, known, isScaled, validation, test, notes);
     if (validation == null && weighsValidation()) {
-      DataSet weighted = SampleWeights.ofValidation(data.validation(), file, parts);
-      data = new DataSplit(data.train(), weighted, data.test(), data.schema(), data.notes());
+      DataSet weighted =
+          SampleWeights.ofHeldOut(data.validation(), file, parts, StratifiedHoldOut.VALIDATION);
+      data = data.withHeldOut(weighted, data.test());
+    }
+    if (test == null && weighsTest()) {
+      DataSet weighted = SampleWeights.ofHeldOut(data.test(), file, parts, StratifiedHoldOut.TEST);
+      data = data.withHeldOut(data.validation(), weighted);
     }
     return annotated(
         data, Clients.of(select(clients, parts, StratifiedHoldOut.TRAIN), testClients));
@@ -155,10 +162,8 @@ final class FileSplit {
       int[] groups = ids(filledCells(heldBy.name(), "--holdout-by"), free);
       ofFree = holdOut.grouped(groups, ids(clients, free), classes(free), heldBy.name());
       notes.add(heldBy.note(false));
-    } else if (isStratified() && !(clients.isEmpty() && file.schema().target().isNumber())) {
-      ofFree = holdOut.stratified(ids(clients, free), classes(free));
     } else {
-      ofFree = holdOut.random(free.length);
+      ofFree = draw(holdOut, clients, free);
     }
     byte[] parts = new byte[file.size()];
     Arrays.fill(parts, StratifiedHoldOut.TEST);
@@ -166,6 +171,36 @@ final class FileSplit {
       parts[free[i]] = ofFree[i];
     }
     return parts;
+  }
+
+  /** Draws the set of each of {@code rows}, or of each group of copies if there are many. */
+  private byte[] draw(StratifiedHoldOut holdOut, List<String> clients, int[] rows) {
+    if (!isStratified()) {
+      return holdOut.random(rows.length);
+    }
+    int[] ofClients = ids(clients, rows);
+    int[] classes = classes(rows);
+    Optional<int[]> copies =
+        file.codedCells()
+            .filter(any -> ReadingVersion.of(source).has(Change.COPIES_IN_ONE_SET))
+            .filter(any -> holdOut.validates() || holdOut.tests())
+            .flatMap(cells -> RowCopies.groups(cells, rows, classes));
+    if (copies.isPresent()) {
+      hasCopies = true;
+      int[] groups = copies.get();
+      heldOutWarnings.add("warning: " + RowCopies.note(groups));
+      // A group that spanned clients could take all training rows from one of them.
+      long[] keys = new long[rows.length];
+      Arrays.setAll(keys, i -> (long) ofClients[i] << Integer.SIZE | groups[i]);
+      return holdOut.grouped(RowCopies.numbered(keys), ofClients, classes, "");
+    }
+    return clients.isEmpty() && file.schema().target().isNumber()
+        ? holdOut.random(rows.length)
+        : holdOut.stratified(ofClients, classes);
+  }
+
+  private boolean weighsTest() {
+    return ReadingVersion.of(source).has(Change.WEIGHTED_TEST);
   }
 
   private boolean weighsValidation() {
@@ -221,11 +256,24 @@ final class FileSplit {
               if (part.equals("validation")
                   && weighsValidation()
                   && SampleWeights.areIn(other.file::hasColumn, weights)) {
-                return DataSources.readAll(
-                    new DataSource(beside.with(WEIGHTS, weights)), schema, warning -> {});
+                return readWeighted(beside, schema);
+              }
+              if (part.equals("test")
+                  && weighsTest()
+                  && SampleWeights.areIn(other.file::hasColumn, weights)) {
+                try {
+                  return readWeighted(beside, schema);
+                } catch (DataException unusable) {
+                  heldOutWarnings.add(SampleWeights.unusable(unusable));
+                }
               }
               return SampleReader.all(other.file, schema);
             });
+  }
+
+  private DataSet readWeighted(SourceSpec heldOut, DataSchema schema) {
+    return DataSources.readAll(
+        new DataSource(heldOut.with(WEIGHTS, source.option(WEIGHTS))), schema, warning -> {});
   }
 
   /** Adds the clients, and warnings about the split. */
@@ -248,11 +296,12 @@ final class FileSplit {
     if (known == null && isStratified()) {
       all.addAll(SplitWarnings.ofClasses(data));
       all.addAll(FileSamples.isTable(source) ? SplitWarnings.ofColumns(data) : List.of());
+      boolean drawsTest = source.option("test").isEmpty() && !hasTestRows;
       if (FileSamples.isTable(source)
           && source.option(HOLDOUT_BY).isEmpty()
-          && source.option("test").isEmpty()
-          && !hasTestRows) {
-        all.addAll(SplitWarnings.ofRows(data));
+          && (drawsTest || source.option("validation").isEmpty())
+          && !hasCopies) {
+        all.addAll(SplitWarnings.ofRows(data, drawsTest ? "test" : "validation"));
       }
     }
     return new DataSplit(data.train(), data.validation(), data.test(), data.schema(), all, clients);

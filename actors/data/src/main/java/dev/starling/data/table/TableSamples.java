@@ -7,6 +7,7 @@ import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
+import dev.starling.data.sample.Cells;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.table.block.Column;
@@ -24,10 +25,12 @@ import dev.starling.data.table.survey.CountingLimit;
 import dev.starling.data.table.survey.TableSurvey;
 import java.nio.DoubleBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
@@ -131,6 +134,33 @@ record TableSamples(
           }
         });
     return cells;
+  }
+
+  @Override
+  public Optional<Cells> codedCells() {
+    return Optional.of(this::forEachCell);
+  }
+
+  private void forEachCell(IntPredicate isWanted, Cells.Sink sink) {
+    int[] first = {0};
+    forEachOfSamples(
+        isWanted,
+        block -> {
+          addCells(block.column(targetColumn), first[0], Cells.TARGET, sink);
+          for (int i = 0; i < encoders.size(); i++) {
+            addCells(block.column(encoders.get(i).column()), first[0], i, sink);
+          }
+          first[0] += block.rows();
+        });
+  }
+
+  private static void addCells(Column cells, int firstRow, int column, Cells.Sink sink) {
+    long[] codes = new long[cells.entries()];
+    Arrays.setAll(codes, cells::code);
+    char[] entries = cells.codes();
+    for (int row = 0; row < entries.length; row++) {
+      sink.add(firstRow + row, column, codes[entries[row]]);
+    }
   }
 
   @Override

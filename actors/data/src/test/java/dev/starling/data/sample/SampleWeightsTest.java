@@ -9,6 +9,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
+import dev.starling.data.source.HeldOutData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,11 @@ class SampleWeightsTest {
 
     assertThat(data.schema().features()).isEqualTo(1);
     assertThreeToOne(data.train());
-    assertThat(data.test().weights()).isNull();
+    assertThreeToOne(data.test());
+    assertThat(DataSources.open(table + "?sample-weights=w&reading=6", SEED).test().weights())
+        .isNull();
+    assertThreeToOne(
+        HeldOutData.open(DataSource.parse(table + "?sample-weights=w"), SEED, null).sets().test());
     assertThreeToOne(
         DataSources.readAll(
             DataSource.parse(table + "?sample-weights=w"), data.schema(), warning -> {}));

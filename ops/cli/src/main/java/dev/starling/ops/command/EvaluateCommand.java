@@ -26,9 +26,12 @@ import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.ModelScore;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.SummaryJson;
+import dev.starling.summary.WeightedMetrics;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -208,15 +211,30 @@ public final class EvaluateCommand implements Callable<Integer> {
     String kind = saved.description().model();
     ModelScore score =
         new EvaluationSet(samples, savedTarget).evaluate(saved.description().spec(), saved.theta());
+    Optional<WeightedMetrics> weighted =
+        Optional.ofNullable(samples.weights())
+            .map(
+                any ->
+                    WeightedMetrics.of(
+                        "evaluated",
+                        saved.description().spec(),
+                        saved.theta(),
+                        samples,
+                        savedTarget,
+                        score.metrics()));
     if (format == OutputFormat.JSON) {
+      Map<String, Record> sections = new LinkedHashMap<>();
+      weighted.ifPresent(metrics -> sections.put("weightedMetrics", metrics));
+      if (wantsImportance) {
+        sections.put("importance", importances(saved, samples));
+      }
       String json =
-          wantsImportance
-              ? SummaryJson.write(score, "importance", importances(saved, samples))
-              : SummaryJson.write(score);
+          sections.isEmpty() ? SummaryJson.write(score) : SummaryJson.write(score, sections);
       console.result().print(json + "\n");
     } else {
       print(kind, samples, score);
       console.result().print(ScoreText.details(score, savedTarget));
+      weighted.ifPresent(metrics -> console.result().println("weighted    " + metrics.describe()));
       if (wantsImportance) {
         console.result().print(ImportanceText.of(importances(saved, samples)));
       }

@@ -13,10 +13,8 @@ import dev.starling.model.ModelTraits;
 import dev.starling.model.Models;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
-import dev.starling.summary.ValidationSummary;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -27,25 +25,25 @@ final class ModelNotes {
   private static final long LARGE_TABLE_ROWS = 10_000;
 
   private final RunDescription run;
-  private final boolean isContinued;
 
   /** Whether the run is one whose default optimizer is momentum rather than Adam. */
   private final boolean isNewSparseLinear;
 
+  private final List<String> ofScores;
   private final List<String> ofData;
   private Optional<String> ofUnits = Optional.empty();
 
   /** Inspects the data at once, because their files may change during training. */
   ModelNotes(RunAssembly assembly) {
     run = assembly.description();
-    isContinued = assembly.start().isPresent();
+    ofScores = new ArrayList<>(assembly.screening().warnings());
     isNewSparseLinear =
         run.from().isEmpty()
             && assembly.data().train().isSparse()
             && ModelTraits.of(run.model()) == ModelTraits.LINEAR;
     if (!isTable(assembly.data())) {
       ofData = List.of();
-    } else if (isContinued) {
+    } else if (assembly.start().isPresent()) {
       ofData = differencesFromStart(assembly);
     } else {
       ofData = tabularAdvice(assembly).stream().toList();
@@ -101,13 +99,14 @@ final class ModelNotes {
     }
   }
 
-  /**
-   * Returns all notes; null if there are none.
-   *
-   * @param validation null if the validation loss has decided nothing
-   */
-  List<String> all(RunConfig config, ValidationSummary validation) {
-    List<String> notes = new ArrayList<>();
+  /** Adds a reason why the saved model or its scores may mislead. */
+  void add(String note) {
+    ofScores.add(note);
+  }
+
+  /** Returns all notes; null if there are none. */
+  List<String> all(RunConfig config) {
+    List<String> notes = new ArrayList<>(ofScores);
     ofUnits.ifPresent(notes::add);
     // SGD is the default of DP-SGD anyway, although a stored run's notice may name Adam.
     if (!run.privacy().isEnabled() && isSgdByLearningRate(config)) {
@@ -115,17 +114,8 @@ final class ModelNotes {
           "--lr selected plain SGD in place of the default optimizer; add --optimizer %s to keep that optimizer. Adam's larger batches on a large table also need --batch-size"
               .formatted(isNewSparseLinear ? "momentum" : "adam"));
     }
-    keptInitialModel(isContinued, validation).ifPresent(notes::add);
     notes.addAll(ofData);
     return notes.isEmpty() ? null : notes;
-  }
-
-  /** Warns of leakage, which cannot be detected: a saved model does not list its training rows. */
-  static Optional<String> keptInitialModel(boolean isContinued, ValidationSummary validation) {
-    return isContinued && validation != null && Objects.equals(validation.bestUpdates(), 0L)
-        ? Optional.of(
-            "no later model validated better than the initial one. If the initial model was trained on rows that are now in the validation set, give --validation a file of new rows, or add --set run.keep-best=off")
-        : Optional.empty();
   }
 
   /** Only a stated learning rate or a stated momentum selects the optimizer. */

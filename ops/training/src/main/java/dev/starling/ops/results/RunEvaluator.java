@@ -1,10 +1,11 @@
 package dev.starling.ops.results;
 
 import dev.starling.baseline.Baselines;
+import dev.starling.change.Change;
 import dev.starling.config.RunConfig;
-import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.keys.Keys;
 import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.Batch;
@@ -27,11 +28,14 @@ import dev.starling.summary.RunMeasurements;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.RunSummaryBuilder;
 import dev.starling.summary.Spread;
+import dev.starling.summary.StartSummary;
+import dev.starling.summary.WeightedMetrics;
 import dev.starling.summary.WeightedScore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
@@ -57,6 +61,10 @@ public final class RunEvaluator {
   private ClassifierMetrics metrics;
   private FitSummary fit;
   private WeightedScore weighted;
+  private WeightedMetrics weightedMetrics;
+  private final Optional<WarmStart> warmStart;
+  private StartSummary start;
+  private boolean isStartRestored;
   private final ModelNotes notes;
   private final SavedModelReport report;
 
@@ -71,7 +79,8 @@ public final class RunEvaluator {
     run = assembly.description();
     DataSplit data = assembly.data();
     kind = assembly.model();
-    this.data = DataFingerprint.of(data, !run.data().placement().isLocal());
+    this.data = assembly.dataFingerprint();
+    warmStart = assembly.start().map(theta -> new WarmStart(assembly, theta, this.data));
     evaluationSet = new EvaluationSet(data.test(), data.schema().target());
     clients = new ClientEvaluator(assembly, evaluationSet);
     train = Optional.of(data.train()).filter(part -> !run.data().placement().isLocal());
@@ -85,19 +94,61 @@ public final class RunEvaluator {
   }
 
   /**
+   * Replaces the saved model by that of {@code run.from} if it is clearly worse, and records the
+   * rows that it was trained on. Call before the model is exported or evaluated.
+   */
+  public void settleSavedModel(RunDirectory directory, Outcome outcome, RunConfig config) {
+    if (!hasModel(directory, outcome)) {
+      return;
+    }
+    if (warmStart.isPresent()
+        && warmStart.get().isClearlyBetterThan(NpyFile.read(directory.model()))) {
+      isStartRestored = mayRestoreStart(config);
+      if (isStartRestored) {
+        directory.writeModel(directory.model(), warmStart.get().theta());
+      }
+      notes.add(
+          isStartRestored
+              ? "training made the model clearly worse on the held-out rows, so the start model is saved; the learners' scores are those of models/. Add --set run.keep-best=off to save the trained model"
+              : "the saved model is clearly worse than the start model on the held-out rows");
+    }
+    // Hashes would show who is in the data, and this process lacks the rows of other nodes.
+    if (!run.privacy().isEnabled() && assembly.shards().isEmpty() && train.isPresent()) {
+      warmStart
+          .map(WarmStart::earlierRows)
+          .orElse(Optional.of(TrainedRows.NONE))
+          .map(earlier -> earlier.plus(TrainedRows.of(train.get(), assembly.data().test())))
+          .ifPresent(rows -> directory.write(directory.trainedRows(), rows.toBytes()));
+    }
+  }
+
+  /** The start model may miss the target accuracy that ended the run. */
+  private boolean mayRestoreStart(RunConfig config) {
+    boolean isAuto =
+        config.derived().stream().anyMatch(each -> each.key().equals(Keys.KEEP_BEST.name()));
+    return run.behaviour().has(Change.START_MODEL_KEPT)
+        && (run.limits().keepsBest() || isAuto)
+        && run.limits().untilAccuracy() == 0;
+  }
+
+  /** If all learners diverged, any saved model is from an earlier part of the run. */
+  private static boolean hasModel(RunDirectory directory, Outcome outcome) {
+    return outcome.measured().validation().stream().anyMatch(each -> !each.quarantined())
+        && Files.isRegularFile(directory.model());
+  }
+
+  /**
    * Evaluates the saved models for the sections {@code classes}, {@code metrics}, {@code fit} and
    * {@code sites}.
    */
   public void evaluateSavedModel(RunDirectory directory, Outcome outcome) {
-    // If all learners diverged, any saved model is from an earlier part of the run.
-    boolean isOfThisRun =
-        outcome.measured().validation().stream().anyMatch(each -> !each.quarantined());
-    if (isOfThisRun && Files.isRegularFile(directory.model())) {
+    if (hasModel(directory, outcome)) {
       model = Optional.of(directory.model());
       float[] theta = NpyFile.read(directory.model());
       ModelScore test =
           outcome
               .predictions()
+              .filter(any -> !isStartRestored)
               .map(this::adopt)
               .orElseGet(() -> evaluationSet.evaluate(kind, theta));
       score = test;
@@ -110,6 +161,8 @@ public final class RunEvaluator {
               .map(part -> FitSummary.of(part.evaluate(kind, theta), test))
               .orElse(null);
       weighted = weightedLoss(theta);
+      weightedMetrics = weightedMetrics(theta);
+      warmStart.ifPresent(from -> evaluateStart(from, theta));
       notes.inspect(kind, theta, seen.orElseGet(() -> sampleOf(assembly.data().test())));
       silentLinks = diagnoseLinks(outcome.measured(), theta);
     }
@@ -138,16 +191,50 @@ public final class RunEvaluator {
     return silentLinks.isPresent();
   }
 
-  /** Returns null for a run without weights. Held-out rows need not have sample weights. */
-  private WeightedScore weightedLoss(float[] theta) {
+  private void evaluateStart(WarmStart from, float[] saved) {
+    WeightedScore ofWeights = weightedLoss(from.theta());
+    start =
+        new StartSummary(
+            Arrays.equals(saved, from.theta()),
+            from.trainedTestShare(),
+            ofWeights == null ? null : ofWeights.loss(),
+            new EvaluationSet(assembly.data().test(), evaluationSet.target())
+                .evaluate(kind, from.theta()));
+    from.warnings(saved).forEach(notes::add);
+  }
+
+  /**
+   * Returns the first set that has sample weights, by its name. Held-out rows need not have any.
+   */
+  private Optional<Map.Entry<String, DataSet>> weightedSet() {
     DataSplit parts = assembly.data();
-    boolean isBalanced = run.data().areClassesBalanced();
-    return Stream.of(parts.test(), parts.validation())
-        .filter(part -> part.weights() != null)
+    return Stream.of(Map.entry("test", parts.test()), Map.entry("validation", parts.validation()))
+        .filter(set -> set.getValue().weights() != null)
         .findFirst()
-        .or(() -> train.filter(part -> part.weights() != null).map(RunEvaluator::sampleOf))
-        .or(() -> Optional.of(parts.test()).filter(any -> isBalanced))
+        .or(
+            () ->
+                train
+                    .filter(part -> part.weights() != null)
+                    .map(part -> Map.entry("training", sampleOf(part))));
+  }
+
+  /** Returns null for a run without weights. */
+  private WeightedScore weightedLoss(float[] theta) {
+    boolean isBalanced = run.data().areClassesBalanced();
+    return weightedSet()
+        .map(Map.Entry::getValue)
+        .or(() -> Optional.of(assembly.data().test()).filter(any -> isBalanced))
         .map(samples -> WeightedScore.of(kind, theta, samples, isBalanced))
+        .orElse(null);
+  }
+
+  /** Returns null for a run without sample weights. */
+  private WeightedMetrics weightedMetrics(float[] theta) {
+    return weightedSet()
+        .map(
+            set ->
+                WeightedMetrics.of(
+                    set.getKey(), kind, theta, set.getValue(), evaluationSet.target(), metrics))
         .orElse(null);
   }
 
@@ -186,11 +273,17 @@ public final class RunEvaluator {
             .metrics(metrics)
             .fit(fit)
             .weighted(weighted)
-            .notes(notes.all(config, measured.validation()))
+            .weightedMetrics(weightedMetrics)
+            .start(start)
+            .notes(notes.all(config))
             .updates(measured.updates().withEpochs(assembly.epochsPerUpdate()))
             .privacy(PrivacySummary.of(assembly, outcome.measured().host().isRealTime()))
             .sites(clients.summaries(baselines))
             .target(target.isEmpty() ? null : target);
+    if (isStartRestored && measured.validation() != null) {
+      builder.validation(
+          measured.validation().withInitialModel(warmStart.orElseThrow().validationLoss()));
+    }
     if (measured.accuracy() != null) {
       builder.classes(classes == null ? evaluationSet.classes() : classes);
     } else if (evaluationSet.target().isNumber()) {

@@ -55,7 +55,13 @@ final class SavedModelReport {
         ModelReport.of(
                 target(test),
                 "the test set",
-                Stream.concat(Stream.of(saved), saved.constant().stream()).toList())
+                Stream.of(
+                        Stream.of(saved),
+                        Stream.ofNullable(summary.start())
+                            .map(start -> new NamedScore("start model", start.test())),
+                        saved.constant().stream())
+                    .flatMap(scores -> scores)
+                    .toList())
             .withNotes(notes(summary))
             .withCurve(RunCurve.of(rows, summary.validation(), keepsBest, keepsBest && isRealTime));
     if (run.privacy().isEnabled()) {
@@ -67,6 +73,7 @@ final class SavedModelReport {
           report.withPredictions(
               outcome
                   .predictions()
+                  .filter(any -> summary.start() == null || !summary.start().saved())
                   .map(RowPredictions::of)
                   .orElseGet(
                       () -> RowPredictions.of(assembly.model(), theta, assembly.data().test())));
@@ -94,6 +101,9 @@ final class SavedModelReport {
               .formatted(
                   NumberFormats.precise(summary.weighted().loss()),
                   NumberFormats.precise(summary.weighted().lossOfConstant())));
+    }
+    if (summary.weightedMetrics() != null) {
+      notes.add("The saved model has " + summary.weightedMetrics().describe() + ".");
     }
     if (run.privacy().isEnabled()) {
       notes.add(

@@ -29,6 +29,17 @@ public final class TrainedData {
   }
 
   /**
+   * Returns whether a run's {@code versions.txt} has this fingerprint; false if it is unreadable.
+   */
+  static boolean isSame(Path versions, String fingerprint) {
+    try {
+      return Files.readAllLines(versions).contains(KEY + inOneLine(fingerprint));
+    } catch (IOException noRecord) {
+      return false;
+    }
+  }
+
+  /**
    * Returns a warning if the data differ from those of the run.
    *
    * @param versions the run's {@code versions.txt}; without the file or the line there is no

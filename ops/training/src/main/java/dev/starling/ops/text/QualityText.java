@@ -4,7 +4,9 @@ import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
+import dev.starling.summary.StartSummary;
 import dev.starling.summary.ValidationSummary;
+import dev.starling.summary.WeightedMetrics;
 import dev.starling.summary.WeightedScore;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,7 +32,8 @@ final class QualityText {
     text.accuracy(summary);
     text.numbers(summary);
     text.loss(summary.loss());
-    text.weighted(summary.weighted());
+    text.weighted(summary.weighted(), summary.weightedMetrics());
+    text.start(summary.start());
     SummaryText.overfitted(summary).ifPresent(line -> lines.add("overfitted", "%s", line));
     if (summary.bounds() != null) {
       text.bounds(summary.bounds(), summary.bounds().areAccuracies(summary.accuracy()));
@@ -43,13 +46,15 @@ final class QualityText {
                 "model",
                 "%s  %s; all models are in models/",
                 file,
-                isBest ? "lowest validation loss" : "median learner"));
+                summary.start() != null && summary.start().saved()
+                    ? "the start model"
+                    : isBest ? "lowest validation loss" : "median learner"));
     if (isBest) {
       lines.add(
           "best model",
           "%s",
           validation.bestUpdates() == 0
-              ? "the initial model was kept: training did not lower its validation loss"
+              ? "the initial model was kept: training did not lower its held-out loss"
               : "after " + NumberFormats.count(validation.bestUpdates()) + " updates per learner");
     }
     if (summary.notes() != null) {
@@ -57,11 +62,26 @@ final class QualityText {
     }
   }
 
-  private void weighted(WeightedScore weighted) {
+  private void start(StartSummary start) {
+    if (start != null) {
+      lines.add(
+          "start model",
+          "%s on the test set%s",
+          start.test().describe(),
+          start.weightedLoss() == null
+              ? ""
+              : "; weighted loss " + NumberFormats.compact(start.weightedLoss()));
+    }
+  }
+
+  private void weighted(WeightedScore weighted, WeightedMetrics metrics) {
+    if (metrics != null) {
+      lines.add("weighted", "%s", metrics.describe());
+    }
     if (weighted != null) {
       lines.add(
-          "weighted",
-          "loss %s; the best constant prediction gives %s. The other scores ignore the weights",
+          metrics == null ? "weighted" : "",
+          "loss %s; the best constant prediction gives %s. The other scores are unweighted",
           NumberFormats.compact(weighted.loss()),
           NumberFormats.compact(weighted.lossOfConstant()));
     }

@@ -185,6 +185,7 @@ public final class TrainingRun {
       throw fault;
     }
     warnOfWhatCameTooLate();
+    evaluator.settleSavedModel(directory, outcome, request.config());
     model.writeForOthers(console.people());
     page.offer(directory);
     boolean isStopped = interruption.isRequested();

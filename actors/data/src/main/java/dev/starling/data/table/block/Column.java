@@ -95,6 +95,15 @@ public final class Column {
         : number(entry);
   }
 
+  /** Returns a code that is equal for equal numbers, times or texts, and seldom otherwise. */
+  public long code(int entry) {
+    double number = number(entry);
+    if (!Double.isNaN(number)) {
+      return Double.doubleToLongBits(number);
+    }
+    return isText(entry) ? texts[entry].hashCode() : values[entry];
+  }
+
   public String text(int entry) {
     return isText(entry) ? texts[entry] : type.text(values[entry]);
   }

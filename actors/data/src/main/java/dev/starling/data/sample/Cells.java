@@ -1,0 +1,81 @@
+package dev.starling.data.sample;
+
+import dev.starling.data.DataSet;
+import dev.starling.data.SparseRows;
+import dev.starling.random.RandomStream;
+import java.util.function.IntPredicate;
+
+/** The features and targets of samples, reduced to codes that are equal for equal cells. */
+public interface Cells {
+  /** The column of the target. */
+  int TARGET = -1;
+
+  /** Receives cells in any order. A column may leave out all cells of one value, such as 0. */
+  interface Sink {
+    /**
+     * @param row counts only the wanted samples, from 0
+     */
+    void add(int row, int column, long code);
+  }
+
+  /**
+   * Passes on the cells of some samples.
+   *
+   * @param isWanted tests the index of each sample once, in ascending order
+   */
+  void forEach(IntPredicate isWanted, Sink sink);
+
+  /**
+   * Returns a hash of each wanted sample. Run directories store such hashes of a {@link DataSet},
+   * so the function must not change.
+   *
+   * @param count the number of wanted samples
+   */
+  default long[] hashes(IntPredicate isWanted, int count, boolean includesTarget) {
+    long[] hashes = new long[count];
+    forEach(
+        isWanted,
+        (row, column, code) -> {
+          if (includesTarget || column != TARGET) {
+            hashes[row] += RandomStream.scramble(RandomStream.scramble(column + 2L) ^ code);
+          }
+        });
+    return hashes;
+  }
+
+  /** Returns the cells of data sets with one schema, one set after the other. */
+  static Cells of(DataSet... sets) {
+    return (isWanted, sink) -> {
+      int sample = 0;
+      int wanted = 0;
+      for (DataSet set : sets) {
+        for (int row = 0; row < set.size(); row++) {
+          if (isWanted.test(sample++)) {
+            addRow(set, row, wanted++, sink);
+          }
+        }
+      }
+    };
+  }
+
+  private static void addRow(DataSet set, int row, int wanted, Sink sink) {
+    addUnlessZero(wanted, TARGET, set.target(row), sink);
+    if (set.isSparse()) {
+      SparseRows rows = set.sparseRows();
+      for (int entry = rows.start(row); entry < rows.start(row + 1); entry++) {
+        addUnlessZero(wanted, rows.column(entry), rows.value(entry), sink);
+      }
+    } else {
+      int width = set.layout().values();
+      for (int value = 0; value < width; value++) {
+        addUnlessZero(wanted, value, set.storedRows()[row * width + value], sink);
+      }
+    }
+  }
+
+  private static void addUnlessZero(int row, int column, float value, Sink sink) {
+    if (value != 0) {
+      sink.add(row, column, Float.floatToRawIntBits(value));
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package dev.starling.ops.results;
+
+import dev.starling.data.DataSet;
+import dev.starling.data.sample.Cells;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * A bottom-k sketch of the rows on which a model was trained: the smallest 32-bit hashes of the
+ * preprocessed rows. It tells of each row with a hash up to its largest whether that row was
+ * trained on, and those rows are a random sample of any set. Immutable.
+ */
+final class TrainedRows {
+  static final TrainedRows NONE = new TrainedRows(new int[0], 0);
+
+  private static final int FORMAT = 1;
+  private static final int HEADER_BYTES = Integer.BYTES + Float.BYTES;
+  private static final int MAX_HASHES = 1 << 15;
+
+  /** A smaller share of trained rows hardly moves a score. */
+  private static final double MIN_SHARE = 0.05;
+
+  private static final double STANDARD_ERRORS = 3;
+
+  /** Distinct and ascending. */
+  private final int[] hashes;
+
+  /** The share of held-out rows that equal a training row by chance. */
+  private final float chance;
+
+  private TrainedRows(int[] hashes, float chance) {
+    this.hashes = hashes;
+    this.chance = chance;
+  }
+
+  /**
+   * Returns the sketch of a training set.
+   *
+   * @param heldOut rows that were split off the same data
+   */
+  static TrainedRows of(DataSet train, DataSet heldOut) {
+    TrainedRows rows = new TrainedRows(smallest(hashesOf(train)), 0);
+    int[] known = rows.knownAmong(heldOut);
+    return new TrainedRows(rows.hashes, (float) rows.trainedShare(known));
+  }
+
+  /** Returns the sketch of a model that was trained on the rows of both. */
+  TrainedRows plus(TrainedRows other) {
+    return new TrainedRows(
+        smallest(IntStream.concat(Arrays.stream(hashes), Arrays.stream(other.hashes)).toArray()),
+        Math.max(chance, other.chance));
+  }
+
+  /** Returns the share of a set's rows that were trained on; 0 if it is small, or by chance. */
+  double shareOf(DataSet set) {
+    int[] known = knownAmong(set);
+    double share = trainedShare(known);
+    double noise = STANDARD_ERRORS * Math.sqrt(2.0 * chance * (1 - chance) / known.length);
+    return share - chance > Math.max(MIN_SHARE, noise) ? share : 0;
+  }
+
+  /** Returns the rows of a set that are known not to have been trained on; empty if none is. */
+  Optional<DataSet> unseenOf(DataSet set) {
+    int[] ofRows = hashesOf(set);
+    int[] rows =
+        IntStream.range(0, ofRows.length)
+            .filter(row -> isKnown(ofRows[row]) && !isTrained(ofRows[row]))
+            .toArray();
+    return rows.length == 0 ? Optional.empty() : Optional.of(set.subset(rows));
+  }
+
+  byte[] toBytes() {
+    ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + Integer.BYTES * hashes.length);
+    out.putInt(FORMAT).putFloat(chance).asIntBuffer().put(hashes);
+    return out.array();
+  }
+
+  /** Returns empty for another format, which is no reason to refuse the model. */
+  static Optional<TrainedRows> parse(byte[] bytes) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    if (bytes.length < HEADER_BYTES || in.getInt() != FORMAT) {
+      return Optional.empty();
+    }
+    float chance = in.getFloat();
+    int[] hashes = new int[in.remaining() / Integer.BYTES];
+    in.asIntBuffer().get(hashes);
+    return Optional.of(new TrainedRows(smallest(hashes), chance));
+  }
+
+  private int[] knownAmong(DataSet set) {
+    return Arrays.stream(hashesOf(set)).filter(this::isKnown).toArray();
+  }
+
+  private double trainedShare(int[] known) {
+    return (double) Arrays.stream(known).filter(this::isTrained).count()
+        / Math.max(1, known.length);
+  }
+
+  private boolean isKnown(int hash) {
+    return hashes.length < MAX_HASHES || hash <= hashes[hashes.length - 1];
+  }
+
+  private boolean isTrained(int hash) {
+    return Arrays.binarySearch(hashes, hash) >= 0;
+  }
+
+  private static int[] hashesOf(DataSet set) {
+    return Arrays.stream(Cells.of(set).hashes(row -> true, set.size(), true))
+        .mapToInt(Long::hashCode)
+        .toArray();
+  }
+
+  /** Sorts {@code all} in place. */
+  private static int[] smallest(int[] all) {
+    Arrays.sort(all);
+    return IntStream.range(0, all.length)
+        .filter(i -> i == 0 || all[i] != all[i - 1])
+        .limit(MAX_HASHES)
+        .map(i -> all[i])
+        .toArray();
+  }
+}
