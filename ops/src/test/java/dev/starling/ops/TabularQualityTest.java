@@ -28,6 +28,9 @@ class TabularQualityTest {
    */
   private static final double MAX_RMSE_RATIO = 1.04;
 
+  /** The same for the orders, of which the few largest make up most of the error. */
+  private static final double MAX_ORDERS_RMSE_RATIO = 2;
+
   @TempDir Path folder;
   private final RandomStream random = RandomStream.named(SEED, "rows", 0);
   private final double[] shopEffects =
@@ -40,6 +43,29 @@ class TabularQualityTest {
 
     assertThat(testRmse("tabular") / best).as("seed %d", SEED).isBetween(1.0, MAX_RMSE_RATIO);
     assertThat(testRmse("linear") / best).as("seed %d", SEED).isGreaterThan(2);
+  }
+
+  @Test
+  void shouldFollowACostInProportionToAHeavyTailedQuantity() throws IOException {
+    writeOrders("train.csv", 12_000, 2000);
+    double best = writeOrders("test.csv", 6_000, 1000);
+
+    assertThat(testRmse("tabular") / best).as("seed %d", SEED).isLessThan(MAX_ORDERS_RMSE_RATIO);
+  }
+
+  /** Writes orders with 2 % of noise, and returns the RMSE of the true function on them. */
+  private double writeOrders(String name, int rows, double largest) throws IOException {
+    StringBuilder text = new StringBuilder("price,quantity,cost\n");
+    double squares = 0;
+    for (int row = 0; row < rows; row++) {
+      double price = 10 + random.nextGaussian();
+      double quantity = Math.min(largest, StrictMath.exp(2 + 1.5 * random.nextGaussian()));
+      double noise = 0.02 * price * quantity * random.nextGaussian();
+      squares += noise * noise;
+      text.append("%s,%s,%s\n".formatted(price, quantity, price * quantity + noise));
+    }
+    Files.writeString(folder.resolve(name), text);
+    return Math.sqrt(squares / rows);
   }
 
   /** Writes a table, and returns the RMSE of the true function on its rows. */

@@ -45,6 +45,7 @@ public final class AdamOptimizer implements Optimizer {
   private double zerosInMean = 1;
 
   private double zerosInSquare = 1;
+  private double decayFactor = 1;
 
   /**
    * @param momentum β₁, in [0, 1)
@@ -66,7 +67,7 @@ public final class AdamOptimizer implements Optimizer {
         along,
         mean,
         square,
-        (float) (1 - size * weightDecay),
+        (float) (1 - size * weightDecay * decayFactor),
         (float) (size / (1 - zerosInMean)),
         (float) (1 / Math.sqrt(1 - zerosInSquare)),
         EPSILON);
@@ -74,6 +75,11 @@ public final class AdamOptimizer implements Optimizer {
       MomentFlush.flushMean(mean, theta);
       MomentFlush.flushSquare(square);
     }
+  }
+
+  @Override
+  public void scaleDecay(double factor) {
+    decayFactor = factor;
   }
 
   /** Returns v, without bias correction; this object keeps ownership. */

@@ -92,6 +92,11 @@ public abstract class LocalAlgorithm implements Optimizer {
   }
 
   @Override
+  public void scaleDecay(double factor) {
+    local.scaleDecay(factor);
+  }
+
+  @Override
   public void reset() {
     isUnderWay = false;
     local.reset();

@@ -28,6 +28,9 @@ public interface Optimizer extends AutoCloseable {
    */
   default void observeScale(double scale) {}
 
+  /** Multiplies a decoupled weight decay by a factor in [0, 1], until the next call. */
+  default void scaleDecay(double factor) {}
+
   /** Clears the state after the model has been replaced. */
   void reset();
 

@@ -134,6 +134,11 @@ public enum Change {
       Since.BEHAVIOUR_8, "A run saves the model of run.from rather than a clearly worse one."),
   EPOCH_OF_ALL_NODES(
       Since.BEHAVIOUR_8, "With node-local data, the plateau's epoch counts the rows of all nodes."),
+  KNOTS_IN_TAILS(Since.BEHAVIOUR_8, "The model tabular splits the wide bins of a number."),
+  REGULARIZATION_FOLLOWS_NOISE(
+      Since.BEHAVIOUR_8, "The model tabular has less dropout and decay in a clean regression."),
+  PLATEAU_NEEDS_FLAT_TREND(
+      Since.BEHAVIOUR_8, "A plateau also needs a flat trend of the validation loss."),
   ;
 
   private final Since since;

@@ -60,6 +60,11 @@ public interface LocalTask {
     return new int[0];
   }
 
+  /** Returns the factor on a decoupled weight decay after the last batch; 1 by default. */
+  default double decayFactor() {
+    return 1;
+  }
+
   /** Completes the optimizer's step on θ; does nothing by default. */
   default void afterStep(ParameterVector theta, double stepSize) {}
 

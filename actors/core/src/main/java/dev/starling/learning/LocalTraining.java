@@ -118,6 +118,7 @@ final class LocalTraining implements AutoCloseable {
     lastLoss = loss;
     if (guard.isSane(loss)) {
       optimizer.observe(loss);
+      optimizer.scaleDecay(task.decayFactor());
       double rate = stepSize * averaging.stepFactor();
       optimizer.step(point, task.gradient(), rate);
       task.afterStep(point, rate);

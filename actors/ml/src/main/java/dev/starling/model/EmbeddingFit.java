@@ -1,5 +1,7 @@
 package dev.starling.model;
 
+import dev.starling.change.Behaviour;
+import dev.starling.change.Change;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
@@ -11,6 +13,7 @@ import dev.starling.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Fits the constants of the embeddings: the quantiles of each number, and the rows of each
@@ -20,6 +23,13 @@ public final class EmbeddingFit {
   private static final int MAX_BINS = 512;
   private static final int ROWS_PER_BIN = 32;
   private static final int MAX_CATEGORICAL_WIDTH = 8;
+
+  /**
+   * A wide bin is split into equal parts of at least this many mean widths, and no more than it has
+   * distinct values. An embedding rises by about as much in each bin, so it could not follow a
+   * target across the few bins that the quantiles give a heavy tail.
+   */
+  private static final double WIDE_BIN = 2;
 
   /** More rows are subsampled for the inner knots. */
   private static final int QUANTILE_ROWS = 20_000;
@@ -34,7 +44,7 @@ public final class EmbeddingFit {
    *
    * @throws IllegalArgumentException if the data are sparse, or have scaled categories
    */
-  public static List<ColumnEmbedding> of(DataSchema schema, DataSet train) {
+  public static List<ColumnEmbedding> of(DataSchema schema, DataSet train, Behaviour behaviour) {
     requireColumns(schema, train);
     int[] rowsOfFeatures = new int[train.features()];
     RowLayout layout = train.layout();
@@ -46,7 +56,7 @@ public final class EmbeddingFit {
         }
       }
     }
-    return of(schema, train, rowsOfFeatures, train.size());
+    return of(schema, train, rowsOfFeatures, train.size(), behaviour);
   }
 
   /**
@@ -56,7 +66,7 @@ public final class EmbeddingFit {
    * @param rows the size of the whole training set
    */
   public static List<ColumnEmbedding> of(
-      DataSchema schema, DataSet sample, int[] rowsOfFeatures, long rows) {
+      DataSchema schema, DataSet sample, int[] rowsOfFeatures, long rows, Behaviour behaviour) {
     requireColumns(schema, sample);
     return TableHistograms.parts(schema).stream()
         .map(
@@ -67,7 +77,7 @@ public final class EmbeddingFit {
                         Arrays.copyOfRange(
                             rowsOfFeatures, part.feature(), part.feature() + part.categories()),
                         rows)
-                    : numeric(part.feature(), sortedValues(sample, part.feature())))
+                    : numeric(part.feature(), sortedValues(sample, part.feature()), behaviour))
         .toList();
   }
 
@@ -84,7 +94,7 @@ public final class EmbeddingFit {
       embeddings.add(
           part.categories() > 0
               ? categorical(part.feature(), rowsOfCategories(histogram, part), summary.rows())
-              : numeric(part.feature(), sortedValues(histogram, part.scale())));
+              : numeric(part.feature(), sortedValues(histogram, part.scale()), Behaviour.LATEST));
     }
     return List.copyOf(embeddings);
   }
@@ -182,14 +192,25 @@ public final class EmbeddingFit {
     return sample;
   }
 
-  private static ColumnEmbedding numeric(int feature, float[] sorted) {
+  private static ColumnEmbedding numeric(int feature, float[] sorted, Behaviour behaviour) {
     int bins = Math.max(1, Math.min(MAX_BINS, sorted.length / ROWS_PER_BIN));
-    float[] knots = new float[bins + 1];
-    int count = 0;
-    for (int i = 0; i <= bins; i++) {
-      float knot = quantile(sorted, i, bins);
-      if (count == 0 || knot > knots[count - 1]) {
-        knots[count++] = knot;
+    double widest =
+        behaviour.has(Change.KNOTS_IN_TAILS)
+            ? WIDE_BIN * ((double) sorted[sorted.length - 1] - sorted[0]) / bins
+            : Double.POSITIVE_INFINITY;
+    float[] knots = new float[2 * bins + 1];
+    knots[0] = sorted[0];
+    int count = 1;
+    for (int bin = 0; bin < bins; bin++) {
+      int from = quantileIndex(sorted, bin, bins);
+      int to = quantileIndex(sorted, bin + 1, bins);
+      double width = (double) sorted[to] - sorted[from];
+      int parts = Math.max(1, Math.min((int) (width / widest), rises(sorted, from, to)));
+      for (int part = 1; part <= parts; part++) {
+        float knot = part == parts ? sorted[to] : (float) (sorted[from] + width * part / parts);
+        if (knot > knots[count - 1]) {
+          knots[count++] = knot;
+        }
       }
     }
     if (count == 1) {
@@ -202,6 +223,11 @@ public final class EmbeddingFit {
         Arrays.copyOf(knots, count),
         quantile(sorted, 1, 2),
         spread(sorted));
+  }
+
+  /** Counts the distinct values after that at {@code from}, up to that at {@code to}. */
+  private static int rises(float[] sorted, int from, int to) {
+    return (int) IntStream.range(from, to).filter(i -> sorted[i + 1] > sorted[i]).count();
   }
 
   /** Estimates the deviation from the quartiles or, if they are equal, from all values. */
@@ -221,6 +247,10 @@ public final class EmbeddingFit {
   }
 
   private static float quantile(float[] sorted, int numerator, int denominator) {
-    return sorted[(sorted.length - 1) * numerator / denominator];
+    return sorted[quantileIndex(sorted, numerator, denominator)];
+  }
+
+  private static int quantileIndex(float[] sorted, int numerator, int denominator) {
+    return (sorted.length - 1) * numerator / denominator;
   }
 }

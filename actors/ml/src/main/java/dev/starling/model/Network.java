@@ -34,6 +34,8 @@ final class Network implements Model {
   /** The source of dropout for the next training batch; null otherwise. */
   private RandomStream noise;
 
+  private boolean dropsActivations = true;
+
   /**
    * @param hidden widths of the hidden layers; empty for a linear model
    * @param outputs width of the output layer
@@ -138,7 +140,17 @@ final class Network implements Model {
 
   @Override
   public void beforeBatch(RandomStream random) {
+    beforeBatch(random, 1);
+  }
+
+  /**
+   * Prepares for a batch that has dropout in its hidden layers only with the probability {@code
+   * share}, which scales the penalty that dropout adds to the expected loss. The input block keeps
+   * its dropout, without which it would memorize rare categories.
+   */
+  void beforeBatch(RandomStream random, double share) {
     noise = random;
+    dropsActivations = share >= 1 || random.nextDouble() < share;
   }
 
   @Override
@@ -202,7 +214,7 @@ final class Network implements Model {
     requireLength("θ", theta, parameters);
     requireFit(batch, input.features(), maxBatch);
     for (int i = 0; i < layers.length - 1; i++) {
-      layers[i].drawDropout(dropoutNoise);
+      layers[i].drawDropout(dropsActivations ? dropoutNoise : null);
     }
     input.forward(theta, batch, dropoutNoise, layers[0]);
     for (int i = 1; i < layers.length; i++) {

@@ -38,6 +38,9 @@ public final class PartitionTask implements LocalTask {
   private int next;
   private boolean isRepartitioned;
 
+  /** Null if the regularization is constant. */
+  private RegularizationScale regularization;
+
   /**
    * The amount by which the rows of this epoch are shifted from those of the partition, cyclically.
    */
@@ -101,6 +104,18 @@ public final class PartitionTask implements LocalTask {
     return this;
   }
 
+  /**
+   * Makes the dropout and the weight decay of a built-in regression follow a {@link
+   * RegularizationScale}. Has no effect on any other model. Call before the first batch.
+   */
+  public PartitionTask regularizedByNoise() {
+    if (model instanceof Network && !model.classifies()) {
+      regularization =
+          new RegularizationScale(Arrays.stream(order).mapToDouble(train::target).toArray());
+    }
+    return this;
+  }
+
   private void shiftBy(int rows) {
     shift = Math.floorMod((long) shift + rows, train.size());
     for (int i = 0; i < order.length; i++) {
@@ -144,11 +159,23 @@ public final class PartitionTask implements LocalTask {
       firstBatches.add(order, next, count);
       next += count;
     }
-    model.beforeBatch(random);
+    if (regularization == null) {
+      model.beforeBatch(random);
+    } else {
+      ((Network) model).beforeBatch(random, regularization.value());
+    }
     own.putBack(theta);
     double loss = model.lossAndGradient(theta, batch, gradient);
     own.take(theta);
+    if (regularization != null) {
+      regularization.observe(loss);
+    }
     return loss;
+  }
+
+  @Override
+  public double decayFactor() {
+    return regularization == null ? 1 : regularization.value();
   }
 
   @Override
@@ -203,6 +230,9 @@ public final class PartitionTask implements LocalTask {
   @Override
   public void onReplaced() {
     own.forget();
+    if (regularization != null) {
+      regularization.reset();
+    }
   }
 
   @Override
@@ -231,6 +261,9 @@ public final class PartitionTask implements LocalTask {
     if (isRepartitioned) {
       out.putInt(shift);
     }
+    if (regularization != null) {
+      regularization.save(out);
+    }
   }
 
   /** Restores a permutation of this partition; rejects one of different rows. */
@@ -253,6 +286,9 @@ public final class PartitionTask implements LocalTask {
     }
     if (isRepartitioned) {
       shiftBy(in.getInt() - shift);
+    }
+    if (regularization != null) {
+      regularization.restore(in);
     }
     requireSameRows(saved);
     System.arraycopy(saved, 0, order, 0, count);

@@ -3,6 +3,7 @@ package dev.starling.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.starling.change.Behaviour;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
@@ -36,19 +37,37 @@ final class EmbeddingFitTest {
           "shops", RowLayout.compact(SHOPS), 0, new float[] {0, 0, 0, 2, 3, -1}, new float[6]);
 
   private static ColumnEmbedding.Numeric numeric(int rows, IntUnaryOperator valueOfRow) {
+    return numeric(rows, valueOfRow, Behaviour.LATEST);
+  }
+
+  private static ColumnEmbedding.Numeric numeric(
+      int rows, IntUnaryOperator valueOfRow, Behaviour behaviour) {
     float[] values = new float[rows];
     for (int row = 0; row < rows; row++) {
       values[row] = valueOfRow.applyAsInt(row);
     }
     DataSchema schema = DataSchema.ofNumbers("x", 1, Scale.NONE, Target.unnamed(0));
     return (ColumnEmbedding.Numeric)
-        EmbeddingFit.of(schema, new DataSet("x", 1, 0, values, new float[rows])).get(0);
+        EmbeddingFit.of(schema, new DataSet("x", 1, 0, values, new float[rows]), behaviour).get(0);
   }
 
   @Test
   void shouldPutKnotsAtTheQuantiles() {
     assertThat(numeric(129, row -> row * row).knots())
         .containsExactly(0, 32 * 32, 64 * 64, 96 * 96, 128 * 128);
+  }
+
+  @Test
+  void shouldSplitTheBinOfAHeavyTailUnlessTheRunIsOlder() {
+    IntUnaryOperator tail = row -> row <= 224 ? row : 224 + 300 * (row - 224);
+    assertThat(numeric(257, tail).knots()).hasSize(11).endsWith(224, 3424, 6624, 9824);
+    assertThat(numeric(257, tail, new Behaviour(7)).knots()).hasSize(9).endsWith(224, 9824);
+  }
+
+  @Test
+  void shouldPutNoKnotsBetweenTwoNeighbouringValues() {
+    assertThat(numeric(1000, row -> row < 900 ? row % 2 : 5000).knots())
+        .containsExactly(0, 1, 5000);
   }
 
   @Test
@@ -65,7 +84,8 @@ final class EmbeddingFitTest {
 
   @Test
   void shouldCountCategoriesAndBeNoWiderThanTheirRows() {
-    var shop = (ColumnEmbedding.Categorical) EmbeddingFit.of(SHOPS, SHOP_ROWS).get(0);
+    var shop =
+        (ColumnEmbedding.Categorical) EmbeddingFit.of(SHOPS, SHOP_ROWS, Behaviour.LATEST).get(0);
     assertThat(shop.rows()).containsExactly(3, 0, 1, 2);
     assertThat(shop.width()).isEqualTo(2);
   }
@@ -74,7 +94,8 @@ final class EmbeddingFitTest {
   void shouldBeSavedInAFormatThatIsNoMlpButStillASchema() {
     String json =
         ModelJson.write(
-            ModelDescription.of("1", "tabular", SHOPS, EmbeddingFit.of(SHOPS, SHOP_ROWS)));
+            ModelDescription.of(
+                "1", "tabular", SHOPS, EmbeddingFit.of(SHOPS, SHOP_ROWS, Behaviour.LATEST)));
     assertThat(json).contains("\"format\" : 3").doesNotContain("\"layers\"");
     assertThat(SchemaJson.read(json).data()).isEqualTo(SHOPS);
     assertThat(SchemaJson.write(SchemaJson.read(json))).contains("\"format\": 2");

@@ -71,6 +71,29 @@ final class PartitionTaskStateTest {
   }
 
   @Test
+  void shouldKeepTheLowerDecayOfAWellFittedRegressionAfterARestore() {
+    try (Model linear = Models.parse("linear").create(1, 0, 8);
+        ParameterVector line = ParameterVector.allocate(2);
+        ParameterVector slopes = ParameterVector.allocate(2)) {
+      DataSet exact = new DataSet("exact", 1, 0, targets, targets);
+      line.set(0, 1);
+      PartitionTask task =
+          new PartitionTask(exact, ROWS, linear, slopes, batch, 3).regularizedByNoise();
+      RandomStream order = RandomStream.named(1, "order", 0);
+      for (int i = 0; i < 200; i++) {
+        task.nextBatch(line, order);
+      }
+      StateBuffer state = new StateBuffer();
+      task.save(state);
+      PartitionTask fresh =
+          new PartitionTask(exact, ROWS, linear, slopes, batch, 3).regularizedByNoise();
+      assertThat(fresh.decayFactor()).isEqualTo(1);
+      fresh.restore(state.rewind());
+      assertThat(fresh.decayFactor()).isEqualTo(task.decayFactor()).isLessThan(0.1);
+    }
+  }
+
+  @Test
   void shouldKeepItsOwnPartOfAModelThatIsRestored() {
     PartitionTask task = task(ROWS);
     theta.set(0, 2);

@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.change.Behaviour;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -148,25 +149,25 @@ final class DataPreview {
   }
 
   /** Returns the size of a model for these data; empty if they are unreadable or do not fit it. */
-  Optional<Integer> parameters(String model) {
+  Optional<Integer> parameters(String model, Behaviour behaviour) {
     return data()
-        .flatMap(split -> inspect(model, split, Model::parameters))
+        .flatMap(split -> inspect(model, split, behaviour, Model::parameters))
         .filter(parameters -> parameters > 0);
   }
 
   /** Returns {@link Models#layerParameters} for these data; empty like {@link #parameters}. */
-  Optional<long[]> layerParameters(String model) {
-    return data().flatMap(split -> inspect(model, split, Models::layerParameters));
+  Optional<long[]> layerParameters(String model, Behaviour behaviour) {
+    return data().flatMap(split -> inspect(model, split, behaviour, Models::layerParameters));
   }
 
   private static <T> Optional<T> inspect(
-      String name, DataSplit split, Function<Model, T> property) {
+      String name, DataSplit split, Behaviour behaviour, Function<Model, T> property) {
     DataSet train = split.train();
     try (Model model =
         Models.parse(name)
             .withEmbeddings(
                 ModelTraits.of(name).embedsColumns()
-                    ? EmbeddingFit.of(split.schema(), train)
+                    ? EmbeddingFit.of(split.schema(), train, behaviour)
                     : List.of())
             .create(train.features(), train.classes(), 1)) {
       return Optional.of(property.apply(model));

@@ -92,7 +92,7 @@ final class LearnerRules {
       return Optional.of(
           Choice.of(hardware.nodes().size(), "one learner per node with its own data"));
     }
-    return data.parameters(run.model())
+    return data.parameters(run.model(), run.behaviour())
         .map(parameters -> on(hardware, run, data.trainingRows().orElseThrow(), parameters));
   }
 

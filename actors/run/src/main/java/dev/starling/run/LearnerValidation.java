@@ -39,7 +39,9 @@ final class LearnerValidation implements AutoCloseable {
     spacing = new ValidationSpacing(rows.size(), run.steps().batch());
     plateau =
         new PlateauRule(
-            (double) assembly.trainingRows() / run.steps().batch(), run.steps().perUpdate());
+            (double) assembly.trainingRows() / run.steps().batch(),
+            run.steps().perUpdate(),
+            run.behaviour());
   }
 
   /** Makes the initial model a candidate; call before the learner starts. */

@@ -95,11 +95,16 @@ record NodeShare(
     }
     if (run.data().placement().isLocal()) {
       // Without a survey, the held-out rows are the only ones that all nodes share.
-      return EmbeddingFit.of(data.schema(), data.validation());
+      return EmbeddingFit.of(data.schema(), data.validation(), run.behaviour());
     }
     return shards.isPresent()
-        ? EmbeddingFit.of(data.schema(), data.train(), plan.rowsOfFeatures(), plan.trainingRows())
-        : EmbeddingFit.of(data.schema(), data.train());
+        ? EmbeddingFit.of(
+            data.schema(),
+            data.train(),
+            plan.rowsOfFeatures(),
+            plan.trainingRows(),
+            run.behaviour())
+        : EmbeddingFit.of(data.schema(), data.train(), run.behaviour());
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.starling.run;
 
+import dev.starling.change.Behaviour;
+import dev.starling.change.Change;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ValidationPoint;
 import java.util.List;
@@ -12,11 +14,20 @@ import java.util.List;
  *
  * @param stepsPerEpoch the steps that one learner would need for the whole training set
  */
-public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
+public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate, Behaviour behaviour) {
   private static final int MIN_STEPS = 200;
 
   /** The last share of the updates, over which the gain is measured. */
   private static final double WINDOW = 1.0 / 3;
+
+  /** The last share of the updates, to which the trend is fitted. */
+  private static final double TREND_WINDOW = 0.75;
+
+  /**
+   * The share of the loss that the trend may gain beyond the required gain. A curve that has just
+   * levelled off is steeper over the trend's longer window than at its end.
+   */
+  private static final double TREND_ALLOWANCE = 0.01;
 
   /** Fewer validations in the window can all miss the best loss by chance. */
   private static final int MIN_VALIDATIONS = 3;
@@ -41,14 +52,39 @@ public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
     long steps = updates * stepsPerUpdate;
     double windowStart = (1 - WINDOW) * updates;
     double epochs = WINDOW * steps / Math.max(MIN_STEPS, stepsPerEpoch);
-    double required =
-        lowestLossUpTo(curve, windowStart) / (1 + MIN_GAIN_PER_EPOCH * epochs) - MIN_ABSOLUTE_GAIN;
+    double before = lowestLossUpTo(curve, windowStart);
+    double required = before / (1 + MIN_GAIN_PER_EPOCH * epochs) - MIN_ABSOLUTE_GAIN;
     if (steps < MIN_STEPS
         || curve.stream().filter(point -> point.updates() > windowStart).count() < MIN_VALIDATIONS
-        || lowestLossUpTo(curve, (double) updates) < required) {
+        || lowestLossUpTo(curve, (double) updates) < required
+        || (behaviour.has(Change.PLATEAU_NEEDS_FLAT_TREND)
+            && (1 + TREND_ALLOWANCE) * before - gainOfTrend(curve, updates) < required)) {
       return Anneal.NONE;
     }
     return new Anneal(nowUpdates, nowUpdates + (long) Math.ceil(ANNEAL_SHARE * updates));
+  }
+
+  /**
+   * Returns the fall over the window of a least-squares line through the recent losses, against the
+   * logarithm of the updates. One lucky validation can stay the best for a whole window while the
+   * loss still falls, but it hardly tilts the line.
+   */
+  private static double gainOfTrend(List<ValidationPoint> curve, long updates) {
+    List<ValidationPoint> recent =
+        curve.stream().filter(point -> point.updates() > (1 - TREND_WINDOW) * updates).toList();
+    double meanLog =
+        recent.stream()
+            .mapToDouble(point -> StrictMath.log((double) point.updates()))
+            .average()
+            .orElse(0);
+    double products = 0;
+    double squares = 0;
+    for (ValidationPoint point : recent) {
+      double x = StrictMath.log((double) point.updates()) - meanLog;
+      products += x * (point.loss() - recent.get(0).loss());
+      squares += x * x;
+    }
+    return squares > 0 ? products / squares * StrictMath.log(1 - WINDOW) : 0;
   }
 
   /** Leaves out the initial model: training first raises the loss of a model that was annealed. */

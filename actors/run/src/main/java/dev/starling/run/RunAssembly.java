@@ -655,13 +655,18 @@ public final class RunAssembly {
   }
 
   private PartitionTask task(DataSet train, int[] rows, Workspace workspace) {
-    return new PartitionTask(
-        train,
-        rows,
-        workspace.model(),
-        workspace.gradient(),
-        workspace.batch(),
-        workspace.batchSize(),
-        start());
+    PartitionTask task =
+        new PartitionTask(
+            train,
+            rows,
+            workspace.model(),
+            workspace.gradient(),
+            workspace.batch(),
+            workspace.batchSize(),
+            start());
+    return !embeddings().isEmpty()
+            && description.behaviour().has(Change.REGULARIZATION_FOLLOWS_NOISE)
+        ? task.regularizedByNoise()
+        : task;
   }
 }

@@ -2,23 +2,30 @@ package dev.starling.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.change.Behaviour;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ValidationPoint;
+import dev.starling.random.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongToDoubleFunction;
 import org.junit.jupiter.api.Test;
 
 class PlateauRuleTest {
+  private static final PlateauRule OF_VERSION_7 = new PlateauRule(100, 1, new Behaviour(7));
 
   /** Validates every 10 updates, from {@code first} up to 10,000, and returns the first anneal. */
   private static Anneal firstAnneal(long first, int stepsPerUpdate, LongToDoubleFunction loss) {
+    return firstAnneal(new PlateauRule(100, stepsPerUpdate, Behaviour.LATEST), first, loss);
+  }
+
+  private static Anneal firstAnneal(PlateauRule rule, long first, LongToDoubleFunction loss) {
     List<ValidationPoint> curve =
         new ArrayList<>(List.of(new ValidationPoint(0, loss.applyAsDouble(0))));
     Anneal anneal = Anneal.NONE;
     for (long updates = first; updates <= 10_000 && !anneal.isPresent(); updates += 10) {
       curve.add(new ValidationPoint(updates, loss.applyAsDouble(updates)));
-      anneal = new PlateauRule(100, stepsPerUpdate).annealAfter(curve, updates);
+      anneal = rule.annealAfter(curve, updates);
     }
     return anneal;
   }
@@ -30,9 +37,31 @@ class PlateauRuleTest {
   }
 
   @Test
-  void shouldAnnealOnceAThirdOfTheRunHasGainedNothing() {
-    assertThat(firstAnneal(10, 1, updates -> updates < 600 ? 1000 - updates : 400))
-        .isEqualTo(new Anneal(900, 1350));
+  void shouldAnnealOnceTheLossHasLevelledOff() {
+    LongToDoubleFunction loss = updates -> updates < 600 ? 1000 - updates : 400;
+    assertThat(firstAnneal(OF_VERSION_7, 10, loss)).isEqualTo(new Anneal(900, 1350));
+    assertThat(firstAnneal(10, 1, loss).fromUpdates()).isBetween(900L, 2400L);
+  }
+
+  @Test
+  void shouldNotStopForOneLuckyValidation() {
+    LongToDoubleFunction smooth = updates -> 1 + 10 / Math.sqrt(updates + 1.0);
+    LongToDoubleFunction lucky = updates -> updates == 600 ? 1.3 : smooth.applyAsDouble(updates);
+    assertThat(firstAnneal(OF_VERSION_7, 10, lucky).fromUpdates()).isEqualTo(900);
+    assertThat(firstAnneal(10, 1, lucky)).isEqualTo(firstAnneal(10, 1, smooth));
+    assertThat(firstAnneal(10, 1, lucky).fromUpdates()).isGreaterThan(3000);
+  }
+
+  @Test
+  void shouldOutlastNoiseThatIsAsLargeAsTheGainOfAWindow() {
+    for (int seed = 0; seed < 20; seed++) {
+      RandomStream noise = RandomStream.named(seed, "noise", 0);
+      LongToDoubleFunction loss =
+          updates -> Math.pow(updates + 1.0, -0.07) * (1 + 0.03 * noise.nextGaussian());
+      assertThat(firstAnneal(10, 1, loss).fromUpdates())
+          .as("seed %d", seed)
+          .isBetween(2000L, 10_000L);
+    }
   }
 
   @Test
@@ -48,8 +77,10 @@ class PlateauRuleTest {
             new ValidationPoint(2400, 1),
             new ValidationPoint(2700, 0.99),
             new ValidationPoint(3000, 1));
-    assertThat(new PlateauRule(1000, 1).annealAfter(curve, 3000)).isEqualTo(Anneal.NONE);
-    assertThat(new PlateauRule(200, 1).annealAfter(curve, 3000)).isEqualTo(new Anneal(3000, 4500));
+    assertThat(new PlateauRule(1000, 1, Behaviour.LATEST).annealAfter(curve, 3000))
+        .isEqualTo(Anneal.NONE);
+    assertThat(new PlateauRule(200, 1, Behaviour.LATEST).annealAfter(curve, 3000))
+        .isEqualTo(new Anneal(3000, 4500));
   }
 
   @Test

@@ -50,6 +50,11 @@ final class SiteTask implements LocalTask {
   }
 
   @Override
+  public double decayFactor() {
+    return task.decayFactor();
+  }
+
+  @Override
   public void afterStep(ParameterVector theta, double stepSize) {
     task.afterStep(theta, stepSize);
   }

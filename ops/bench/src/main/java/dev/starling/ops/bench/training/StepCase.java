@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.training;
 
+import dev.starling.change.Behaviour;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
@@ -27,7 +28,7 @@ record StepCase(String model, int batch, boolean isAdamW) {
       DataSchema schema =
           DataSchema.ofNumbers(
               "column", data.features(), Scale.NONE, Target.unnamed(data.classes()));
-      spec = spec.withEmbeddings(EmbeddingFit.of(schema, data));
+      spec = spec.withEmbeddings(EmbeddingFit.of(schema, data, Behaviour.LATEST));
     }
     return spec.create(data.features(), data.classes(), batch);
   }
