@@ -64,6 +64,9 @@ public enum Change {
   WEIGHTED_TEST(
       Since.READING_7,
       "Test rows, and the held-out table of node-local data, keep their sample weights."),
+  DURATIONS_AS_TIME(Since.READING_7, "Parquet's TIME may hold durations, as fastparquet's does."),
+  HIVE_QUOTES(Since.READING_7, "In Hive's text, a quote that encloses no cell is a character."),
+  DUCKLAKE_DELETES(Since.READING_7, "DuckLake's files are refused beside one of its delete files."),
 
   // Behaviour: these changes follow run.behaviour, or the recorded behaviour-version.
   BOUNDED_LEAD(Since.BEHAVIOUR_1, "A free-running learner has a staleness bound.", "clock.lead=0"),

@@ -15,6 +15,12 @@ import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 
 /** Decompresses pages in Java; parquet-java's own codecs need Hadoop or native libraries. */
 final class PageCodecs implements CompressionCodecFactory {
+  private static final int ZSTD_FLAGS_AT = 4;
+  private static final int ZSTD_WINDOW_AT = 5;
+
+  /** The flag of a frame that states no window size. */
+  private static final int ZSTD_SINGLE_SEGMENT = 0x20;
+
   static boolean supports(CompressionCodecName codec) {
     return switch (codec) {
       case UNCOMPRESSED, SNAPPY, GZIP, ZSTD, LZ4_RAW -> true;
@@ -52,11 +58,23 @@ final class PageCodecs implements CompressionCodecFactory {
       throws IOException {
     return switch (codec) {
       case SNAPPY -> block(new SnappyDecompressor(), page, plain);
-      case ZSTD -> block(new ZstdDecompressor(), page, plain);
+      case ZSTD -> block(new ZstdDecompressor(), withoutWindow(page), plain);
       case LZ4_RAW -> block(new Lz4Decompressor(), page, plain);
       case GZIP -> gzip(page, plain);
       default -> throw new IOException("unsupported codec " + codec);
     };
+  }
+
+  /**
+   * Clears the window size in the header of a Zstandard frame (RFC 8878, 3.1.1.1). Aircompressor
+   * refuses more than 8 MiB, which streaming writers such as Spark state from level 20 on, although
+   * it needs no window to expand a whole page. No checksum of the frame covers its header.
+   */
+  private static byte[] withoutWindow(byte[] page) {
+    if (page.length > ZSTD_WINDOW_AT && (page[ZSTD_FLAGS_AT] & ZSTD_SINGLE_SEGMENT) == 0) {
+      page[ZSTD_WINDOW_AT] = 0;
+    }
+    return page;
   }
 
   private static int block(Decompressor codec, byte[] page, byte[] plain) {

@@ -78,10 +78,12 @@ public final class ParquetFile {
 
   /**
    * @param filled the columns that are not known to have only nulls
+   * @param longTimes the TIME columns with values that are no times of day
    */
   private record Footer(
       List<ColumnDescriptor> columns,
       Set<String> filled,
+      Set<String> longTimes,
       Map<String, List<ColumnDescriptor>> vectors,
       WriterMetadata writer,
       long[] rowsOfGroups) {}
@@ -91,7 +93,7 @@ public final class ParquetFile {
   }
 
   private ParquetFile(String name, ChannelInput input) {
-    this(name, input, null, Map.of(), column -> false);
+    this(name, input, null, Map.of(), column -> false, Set.of());
   }
 
   private ParquetFile(
@@ -99,7 +101,8 @@ public final class ParquetFile {
       ChannelInput input,
       Footer known,
       Map<String, Integer> lengths,
-      Predicate<String> readsAllTimes) {
+      Predicate<String> readsAllTimes,
+      Set<String> durations) {
     this.name = name;
     this.input = input;
     footer = known == null ? readFooter() : known;
@@ -111,6 +114,7 @@ public final class ParquetFile {
         footer.columns.stream()
             .filter(column -> column.getMaxRepetitionLevel() == 0 && !expanded.contains(column))
             .filter(column -> !UNNAMED_INDEX.matcher(nameOf(column)).matches())
+            .map(each -> durations.contains(nameOf(each)) ? TimeColumns.asIntegers(each) : each)
             .sorted(Comparator.comparing(column -> !footer.writer.indices.contains(nameOf(column))))
             .toList();
   }
@@ -120,9 +124,16 @@ public final class ParquetFile {
    *
    * @param vectors the length of each vector whose elements become columns
    * @param allTimes the columns in which an interval is milliseconds, and an infinite date missing
+   * @param durations the columns in which the type TIME is a number of its units
    */
-  public ParquetFile with(Map<String, Integer> vectors, Predicate<String> allTimes) {
-    return new ParquetFile(name, input, footer, vectors, allTimes);
+  public ParquetFile with(
+      Map<String, Integer> vectors, Predicate<String> allTimes, Set<String> durations) {
+    return new ParquetFile(name, input, footer, vectors, allTimes, durations);
+  }
+
+  /** Returns the columns that pandas calls durations, and those whose TIME exceeds a day. */
+  public Stream<String> durations() {
+    return Stream.concat(footer.writer.pandasDurations.stream(), footer.longTimes.stream());
   }
 
   private Footer readFooter() {
@@ -130,6 +141,7 @@ public final class ParquetFile {
     try (ParquetFileReader reader = open()) {
       FileMetaData file = reader.getFileMetaData();
       Set<String> filled = new HashSet<>();
+      Set<String> longTimes = new HashSet<>();
       for (BlockMetaData group : reader.getRowGroups()) {
         for (ColumnChunkMetaData chunk : group.getColumns()) {
           if (chunk.isEncrypted()) {
@@ -146,12 +158,16 @@ public final class ParquetFile {
               && chunk.getStatistics().getNumNulls() != chunk.getValueCount()) {
             filled.add(chunk.getPath().toDotString());
           }
+          if (TimeColumns.exceedDay(chunk.getStatistics())) {
+            longTimes.add(chunk.getPath().toDotString());
+          }
         }
       }
       MessageType schema = file.getSchema();
       return new Footer(
           schema.getColumns(),
           filled,
+          longTimes,
           VectorDecoder.find(schema),
           new WriterMetadata(file.getKeyValueMetaData(), schema),
           reader.getRowGroups().stream().mapToLong(BlockMetaData::getRowCount).toArray());

@@ -5,13 +5,20 @@ import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.JulianFields;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.parquet.io.api.Binary;
@@ -38,6 +45,13 @@ public final class ParquetType {
       new ParquetType(PrimitiveTypeName.FLOAT, null, ParquetType::parseFloat);
   private static final ParquetType BOOLEAN =
       new ParquetType(PrimitiveTypeName.BOOLEAN, null, ParquetType::parseBoolean);
+
+  /**
+   * Spark reads INT96 as an instant, and pandas as a local time. No other type gives both of them
+   * the values that they read from the input.
+   */
+  private static final ParquetType INT96 =
+      new ParquetType(PrimitiveTypeName.INT96, null, ParquetType::parseInt96);
 
   /** The types that values can imply, in order of preference. */
   static final List<ParquetType> INFERRED =
@@ -85,8 +99,7 @@ public final class ParquetType {
       return timestamp(time);
     }
     if (logical instanceof DecimalLogicalTypeAnnotation decimal) {
-      return new ParquetType(
-          PrimitiveTypeName.BINARY, logical, text -> parseDecimal(text, decimal));
+      return decimal(decimal);
     }
     if (logical instanceof DateLogicalTypeAnnotation) {
       return new ParquetType(
@@ -101,9 +114,7 @@ public final class ParquetType {
       case BOOLEAN -> BOOLEAN;
       case INT32 -> integer(LogicalTypeAnnotation.intType(Integer.SIZE, true));
       case INT64 -> integer(LogicalTypeAnnotation.intType(Long.SIZE, true));
-      case INT96 ->
-          timestamp(
-              LogicalTypeAnnotation.timestampType(false, LogicalTypeAnnotation.TimeUnit.MICROS));
+      case INT96 -> INT96;
       case FLOAT -> FLOAT;
       case DOUBLE -> DOUBLE;
       case BINARY, FIXED_LEN_BYTE_ARRAY -> TEXT;
@@ -124,7 +135,11 @@ public final class ParquetType {
 
   /** Returns a nullable column of this type. */
   PrimitiveType named(String name) {
-    return Types.optional(physical).as(logical).named(name);
+    int length =
+        physical == PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY
+            ? bytesOf((DecimalLogicalTypeAnnotation) logical)
+            : 0;
+    return Types.optional(physical).length(length).as(logical).named(name);
   }
 
   /** Returns the boxed physical value; null if this type cannot hold the text. */
@@ -169,14 +184,56 @@ public final class ParquetType {
         });
   }
 
-  private static Object parseDecimal(String text, DecimalLogicalTypeAnnotation type) {
+  private static Binary parseInt96(String text) {
+    OffsetDateTime time = Instant.parse(text).atOffset(ZoneOffset.UTC);
+    return Binary.fromConstantByteArray(
+        ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+            .order(ByteOrder.LITTLE_ENDIAN)
+            .putLong(time.toLocalTime().toNanoOfDay())
+            .putInt(Math.toIntExact(time.getLong(JulianFields.JULIAN_DAY)))
+            .array());
+  }
+
+  /** Stores a decimal as Spark does. Spark 3 and fastparquet cannot read one of varying length. */
+  private static ParquetType decimal(DecimalLogicalTypeAnnotation type) {
+    int bytes = bytesOf(type);
+    if (bytes <= Integer.BYTES) {
+      return decimal(type, PrimitiveTypeName.INT32, BigInteger::intValueExact);
+    }
+    return bytes <= Long.BYTES
+        ? decimal(type, PrimitiveTypeName.INT64, BigInteger::longValueExact)
+        : decimal(type, PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY, digits -> padded(digits, bytes));
+  }
+
+  private static ParquetType decimal(
+      DecimalLogicalTypeAnnotation type,
+      PrimitiveTypeName physical,
+      Function<BigInteger, Object> stored) {
+    return new ParquetType(physical, type, text -> digitsOf(text, type).map(stored).orElse(null));
+  }
+
+  /** Returns the fewest bytes that hold all values of a precision, with their sign. */
+  private static int bytesOf(DecimalLogicalTypeAnnotation type) {
+    return BigInteger.TEN.pow(type.getPrecision()).bitLength() / Byte.SIZE + 1;
+  }
+
+  /** Returns the big-endian two's complement in {@code length} bytes. */
+  private static Binary padded(BigInteger digits, int length) {
+    byte[] shortest = digits.toByteArray();
+    byte[] bytes = new byte[length];
+    Arrays.fill(bytes, (byte) (digits.signum() < 0 ? -1 : 0));
+    System.arraycopy(shortest, 0, bytes, length - shortest.length, shortest.length);
+    return Binary.fromConstantByteArray(bytes);
+  }
+
+  private static Optional<BigInteger> digitsOf(String text, DecimalLogicalTypeAnnotation type) {
     if (!DECIMAL.matcher(text).matches()) {
-      return null;
+      return Optional.empty();
     }
     BigDecimal value = new BigDecimal(text).setScale(type.getScale(), RoundingMode.UNNECESSARY);
     return value.precision() > type.getPrecision()
-        ? null
-        : Binary.fromConstantByteArray(value.unscaledValue().toByteArray());
+        ? Optional.empty()
+        : Optional.of(value.unscaledValue());
   }
 
   private static Double parseDouble(String text) {

@@ -1,5 +1,6 @@
 package dev.starling.data.parquet;
 
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.data.DataSchema;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.MessageType;
 
@@ -32,13 +34,20 @@ final class WriterMetadata {
 
   final Set<String> indices = new HashSet<>();
   final Set<String> pandasCategories = new HashSet<>();
+  final Set<String> pandasDurations = new HashSet<>();
   final Set<String> arrowCategories = new HashSet<>();
+
+  /** The unit of each column that may hold durations. */
   final Map<String, String> units = new HashMap<>();
 
   private ByteBuffer arrow;
 
   WriterMetadata(Map<String, String> entries, MessageType schema) throws IOException {
-    JsonNode pandas = JSON.readTree(entries.getOrDefault("pandas", "{}"));
+    // Python writes NaN and Infinity, which JSON lacks.
+    JsonNode pandas =
+        JSON.reader()
+            .with(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .readTree(entries.getOrDefault("pandas", "{}"));
     for (JsonNode index : pandas.path("index_columns")) {
       if (index.isTextual()) {
         indices.add(index.asText());
@@ -47,6 +56,9 @@ final class WriterMetadata {
     for (JsonNode column : pandas.path("columns")) {
       if (column.path("pandas_type").asText().equals("categorical")) {
         pandasCategories.add(column.path("name").asText());
+      }
+      if (column.path("numpy_type").asText().startsWith("timedelta64")) {
+        pandasDurations.add(column.path("name").asText());
       }
     }
     try {
@@ -69,6 +81,10 @@ final class WriterMetadata {
       // The rows are sound without these entries.
       units.clear();
       arrowCategories.clear();
+    }
+    for (ColumnDescriptor column : schema.getColumns()) {
+      TimeColumns.unitOf(column.getPrimitiveType())
+          .ifPresent(unit -> units.put(String.join(".", column.getPath()), unit));
     }
   }
 

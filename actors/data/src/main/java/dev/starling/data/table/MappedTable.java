@@ -42,12 +42,16 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A table with a header, seen through {@link ColumnMapping}s. Columns are matched by name only, and
  * a column that the table lacks has only missing values. Used by one thread.
  */
 public final class MappedTable implements AutoCloseable {
+  private static final Pattern TIME_OF_DAY = Pattern.compile("\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?");
+
   /** Matches a position that no column has. */
   private static final int ABSENT = -1;
 
@@ -86,11 +90,23 @@ public final class MappedTable implements AutoCloseable {
     // A site's stored runs name no reading version, and depend on the order of the rows.
     TableInput file =
         TableInput.of(path, TextFile::of, ReadingVersion.before(Change.NUMBERED_PARTS));
+    List<String> named =
+        Stream.concat(
+                mappings.values().stream().flatMap(each -> each.values().keySet().stream()),
+                agreed.stream().flatMap(each -> each.categories().stream()))
+            .toList();
+    // A schema or mapping that names durations as times of day goes on getting them so.
+    ReadingVersion reading =
+        named.stream().anyMatch(TIME_OF_DAY.asMatchPredicate())
+            ? ReadingVersion.before(Change.DURATIONS_AS_TIME)
+            : ReadingVersion.LATEST;
     TableOptions options =
-        TableOptions.of(SourceSpec.of(SourceKind.TABLE, path, Map.of("header", header)));
-    boolean isNullAValue =
-        mappings.values().stream().anyMatch(each -> each.values().containsKey(Spelling.HIVE_NULL))
-            || agreed.stream().anyMatch(each -> each.categories().contains(Spelling.HIVE_NULL));
+        TableOptions.of(
+            SourceSpec.of(
+                SourceKind.TABLE,
+                path,
+                Map.of("header", header, ReadingVersion.OPTION, reading.toString())));
+    boolean isNullAValue = named.contains(Spelling.HIVE_NULL);
     TableFormat guessed = file.format(options, null);
     TableFormat own = isNullAValue ? guessed.withoutHiveNulls() : guessed;
     if (!own.hasHeader()) {

@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.zip.GZIPOutputStream;
 import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -29,6 +31,15 @@ class PageCodecsTest {
     assertThat(expanded(codec, compressed, PAGE.length)).isEqualTo(PAGE);
     assertThatThrownBy(() -> expanded(codec, compressed, PAGE.length + 1))
         .isInstanceOf(IOException.class);
+  }
+
+  /** The frame is from {@code zstd --ultra -22} on a pipe, and states a window of 128 MiB. */
+  @Test
+  void shouldExpandZstandardOfTheHighestLevel() throws IOException {
+    byte[] frame =
+        HexFormat.of().parseHex("28b52ffd048885000048312e352c7265643b3101001457f708f53f1108");
+
+    assertThat(expanded(CompressionCodecName.ZSTD, frame, PAGE.length)).isEqualTo(PAGE);
   }
 
   private static byte[] expanded(CompressionCodecName codec, byte[] page, int bytes)

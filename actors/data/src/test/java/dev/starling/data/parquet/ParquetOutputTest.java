@@ -2,18 +2,29 @@ package dev.starling.data.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.data.DataSchema;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.Scale;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.Target;
+import dev.starling.data.sample.PredictionInput;
+import dev.starling.data.source.PredictionInputs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.apache.parquet.ParquetReadOptions;
 import org.apache.parquet.conf.PlainParquetConfiguration;
 import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.io.LocalInputFile;
+import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.MessageTypeParser;
+import org.apache.parquet.schema.PrimitiveType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +78,75 @@ class ParquetOutputTest {
     ParquetType type = declared(field);
     assertThat(type.parse(text)).hasToString(stored);
     assertThat(type.parse(unfit)).isNull();
+  }
+
+  /** The physical types are those that Spark writes. */
+  @ParameterizedTest
+  @CsvSource({
+    "3, INT32, 0",
+    "9, INT32, 0",
+    "10, INT64, 0",
+    "18, INT64, 0",
+    "19, FIXED_LEN_BYTE_ARRAY, 9",
+    "38, FIXED_LEN_BYTE_ARRAY, 16",
+    "76, FIXED_LEN_BYTE_ARRAY, 32"
+  })
+  void shouldStoreADecimalInAFixedLength(int precision, String physical, int bytes)
+      throws IOException {
+    String largest = "9".repeat(precision - 2) + ".99";
+    ParquetType type = declared("binary c (DECIMAL(%d,2))".formatted(precision));
+
+    PrimitiveType field =
+        roundTrip(type, List.of(largest, "-" + largest, "0.00", "-0.01", "1.28", ""));
+
+    assertThat(field.getPrimitiveTypeName()).hasToString(physical);
+    assertThat(field.getTypeLength()).isEqualTo(bytes);
+    assertThat(field.getLogicalTypeAnnotation()).hasToString("DECIMAL(%d,2)".formatted(precision));
+    assertThat(type.parse("9" + largest)).isNull();
+    assertThat(type.parse("0.001")).isNull();
+  }
+
+  @Test
+  void shouldCopySparksTimestampsAsInt96() throws IOException {
+    ParquetType type = declared("int96 c");
+    List<String> times =
+        List.of(
+            "2024-11-03T05:30:00.123456789Z",
+            "1969-12-31T23:59:59.750Z",
+            "0001-01-01T00:00:00Z",
+            "9999-12-31T23:59:59.999999Z",
+            "");
+
+    assertThat(roundTrip(type, times).getPrimitiveTypeName()).hasToString("INT96");
+    // One nanosecond into the Julian day 2,440,588
+    assertThat(((Binary) type.parse("1970-01-01T00:00:00.000000001Z")).getBytes())
+        .asHexString()
+        .isEqualTo("01000000000000008C3D2500");
+  }
+
+  /** Asserts that a file gives back the values, and returns their field. */
+  private PrimitiveType roundTrip(ParquetType type, List<String> values) throws IOException {
+    OutputColumn column = new OutputColumn("c", Optional.of(type));
+    Path file = folder.resolve("a.parquet");
+    try (ParquetOutput table = new ParquetOutput(List.of(column));
+        OutputStream out = Files.newOutputStream(file)) {
+      table.append(List.of(column.pack(values, IntStream.range(0, values.size()).toArray())));
+      table.writeTo(out);
+    }
+    DataSchema any =
+        new DataSchema(
+            List.of(new FeatureColumn("c", List.of("a"), 0, List.of(Scale.NONE))),
+            Target.ofNumber("y", Scale.NONE));
+    List<String> read = new ArrayList<>();
+    PredictionInputs.open(SourceSpec.parse(file.toString()), any)
+        .forEachBlock(
+            block -> {
+              PredictionInput.Cells cells = block.columns().get(0);
+              IntStream.of(cells.codes())
+                  .forEach(code -> read.add(cells.values().get(code).text()));
+            });
+    assertThat(read).isEqualTo(values);
+    return column.field();
   }
 
   @Test

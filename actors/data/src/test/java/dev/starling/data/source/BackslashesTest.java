@@ -3,6 +3,7 @@ package dev.starling.data.source;
 import static dev.starling.data.source.ParquetTablesTest.assertSameFeatures;
 import static dev.starling.data.source.ParquetTablesTest.features;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.SourceSpec;
@@ -69,6 +70,44 @@ class BackslashesTest {
     assertSameFeatures(
         folder,
         Files.writeString(other.resolve("a.csv"), ",\"a, b c\",0\n2.5,,1\n3,,1\n".repeat(20)));
+  }
+
+  @Test
+  void shouldReadQuotesInHivesTextAsCharacters() throws IOException {
+    List<String> cells =
+        List.of(
+            "\"Best\" buy",
+            "\"open",
+            "5\"",
+            "\"",
+            "a",
+            "\"a\" or \"b\"",
+            "\"\"x",
+            "{\"a\":\"\\\"\"}");
+    String rows =
+        cells.stream()
+            .map(cell -> cell + "\u00010\n" + cell + "\u00011\n")
+            .collect(Collectors.joining());
+    Path part = Files.writeString(folder.resolve("000000_0"), rows.repeat(500));
+
+    assertThat(categories(folder + "?header=no")).containsExactlyInAnyOrderElementsOf(cells);
+    assertThat(
+            features(
+                PredictionInputs.open(
+                    SourceSpec.parse(part + "?header=no"),
+                    DataSources.open(part + "?header=no", 1).schema())))
+        .hasSize(2 * cells.size() * 500);
+    assertThatThrownBy(() -> categories(part + "?reading=6")).hasMessageContaining("quote");
+  }
+
+  @Test
+  void shouldKeepTheQuotingOfCsvWithHivesDelimiter() throws IOException {
+    String rows = "x|y\n" + "\"a\"\"b\"|0\n \"c\nd\" |1\r\n\"e|\"\"f\"|0\n\"\"|\"1\"\n".repeat(500);
+    Path file = Files.writeString(folder.resolve("a.csv"), rows.replace('|', '\u0001'));
+    assertThat(categories(file.toString()))
+        .hasSize(4)
+        .contains("a\"b", "c\nd", "")
+        .isEqualTo(categories(file + "?reading=6"));
   }
 
   @Test

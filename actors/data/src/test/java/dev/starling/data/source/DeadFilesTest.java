@@ -89,6 +89,30 @@ class DeadFilesTest {
   }
 
   @Test
+  void shouldWarnOfDuckLakesFilesAndRefuseThemBesideADeleteFile() throws IOException {
+    String name = "k=1/ducklake-01900000-0000-7000-8000-00000000000";
+    for (String end : List.of("a.parquet", "b.parquet")) {
+      ParquetFiles.write(
+          root.resolve(name + end), ParquetTablesTest.FIELDS, "{}", ParquetTablesTest.ROWS);
+    }
+    assertThat(DataSources.open(root.toString(), 1).notes())
+        .anyMatch(note -> note.matches("warning: .*a DuckLake table that may hold deleted.*"));
+
+    ParquetFiles.write(
+        root.resolve(name + "c-delete.parquet"),
+        "required binary file_path; required int64 pos;",
+        "{}",
+        List.of("a,0"));
+    String glob = root + "/k=1/*[ab].parquet";
+    for (String source : List.of(root.toString(), glob)) {
+      assertThatThrownBy(() -> DataSources.open(source, 1))
+          .hasMessageContaining("a DuckLake table that hold deleted");
+    }
+    assertThat(DataSources.open(glob + "?reading=6", 1).notes())
+        .anyMatch(note -> note.contains("may hold deleted"));
+  }
+
+  @Test
   void shouldRefuseTwoVersionsOfAHudiFile() throws IOException {
     write("k=1", ".hoodie/x", "");
     for (String name : List.of("k=1/f-0_0-1-2_2024.parquet", "k=1/f-0_0-3-4_2025.parquet")) {

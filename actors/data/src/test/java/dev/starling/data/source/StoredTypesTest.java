@@ -12,6 +12,7 @@ import dev.starling.data.parquet.ParquetFiles;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.table.MappedTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -175,6 +176,76 @@ class StoredTypesTest {
         .singleElement()
         .asString()
         .contains("the model records no unit");
+  }
+
+  /** Writes a TIME in microseconds, with the entry that fastparquet makes for a duration. */
+  private String writeTimedelta(String name, String... values) throws IOException {
+    return ParquetFiles.write(
+            folder.resolve(name + ".parquet"),
+            "optional int64 x (TIME_MICROS); required int32 y;",
+            "{\"columns\": [{\"name\": \"x\", \"numpy_type\": \"timedelta64[ns]\"}]}",
+            IntStream.range(0, 120)
+                .mapToObj(i -> values[i % values.length] + "," + i / 60)
+                .toList())
+        .toString();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1, 7", "true, 24, 72", "false, 24, 72", "false, -1, 7"})
+  void shouldReadDurationsThatAreStoredAsTime(boolean isDeclared, long hours, long otherHours)
+      throws IOException {
+    String[] micros = {"" + hours * 3_600_000_000L, "" + otherHours * 3_600_000_000L, ""};
+    String time =
+        isDeclared ? writeTimedelta("a", micros) : write("a", "int64 x (TIME_MICROS)", "", micros);
+    String seconds = write("b", "int64 x", "s", "" + hours * 3600, "" + otherHours * 3600, "");
+
+    assertThat(schema(time).units()).isEqualTo(Map.of("x", "us"));
+    for (DataSchema model : List.of(schema(time), schema(seconds), schema(folder.toString()))) {
+      assertThat(features(PredictionInputs.open(SourceSpec.parse(time), model)))
+          .isEqualTo(features(PredictionInputs.open(SourceSpec.parse(seconds), model)));
+      assertThat(firstCell(time, model).text()).isEqualTo(micros[0]);
+    }
+  }
+
+  @Test
+  void shouldReadTimeWithinADayAsTheModelDid() throws IOException {
+    String undeclared = write("a", "int32 x (TIME_MILLIS)", "", "1000", "86400000");
+    String millis = write("b", "int64 x", "ms", "1000", "86400000");
+    assertThat(categories(undeclared)).containsExactly("00:00:00", "00:00:01");
+    assertThat(features(PredictionInputs.open(SourceSpec.parse(undeclared), schema(millis))))
+        .isEqualTo(features(PredictionInputs.open(SourceSpec.parse(millis), schema(millis))));
+  }
+
+  @Test
+  void shouldKeepDurationsAsTheTimesOfDayOfAStoredModelOrSchema() throws IOException {
+    String file = writeTimedelta("train", "3600000000", "93600000000");
+    DataSchema stored = schema(file + "?reading=6");
+    assertThat(stored.columns().get(0).categories()).containsExactly("01:00:00", "02:00:00");
+    assertThat(features(PredictionInputs.open(SourceSpec.parse(file), stored)))
+        .startsWith("[1.0, 0.0]", "[0.0, 1.0]");
+    DataSchema ofClasses = schema(file + "?reading=6&target=x");
+    assertThat(DataSources.readAll(DataSource.parse(file), ofClasses, warning -> {}).target(1))
+        .isEqualTo(1);
+    try (MappedTable site =
+        new MappedTable(Path.of(file), Map.of(), "yes", name -> true, stored.columns())) {
+      assertThat(ReadSamples.of(site.samples(stored), List.of()).features().get(1))
+          .containsExactly(0, 1);
+    }
+  }
+
+  @Test
+  void shouldReadPandasMetadataWithNanAndInfinity() throws IOException {
+    Path file =
+        ParquetFiles.write(
+            folder.resolve("a.parquet"),
+            "required int32 x; required boolean nan; required int32 key;",
+            """
+            {"attributes": {"a": NaN, "b": Infinity, "c": -Infinity}, "index_columns": ["key"],
+             "columns": [{"name": NaN}, {"name": "x", "pandas_type": "categorical"}]}
+            """,
+            List.of("1,true,7"));
+    assertThat(ParquetFile.of(file).names()).containsExactly("key", "x", "nan");
+    assertThat(ParquetFile.of(file).categorical(false)).containsExactly(1);
   }
 
   @Test

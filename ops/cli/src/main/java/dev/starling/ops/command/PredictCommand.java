@@ -143,6 +143,9 @@ public final class PredictCommand implements Callable<Integer> {
     target
         .flatMap(format::warningOn)
         .ifPresent(warning -> console.people().println("starling: " + warning));
+    format
+        .warningOnNames(input.columns(), saved.description().classes())
+        .ifPresent(warning -> console.people().println("starling: " + warning));
     Predictions predictions =
         new Predictions(saved, decision, Runtime.getRuntime().availableProcessors());
     if (out != null) {

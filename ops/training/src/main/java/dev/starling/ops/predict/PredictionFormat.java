@@ -3,11 +3,14 @@ package dev.starling.ops.predict;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.text.OutputCodec;
+import dev.starling.data.text.TextCell;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -65,6 +68,23 @@ public record PredictionFormat(Kind kind, DecimalMark decimal, OutputCodec codec
             "%s is written as %s despite its name; --format selects csv, json or parquet"
                 .formatted(file, kind.name().toLowerCase(Locale.ROOT)))
         : Optional.empty();
+  }
+
+  /**
+   * Returns a warning if columns of the Parquet output differ only in case. They keep their names,
+   * because programs look for them.
+   */
+  public Optional<String> warningOnNames(List<String> columns, List<String> classes) {
+    Map<String, String> byLowerCase = new HashMap<>();
+    for (String name : PredictionWriter.names(columns, classes)) {
+      String twin = byLowerCase.put(name.toLowerCase(Locale.ROOT), name);
+      if (twin != null && kind == Kind.PARQUET) {
+        return Optional.of(
+            "the columns '%s' and '%s' differ only in case, so Spark reads the output only with spark.sql.caseSensitive=true"
+                .formatted(TextCell.plain(twin), TextCell.plain(name)));
+      }
+    }
+    return Optional.empty();
   }
 
   PredictionWriter writer(PredictionInput input, List<String> classes, OutputStream out)

@@ -150,6 +150,16 @@ class PredictionsTest {
   }
 
   @Test
+  void shouldWarnOfParquetColumnsThatDifferOnlyInCase() {
+    PredictionFormat parquet = stated(Kind.PARQUET);
+    assertThat(parquet.warningOnNames(List.of("x"), List.of("a", "A")).orElseThrow())
+        .contains("'probability a' and 'probability A'", "spark.sql.caseSensitive=true");
+    assertThat(parquet.warningOnNames(List.of("Prediction"), List.of())).isPresent();
+    assertThat(parquet.warningOnNames(List.of("prediction"), List.of("a", "b"))).isEmpty();
+    assertThat(CSV.warningOnNames(List.of("x"), List.of("a", "A"))).isEmpty();
+  }
+
+  @Test
   void shouldFormWholeBatchesWhereverTheBlocksEnd() {
     List<Integer> sizes = new ArrayList<>();
     Chunker chunker = new Chunker(4, 10, chunk -> sizes.add(chunk.rows()));

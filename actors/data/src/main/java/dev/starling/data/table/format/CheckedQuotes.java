@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
  * text, so that all later rows become one cell. A marker line after the text reveals that: it must
  * arrive as a row of its own.
  *
- * @param hasBackslashes whether the text must pass through {@link BackslashQuotes} first
+ * @param quoting must convert the text before it is parsed
  * @param hasHiveNulls whether {@link Spelling#HIVE_NULL} is a missing value
  */
-record CheckedQuotes(Separator separator, boolean hasBackslashes, boolean hasHiveNulls)
+record CheckedQuotes(Separator separator, Quoting quoting, boolean hasHiveNulls)
     implements RowSyntax.Delimited {
   /** A Unicode noncharacter. */
   private static final char MARKER = '\uFFFF';

@@ -44,6 +44,9 @@ public final class DeadFiles {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern TRANSACTION = Pattern.compile("-tid-(\\d+)-");
 
+  private static final Pattern DUCKLAKE_FILE =
+      Pattern.compile("^ducklake-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
   private enum Evidence {
     ALIVE,
     UNKNOWN,
@@ -105,6 +108,9 @@ public final class DeadFiles {
           if (!direct.isEmpty() && !list(root, "_(committed|started)_.*").isEmpty()) {
             found.put(read(DeadFiles::commits, root, direct), "Databricks' commits (_committed_*)");
           }
+          if (direct.stream().map(PartFolder::nameOf).anyMatch(DUCKLAKE_FILE.asPredicate())) {
+            found.put(duckLake(root, reading), "a DuckLake table");
+          }
         });
     boolean isDead = found.containsKey(Evidence.DEAD);
     Optional<String> reason =
@@ -147,6 +153,14 @@ public final class DeadFiles {
         file ->
             states.getOrDefault(
                 root.relativize(file).toString().replace('\\', '/'), Evidence.UNKNOWN));
+  }
+
+  /** DuckLake's log is in a database, so only a file of deleted rows is evidence. */
+  private static Evidence duckLake(Path folder, ReadingVersion reading) {
+    return reading.has(Change.DUCKLAKE_DELETES)
+            && !list(folder, DUCKLAKE_FILE.pattern() + "-delete\\..*").isEmpty()
+        ? Evidence.DEAD
+        : Evidence.UNKNOWN;
   }
 
   /** Looks for two versions of a file group, which are named GROUP_TOKEN_INSTANT. */

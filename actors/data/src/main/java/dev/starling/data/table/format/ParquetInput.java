@@ -83,15 +83,33 @@ final class ParquetInput extends TableInput {
             .filter(column -> column.isCategorical() && !known.units().containsKey(column.name()))
             .map(FeatureColumn::name)
             .collect(Collectors.toSet());
+    Set<String> durations =
+        options.reading().has(Change.DURATIONS_AS_TIME) ? durations(files, known) : Set.of();
     for (ParquetInput input : inputs) {
       input.notesOnVectors = notes;
       // A model that has learnt bytes or infinite dates as categories goes on getting them.
       input.file =
           input.plain.with(
               lengths,
-              column ->
-                  options.reading().has(Change.STORED_TYPES) && !categorical.contains(column));
+              column -> options.reading().has(Change.STORED_TYPES) && !categorical.contains(column),
+              durations);
     }
+  }
+
+  /** Returns the columns whose TIME is a duration. A model gets them as it did in training. */
+  private static Set<String> durations(List<ParquetFile> files, DataSchema known) {
+    Set<String> durations =
+        files.stream()
+            .flatMap(ParquetFile::durations)
+            .collect(Collectors.toCollection(HashSet::new));
+    if (known != null) {
+      known.categoricalColumns().forEach(column -> durations.remove(column.name()));
+      if (!known.target().isNumber()) {
+        durations.remove(known.target().name());
+      }
+      durations.addAll(known.units().keySet());
+    }
+    return durations;
   }
 
   private static int lengthIn(List<FeatureColumn> features, String vector) {
@@ -112,7 +130,8 @@ final class ParquetInput extends TableInput {
     ParquetFile scalars =
         file.with(
             file.vectors().stream().collect(Collectors.toMap(name -> name, name -> 0)),
-            column -> false);
+            column -> false,
+            Set.of());
     Set<Integer> declared = scalars.indices();
     List<String> names = scalars.names();
     return IntStream.range(0, names.size())

@@ -170,10 +170,10 @@ public final class PartTable extends TableInput {
     headerOfLargest = model.hasHeader() ? inputs.get(largest).columns(model) : List.of();
     return model.syntax() instanceof CheckedQuotes syntax
             && options.reading().has(Change.BACKSLASHES)
-            && !syntax.hasBackslashes()
+            && syntax.quoting() != Quoting.SPARK
             && inputs.values().stream().anyMatch(TableInput::hasBackslashQuotes)
         ? TableFormatBuilder.builder(model)
-            .syntax(new CheckedQuotes(syntax.separator(), true, syntax.hasHiveNulls()))
+            .syntax(new CheckedQuotes(syntax.separator(), Quoting.SPARK, syntax.hasHiveNulls()))
             .build()
         : model;
   }

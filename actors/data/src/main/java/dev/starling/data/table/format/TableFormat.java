@@ -93,7 +93,7 @@ public record TableFormat(
   public TableFormat withoutHiveNulls() {
     return syntax instanceof CheckedQuotes quotes
         ? TableFormatBuilder.builder(this)
-            .syntax(new CheckedQuotes(quotes.separator(), quotes.hasBackslashes(), false))
+            .syntax(new CheckedQuotes(quotes.separator(), quotes.quoting(), false))
             .build()
         : this;
   }
@@ -108,7 +108,7 @@ public record TableFormat(
   public TableFormat joined(
       Set<Integer> rowIndices, boolean mayHaveTotals, Map<String, String> common) {
     return TableFormatBuilder.builder(this)
-        .syntax(mayHaveTotals ? new CheckedQuotes(Separator.COMMA, false, false) : null)
+        .syntax(mayHaveTotals ? new CheckedQuotes(Separator.COMMA, Quoting.RFC_4180, false) : null)
         .indices(rowIndices)
         .storage(common)
         .build();
@@ -147,8 +147,8 @@ public record TableFormat(
   }
 
   Reader open(TextFile file) throws IOException {
-    return syntax instanceof CheckedQuotes quotes && quotes.hasBackslashes()
-        ? new BackslashQuotes(file.open())
+    return syntax instanceof CheckedQuotes quotes
+        ? quotes.quoting().converted(file.open())
         : file.open();
   }
 

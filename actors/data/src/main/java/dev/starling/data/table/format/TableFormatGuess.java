@@ -82,7 +82,7 @@ public final class TableFormatGuess {
   }
 
   private TableFormat read() throws IOException {
-    String head = head(false);
+    String head = head(Quoting.RFC_4180);
     if (head.isBlank()) {
       throw new DataException(file.name() + " is empty; at least one row of numbers is needed");
     }
@@ -98,13 +98,17 @@ public final class TableFormatGuess {
         reading.has(Change.BACKSLASHES)
             && (file.scannedLines() > 0 || head.contains("\\\""))
             && BackslashQuotes.areIn(file);
-    head = hasBackslashes ? head(true) : head;
-    // The guesses take NA for a missing value, and would take a first row with other text for a
-    // header.
-    head = hasHiveNulls ? HIVE_NULL.matcher(head).replaceAll("NA") : head;
     boolean isHive =
         reading.has(Change.BACKSLASHES)
             && head.lines().limit(2).allMatch(line -> line.indexOf(Separator.HIVE.mark()) >= 0);
+    Quoting quoting =
+        hasBackslashes
+            ? Quoting.SPARK
+            : isHive && reading.has(Change.HIVE_QUOTES) ? Quoting.HIVE : Quoting.RFC_4180;
+    head = quoting == Quoting.RFC_4180 ? head : head(quoting);
+    // The guesses take NA for a missing value, and would take a first row with other text for a
+    // header.
+    head = hasHiveNulls ? HIVE_NULL.matcher(head).replaceAll("NA") : head;
     int lineEnd = head.indexOf('\n');
     Separator declared = SeparatorGuess.declared(lineEnd < 0 ? head : head.substring(0, lineEnd));
     SeparatorGuess guess =
@@ -127,7 +131,7 @@ public final class TableFormatGuess {
     int separatorLines = declared == null ? 0 : 1;
     return new TableFormat(
         reading.has(Change.CHECKED_QUOTES)
-            ? new CheckedQuotes(guess.separator(), hasBackslashes, hasHiveNulls)
+            ? new CheckedQuotes(guess.separator(), quoting, hasHiveNulls)
             : guess.separator(),
         decimalComma,
         titles + separatorLines,
@@ -147,12 +151,12 @@ public final class TableFormatGuess {
   }
 
   /** Returns the head of the file as complete lines: two at least, however long they are. */
-  private String head(boolean hasBackslashes) throws IOException {
+  private String head(Quoting quoting) throws IOException {
     StringBuilder head = new StringBuilder();
     char[] chunk = new char[HEAD_CHARS];
     int lines = 0;
     int end = 0;
-    try (Reader reader = hasBackslashes ? new BackslashQuotes(file.open()) : file.open()) {
+    try (Reader reader = quoting.converted(file.open())) {
       do {
         int length = fill(chunk, reader);
         for (int i = 0; i < length; i++) {
