@@ -86,10 +86,10 @@ class TrustedScoresTest {
   @Test
   void shouldSaveTheStartModelRatherThanAClearlyWorseOneUnlessToldNotTo() throws IOException {
     assertThat(overfitted("restored").at("/start/saved").asBoolean()).isTrue();
-    assertThat(folder.resolve("restored/model.npy"))
-        .hasSameBinaryContentAs(folder.resolve("first/model.npy"));
-    assertThat(folder.resolve("restored/model.onnx"))
-        .hasSameBinaryContentAs(folder.resolve("first/model.onnx"));
+    for (String name : List.of("model.npy", "model.onnx", "trained-rows.bin")) {
+      assertThat(folder.resolve("restored").resolve(name))
+          .hasSameBinaryContentAs(folder.resolve("first").resolve(name));
+    }
     JsonNode last = overfitted("last", "--set", "run.keep-best=off");
     assertThat(last.at("/start/saved").asBoolean(true)).isFalse();
     assertThat(last.at("/fit/test").asDouble()).isLessThan(last.at("/start/test/r2").asDouble());

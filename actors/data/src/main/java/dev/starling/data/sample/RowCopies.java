@@ -111,7 +111,7 @@ public final class RowCopies {
     Arrays.fill(rowInSlot, -1);
     int[] numbers = new int[keys.length];
     for (int row = 0, next = 0; row < keys.length; row++) {
-      int slot = Math.floorMod(keys[row] * 0x9E3779B97F4A7C15L >>> 1, rowInSlot.length);
+      int slot = Math.floorMod((keys[row] * 0x9E3779B97F4A7C15L) >>> 1, rowInSlot.length);
       while (rowInSlot[slot] >= 0 && keys[rowInSlot[slot]] != keys[row]) {
         slot = (slot + 1) % rowInSlot.length;
       }

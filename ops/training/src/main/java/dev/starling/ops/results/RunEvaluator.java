@@ -112,14 +112,26 @@ public final class RunEvaluator {
               ? "training made the model clearly worse on the held-out rows, so the start model is saved; the learners' scores are those of models/. Add --set run.keep-best=off to save the trained model"
               : "the saved model is clearly worse than the start model on the held-out rows");
     }
-    // Hashes would show who is in the data, and this process lacks the rows of other nodes.
-    if (!run.privacy().isEnabled() && assembly.shards().isEmpty() && train.isPresent()) {
-      warmStart
-          .map(WarmStart::earlierRows)
-          .orElse(Optional.of(TrainedRows.NONE))
-          .map(earlier -> earlier.plus(TrainedRows.of(train.get(), assembly.data().test())))
+    // Hashes would show who is in the data.
+    if (!run.privacy().isEnabled()) {
+      trainedRows(NpyFile.read(directory.model()))
           .ifPresent(rows -> directory.write(directory.trainedRows(), rows.toBytes()));
     }
+  }
+
+  /** Returns empty if the record would lack rows: those of the start model, or of other nodes. */
+  private Optional<TrainedRows> trainedRows(float[] saved) {
+    Optional<TrainedRows> own =
+        train
+            .filter(any -> assembly.shards().isEmpty())
+            .map(rows -> TrainedRows.of(rows, assembly.data().test()));
+    if (warmStart.isEmpty()) {
+      return own;
+    }
+    WarmStart from = warmStart.get();
+    return Arrays.equals(saved, from.theta())
+        ? from.recordedRows()
+        : from.earlierRows().flatMap(earlier -> own.map(earlier::plus));
   }
 
   /** The start model may miss the target accuracy that ended the run. */

@@ -71,6 +71,10 @@ final class WarmStart {
     return theta;
   }
 
+  Optional<TrainedRows> recordedRows() {
+    return trained;
+  }
+
   /** Returns the rows behind the start model, apart from this run's; empty if they are unknown. */
   Optional<TrainedRows> earlierRows() {
     return trained.or(() -> Optional.of(TrainedRows.NONE).filter(any -> hasSameData));
