@@ -85,7 +85,12 @@ class TrustedScoresTest {
 
   @Test
   void shouldSaveTheStartModelRatherThanAClearlyWorseOneUnlessToldNotTo() throws IOException {
-    assertThat(overfitted("restored").at("/start/saved").asBoolean()).isTrue();
+    JsonNode restored = overfitted("restored", "--set", "output.report=true");
+    assertThat(restored.at("/start/saved").asBoolean()).isTrue();
+    assertThat(folder.resolve("restored/report.html"))
+        .content()
+        .contains("The saved model is the start model")
+        .doesNotContain("from the end of the run");
     for (String name : List.of("model.npy", "model.onnx", "trained-rows.bin")) {
       assertThat(folder.resolve("restored").resolve(name))
           .hasSameBinaryContentAs(folder.resolve("first").resolve(name));

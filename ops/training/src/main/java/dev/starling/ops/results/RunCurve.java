@@ -14,20 +14,29 @@ final class RunCurve {
   /** Relative to the interval before it, a shorter last one has too few batches for a mean. */
   private static final double MIN_LAST_INTERVAL = 0.25;
 
+  /** The origin of the saved model, if {@code run.keep-best} has not chosen it. */
+  enum Saved {
+    LAST("The saved model is from the end of the run."),
+    EARLY_STOPPED("Early stopping restored each learner's best model."),
+    START("The saved model is the start model, from before these updates.");
+
+    private final String sentence;
+
+    Saved(String sentence) {
+      this.sentence = sentence;
+    }
+  }
+
   private RunCurve() {}
 
   /**
    * Returns the curve with its best point.
    *
    * @param chosen the choice of {@code run.keep-best}; null if there was none
-   * @param stopsEarly whether {@code run.patience} has saved an earlier model
    * @param isLastRowRestored whether the last row scores the best models instead of the last ones
    */
   static LearningCurve of(
-      List<MetricsRow> rows,
-      ValidationSummary chosen,
-      boolean stopsEarly,
-      boolean isLastRowRestored) {
+      List<MetricsRow> rows, ValidationSummary chosen, Saved saved, boolean isLastRowRestored) {
     List<Point> training = new ArrayList<>();
     List<Point> validation = new ArrayList<>();
     double updatesBefore = 0;
@@ -73,9 +82,6 @@ final class RunCurve {
         validation,
         validation.stream().min(Comparator.comparingDouble(Point::loss)).orElse(null),
         "lowest validation loss",
-        caption
-            + (stopsEarly
-                ? "Early stopping restored each learner's best model."
-                : "The saved model is from the end of the run."));
+        caption + saved.sentence);
   }
 }

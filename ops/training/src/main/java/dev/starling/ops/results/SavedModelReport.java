@@ -51,6 +51,11 @@ final class SavedModelReport {
     NamedScore saved = new NamedScore("saved model", test);
     boolean isRealTime = outcome.measured().host().isRealTime();
     boolean keepsBest = BestModel.isKeptIn(run);
+    boolean isStartSaved = summary.start() != null && summary.start().saved();
+    RunCurve.Saved origin =
+        isStartSaved
+            ? RunCurve.Saved.START
+            : keepsBest ? RunCurve.Saved.EARLY_STOPPED : RunCurve.Saved.LAST;
     ModelReport report =
         ModelReport.of(
                 target(test),
@@ -63,7 +68,7 @@ final class SavedModelReport {
                     .flatMap(scores -> scores)
                     .toList())
             .withNotes(notes(summary))
-            .withCurve(RunCurve.of(rows, summary.validation(), keepsBest, keepsBest && isRealTime));
+            .withCurve(RunCurve.of(rows, summary.validation(), origin, keepsBest && isRealTime));
     if (run.privacy().isEnabled()) {
       return report;
     }
@@ -73,7 +78,7 @@ final class SavedModelReport {
           report.withPredictions(
               outcome
                   .predictions()
-                  .filter(any -> summary.start() == null || !summary.start().saved())
+                  .filter(any -> !isStartSaved)
                   .map(RowPredictions::of)
                   .orElseGet(
                       () -> RowPredictions.of(assembly.model(), theta, assembly.data().test())));

@@ -28,7 +28,7 @@ class ModelReportTest {
 
   @Test
   void shouldDrawEachEvaluationOnceAndMarkTheLowest() {
-    LearningCurve curve = RunCurve.of(ROWS, null, false, false);
+    LearningCurve curve = RunCurve.of(ROWS, null, RunCurve.Saved.LAST, false);
 
     assertThat(curve.validation()).extracting(Point::x).containsExactly(10.0, 20.0, 40.0);
     assertThat(curve.training()).extracting(Point::x).containsExactly(5.0, 15.0, 25.0, 35.0);
@@ -39,7 +39,11 @@ class ModelReportTest {
   @Test
   void shouldMarkTheSavedModelAndLeaveOutItsFinalScore() {
     LearningCurve curve =
-        RunCurve.of(ROWS, new ValidationSummary(1, 23L, 0.48, null, null), true, true);
+        RunCurve.of(
+            ROWS,
+            new ValidationSummary(1, 23L, 0.48, null, null),
+            RunCurve.Saved.EARLY_STOPPED,
+            true);
 
     assertThat(curve.best()).isEqualTo(new Point(23, 0.48));
     assertThat(curve.validation()).extracting(Point::x).containsExactly(10.0, 20.0);
