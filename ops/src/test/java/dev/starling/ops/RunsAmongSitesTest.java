@@ -12,6 +12,7 @@ import dev.starling.federation.SiteReportJson;
 import dev.starling.federation.TestScore;
 import dev.starling.federation.Verdict;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.runs.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,6 +118,16 @@ class RunsAmongSitesTest {
     assertThat(runs().out())
         .containsPattern("together .*no model released")
         .containsPattern(RUN + " .*unfinished");
+  }
+
+  @Test
+  void shouldNotLetARunAmongSitesMakeThePartOfANameAmbiguous() throws IOException {
+    Path ordinary = Files.createDirectory(folder.resolve("20261120-093000-seed7"));
+    Files.createFile(ordinary.resolve("metrics-columns.csv"));
+
+    assertThat(new RunStore(folder).find("seed7")).isEqualTo(ordinary);
+    assertThat(new RunStore(folder).findToRemove("20261120")).isEqualTo(ordinary);
+    assertThat(new RunStore(folder).find("071500")).isEqualTo(ofSite);
   }
 
   @Test
