@@ -289,6 +289,16 @@ final class IdleKeys {
       idle(
           "a single learner has no peers",
           keys("gossip.", "network.", "run.topology", "clock.lead", "steps.objective"));
+      idle(
+          "a single learner sends no pushes",
+          "faults.loss",
+          "faults.delay",
+          "faults.duplication",
+          "faults.links",
+          "faults.egress");
+    }
+    if (run.learners() <= settings.unchecked(Keys.FULL_UP_TO)) {
+      idle("all learners are tracked up to versions.full-up-to", "versions.tracked");
     }
     String capacity = settings.text("gossip.capacity");
     if (OPPORTUNISTIC.contains(capacity)) {

@@ -39,6 +39,8 @@ class IdleKeysTest {
         "SIMULATE § run.seconds=5|network.partitions=1-2:0; 10-20:1 § '10-20:1' § ends at 5 s",
         "SIMULATE § run.seconds=15|machines.count=3|machines.bandwidth=[1e6,2e6,3e6] § after entry 2 § on all machines",
         "SIMULATE § run.learners=4|clock.speeds=[1,2,3,4,5,6] § entries 3, 6 § run.learners is 4",
+        "TRAIN § run.learners=1|faults.enabled=true|faults.loss=0.5 § faults.loss = 0.5 § single learner",
+        "SIMULATE § versions.tracked=4 § versions.tracked = 4 § versions.full-up-to",
         "SIMULATE § network.latency=none:0.1 § '0.1' § use fixed:SECONDS"
       },
       quoteCharacter = '"')
