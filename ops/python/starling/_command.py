@@ -70,6 +70,6 @@ def _message(command: str, code: int, directory: Path | None, lines: list[str]) 
         return "\n".join(lines[errors[-1]:]).removeprefix(PREFIX)
     if directory and (directory / "summary.json").exists():
         problems = json.loads((directory / "summary.json").read_text(encoding="utf-8")).get("problems", [])
-        said = [" ".join(problem.values()) for problem in problems]
+        said = ["{what}; likely {cause}: try {remedy}".format_map(problem) for problem in problems]
         return "\n".join([*said, f"{ended}; the results are in {directory}"])
     return "\n".join([ended, *lines[-LINES_OF_A_CRASH:]])

@@ -145,7 +145,8 @@ def test_ctrl_c_stops_the_run_after_its_progress_has_shown_and_the_results_are_w
 def test_a_failure_raises_the_message_of_the_command():
     with pytest.raises(starling.StarlingError, match="^unknown option '--lerners=2': did you mean --learners"):
         starling.train(lerners=2)
-    with pytest.raises(starling.StarlingError, match="(?s)diverged.*exit code 5; the results are in .*/run$"):
+    diverged = "diverged.*; likely .*: try .*\n.*exit code 5; the results are in .*/run$"
+    with pytest.raises(starling.StarlingError, match=diverged):
         starling.simulate("synthetic:linear", model="linear", learners=2, updates=50, lr=1e6, out="run", **QUICK)
 
 
