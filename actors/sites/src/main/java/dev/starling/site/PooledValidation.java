@@ -241,6 +241,23 @@ public final class PooledValidation {
         : Optional.of(new LearningCurve(points, bestUpdates, own.anneal));
   }
 
+  /**
+   * Returns the latest point of the pooled curve that is known to all of {@code training}; NaN if
+   * there is none.
+   *
+   * @param sites the latest states of all sites, also of those that no longer train
+   */
+  public static double latestLoss(List<State> sites, List<State> training) {
+    int marks =
+        training.stream()
+            .mapToInt(site -> Math.min(site.judgedMarks, site.losses.length))
+            .min()
+            .orElse(0);
+    boolean isOnCurve =
+        sites.stream().flatMapToInt(State::marksWithLoss).anyMatch(mark -> mark < marks);
+    return isOnCurve ? pooledLoss(sites, marks - 1) : Double.NaN;
+  }
+
   private List<State> with(List<State> peers) {
     return Stream.concat(Stream.of(own), peers.stream()).toList();
   }

@@ -330,11 +330,14 @@ final class SitesFollower {
       return;
     }
     shownNs = nowNs;
+    List<SiteState> all = new ArrayList<>();
     List<SiteState> states = new ArrayList<>();
     for (Followed site : sites.values()) {
-      if (site.latest.answer instanceof Answer.Running running
-          && nowNs - site.answeredNs < PROGRESS_NS) {
-        states.add(running.state());
+      if (site.latest.answer instanceof Answer.Running running) {
+        all.add(running.state());
+        if (nowNs - site.answeredNs < PROGRESS_NS) {
+          states.add(running.state());
+        }
       }
     }
     List<SiteState> training =
@@ -349,7 +352,7 @@ final class SitesFollower {
     }
     isWaitingShown = isWaiting;
     if (!training.isEmpty()) {
-      output.showProgress(SitesText.progress(training));
+      output.showProgress(SitesText.progress(training, all));
     }
   }
 }

@@ -16,6 +16,7 @@ import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.terminal.AlignedTable;
 import dev.starling.run.RunDescription;
 import dev.starling.site.Answer;
+import dev.starling.site.PooledValidation;
 import dev.starling.site.SiteState;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,19 +110,29 @@ final class SitesText {
         .orElse(plateau);
   }
 
-  /** Returns the line of progress of the sites that train. */
-  static String progress(List<SiteState> states) {
-    SiteState.Validation pooled =
-        SiteState.Validation.pooled(states.stream().map(SiteState::validation).toList());
+  /**
+   * Returns the line of progress of the sites that train. If the run chooses its best model on a
+   * pooled curve, the loss is from that curve, so that the two can be compared.
+   *
+   * @param all the latest states of all sites
+   */
+  static String progress(List<SiteState> states, List<SiteState> all) {
+    double loss =
+        marks(all).isEmpty()
+            ? SiteState.Validation.pooled(states.stream().map(SiteState::validation).toList())
+                .loss()
+            : PooledValidation.latestLoss(marks(all), marks(states));
     return String.format(
         Locale.ROOT,
         "%5.0f s  %d sites  %.0f updates each%s",
         states.stream().mapToLong(state -> state.progress().elapsedNs()).max().orElse(0) / 1e9,
         states.size(),
         states.stream().mapToLong(state -> state.progress().updates()).average().orElse(0),
-        pooled.rows() > 0
-            ? String.format(Locale.ROOT, "  validation loss %.4f", pooled.loss())
-            : "");
+        Double.isNaN(loss) ? "" : String.format(Locale.ROOT, "  validation loss %.4f", loss));
+  }
+
+  private static List<PooledValidation.State> marks(List<SiteState> states) {
+    return states.stream().flatMap(state -> state.marks().stream().limit(1)).toList();
   }
 
   /**
