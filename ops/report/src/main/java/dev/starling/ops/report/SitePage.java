@@ -9,6 +9,8 @@ import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteResults;
 import dev.starling.federation.TestScore;
 import dev.starling.federation.Verdict;
+import dev.starling.ops.predict.ColumnImportances;
+import dev.starling.ops.predict.PermutationImportance;
 import dev.starling.ops.results.ModelReport;
 import dev.starling.ops.results.NamedScore;
 import dev.starling.ops.results.RowPredictions;
@@ -22,6 +24,12 @@ import java.util.Optional;
 
 /** A site's {@code report.html}: the results of a run on its own rows. Not thread-safe. */
 final class SitePage {
+  /**
+   * The most products of a parameter and a row for the importances, which take a few seconds. The
+   * submitter does not wait for the page, but it occupies one of the site's workers.
+   */
+  private static final double MAX_IMPORTANCE_WORK = 2e10;
+
   private final SiteResults results;
   private final SiteReport report;
   private final Benefit benefit;
@@ -153,7 +161,8 @@ final class SitePage {
                 results
                     .curve()
                     .map(curve -> SitePageParts.curve(curve, results.isAgreed()))
-                    .orElse(null));
+                    .orElse(null))
+            .withImportances(results.test().flatMap(this::importances).orElse(null), command());
     String baseline = "The local-only baseline was trained on this site's rows alone.";
     if (results.test().isEmpty()) {
       return model.withNotes(
@@ -163,11 +172,36 @@ final class SitePage {
     }
     model =
         model.withNotes(
-            List.of(baseline + " The predictions below are those of the " + first.name() + "."));
+            List.of(
+                baseline
+                    + " The predictions and importances below are those of the "
+                    + first.name()
+                    + "."));
     DataSet test = results.test().get();
     return first.score().classes() == null && first.score().rmse() == null
         ? model
         : model.withPredictions(RowPredictions.of(results.model().spec(), models.shared(), test));
+  }
+
+  /** Returns those of the final model; empty if they would take too long. */
+  private Optional<ColumnImportances> importances(DataSet test) {
+    float[] theta = results.models().shared();
+    try (PermutationImportance importance =
+        new PermutationImportance(
+            results.model().spec(),
+            theta,
+            results.model().data(),
+            test,
+            PermutationImportance.SEED)) {
+      return (double) importance.passes() * importance.rows() * theta.length <= MAX_IMPORTANCE_WORK
+          ? Optional.of(importance.measure())
+          : Optional.empty();
+    }
+  }
+
+  private String command() {
+    return "# In the site's directory. The table needs the agreed names and units: no mapping applies.\n"
+        + "starling evaluate runs/%s --data test.csv --importance".formatted(results.runId());
   }
 
   private void add(List<NamedScore> scores, String name, TestScore recorded, float[] theta) {

@@ -97,14 +97,19 @@ class SitePagesTest {
             "A constant prediction has an accuracy of 75.0",
             "<th>personal model (local-only)</th>",
             "ROC curve of class &lt;b&gt;=1",
-            "Confusion matrix")
-        .doesNotContain("<b>", "NaN", "DP-SGD");
+            "Confusion matrix",
+            "Permutation importance",
+            "over 5 repeats on 4 rows of the site")
+        .doesNotContain("<b>", "NaN", "DP-SGD", "--importance");
   }
 
   @Test
   void shouldShowOnlyTheRecordedScoresOfASiteWhoseTablesHaveChanged() {
     assertThat(sitePage(true, HARMED, Optional.empty()))
-        .contains("an accuracy of 25.0", "tables have changed")
+        .contains(
+            "an accuracy of 25.0",
+            "tables have changed",
+            "evaluate runs/id --data test.csv --importance")
         .doesNotContain("<svg");
   }
 
