@@ -30,7 +30,7 @@ record Share(double part, double whole) {
   private double logLikelihood() {
     return part <= 0 || part >= whole
         ? 0
-        : part * Math.log(value()) + (whole - part) * Math.log1p(-value());
+        : part * StrictMath.log(value()) + (whole - part) * StrictMath.log1p(-value());
   }
 
   String percent() {

@@ -132,7 +132,7 @@ public final class CategoryIndex {
     double once = countOfCount(1);
     double twice = countOfCount(2);
     double unseen = once * (once - 1) / (2 * (twice + 1));
-    double found = unseen > 0 ? -unseen * Math.expm1(-growth * once / unseen) : 0;
+    double found = unseen > 0 ? -unseen * StrictMath.expm1(-growth * once / unseen) : 0;
     // The estimate needs rows in random order, in which the newest categories repeat too.
     boolean seemsRandom = Arrays.stream(counts, size() / 4 * 3, size()).anyMatch(rows -> rows > 1);
     return seemsRandom ? found : Math.min(found, MAX_NEW_IF_SORTED);
