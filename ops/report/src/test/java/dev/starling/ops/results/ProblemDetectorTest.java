@@ -10,6 +10,7 @@ import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.report.SampleRun;
 import dev.starling.run.RunDescription;
+import dev.starling.run.RunDescriptionBuilder;
 import dev.starling.summary.AccuracySummary;
 import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ClassScore;
@@ -205,6 +206,30 @@ class ProblemDetectorTest {
             .build();
 
     assertThat(under(alone, "run.learners=1").cause()).startsWith("mlp:64 can learn these data");
+  }
+
+  @Test
+  void shouldNotBlameGossipForTheStagesOfOnePipeline() {
+    RunSummary bad =
+        ofAccuracy(0.6, 0.6).toBuilder().bounds(BaselineSummary.of(true, 0.95, BAD_LOSS)).build();
+
+    assertThat(under(bad, "run.learners=2", "run.stages=2").cause())
+        .startsWith("mlp:64 can learn these data");
+    assertThat(under(bad, "run.learners=4", "run.stages=2").cause()).contains("too little gossip");
+  }
+
+  @Test
+  void shouldBlameTheStartModelRatherThanTheRateIfTheLossHasOnlyFallen() {
+    RunSummary bad = ofAccuracy(0.6, 0.6).toBuilder().loss(new Spread(3, 3, 3)).build();
+    List<MetricsRow> falling = List.of(row(100, 0.2, 9), row(1000, 0.4, 6), row(2000, 0.6, 3));
+    List<MetricsRow> risen = List.of(row(100, 0.9, 0.3), row(1000, 0.4, 6), row(2000, 0.6, 3));
+    RunDescription run = RunDescriptionBuilder.builder(describe()).from("earlier").build();
+
+    assertThat(onlyOf(ProblemDetector.detect(bad, falling, run, PETS, List.of())).cause())
+        .startsWith("the model of --from is far from these data");
+    assertThat(onlyOf(ProblemDetector.detect(bad, risen, run, PETS, List.of())).cause())
+        .startsWith("the learning rate");
+    assertThat(diagnose(bad, falling, PETS).cause()).doesNotContain("--from");
   }
 
   @Test
