@@ -29,6 +29,7 @@ public final class CategoryIndex {
   private static final int BYTES_PER_SLOT = 8;
 
   private static final int MAX_NEW_IF_SORTED = 100;
+  private static final double STANDARD_ERRORS = 4;
 
   private final int maxSize;
   private final List<String> categories = new ArrayList<>();
@@ -37,6 +38,14 @@ public final class CategoryIndex {
   private long[] lines = new long[4];
   private long[] trainingCounts = new long[4];
   private long chars;
+  private long total;
+
+  /**
+   * The occurrences that were no first ones, when the size was half and a quarter of the capacity.
+   */
+  private long repeatsAtHalf;
+
+  private long repeatsAtQuarter;
   private boolean overflowed;
 
   /**
@@ -87,6 +96,7 @@ public final class CategoryIndex {
     if (index == NOWHERE) {
       overflowed = true;
     } else {
+      total += occurrences;
       counts[index] += occurrences;
       trainingCounts[index] += inTraining;
     }
@@ -133,9 +143,20 @@ public final class CategoryIndex {
     double twice = countOfCount(2);
     double unseen = once * (once - 1) / (2 * (twice + 1));
     double found = unseen > 0 ? -unseen * StrictMath.expm1(-growth * once / unseen) : 0;
-    // The estimate needs rows in random order, in which the newest categories repeat too.
-    boolean seemsRandom = Arrays.stream(counts, size() / 4 * 3, size()).anyMatch(rows -> rows > 1);
-    return seemsRandom ? found : Math.min(found, MAX_NEW_IF_SORTED);
+    return seemsRandom() ? found : Math.min(found, MAX_NEW_IF_SORTED);
+  }
+
+  /**
+   * Returns whether the rows seem to be in random order, as the estimate needs. The newest
+   * categories then repeat too, and repeats become more frequent (binomial test). A sorted table
+   * may list each category once, with stray repeats at a constant rate, and then begin again.
+   */
+  private boolean seemsRandom() {
+    double earlyShare = counts.length / 4.0 / Math.max(1, size());
+    double atConstantRate = earlyShare * (total - size());
+    return Arrays.stream(counts, size() / 4 * 3, size()).anyMatch(rows -> rows > 1)
+        && atConstantRate - repeatsAtQuarter
+            > STANDARD_ERRORS * Math.sqrt(atConstantRate * (1 - earlyShare));
   }
 
   /** Like {@link #fewestNew}, on the high side: new categories keep their rate (Good–Turing). */
@@ -212,6 +233,8 @@ public final class CategoryIndex {
 
   private void grow(int index) {
     if (index == counts.length) {
+      repeatsAtQuarter = repeatsAtHalf;
+      repeatsAtHalf = total - index;
       counts = Arrays.copyOf(counts, 2 * index);
       trainingCounts = Arrays.copyOf(trainingCounts, 2 * index);
       lines = Arrays.copyOf(lines, 2 * index);

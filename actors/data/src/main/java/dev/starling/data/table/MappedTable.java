@@ -283,7 +283,7 @@ public final class MappedTable implements AutoCloseable {
     List<ColumnEncoder> encoders = encoders(columns);
     ColumnEncoder target = encoders.get(encoders.size() - 1);
     List<CategoryIndex> counted = sinks.stream().map(ColumnSink::categories).toList();
-    CountingLimit limit = new CountingLimit(table.name(), counted, any -> TableSurvey.MAX_COUNTED);
+    CountingLimit limit = new CountingLimit(table.name(), any -> TableSurvey.MAX_COUNTED);
     long[] rows = {0};
     table.forEachBlock(
         all -> {
@@ -301,7 +301,7 @@ public final class MappedTable implements AutoCloseable {
             sinks.get(i).add(cells, values);
           }
           rows[0] += all.rows();
-          limit.require(rows[0], survey.column(0).rows(), List::of);
+          limit.require(counted, rows[0], survey.column(0).rows(), List::of);
         });
   }
 

@@ -225,14 +225,14 @@ record TableSamples(
         encoders.stream().filter(encoder -> encoder.categories() != null).toList();
     List<CategoryIndex> counted =
         columns.stream().map(column -> new CategoryIndex(TableSurvey.MAX_COUNTED)).toList();
-    CountingLimit limit = new CountingLimit(name(), counted, any -> TableSurvey.MAX_COUNTED);
+    CountingLimit limit = new CountingLimit(name(), any -> TableSurvey.MAX_COUNTED);
     long[] rows = {0};
     forEachOfSamples(
         any -> true,
         block -> {
           Parallel.forEach(columns.size(), i -> columns.get(i).count(block, counted.get(i)));
           rows[0] += block.rows();
-          limit.require(rows[0], size, List::of);
+          limit.require(counted, rows[0], size, List::of);
         });
     return counted;
   }

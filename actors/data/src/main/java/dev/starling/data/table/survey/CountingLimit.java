@@ -11,29 +11,50 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Limits the distinct values that are counted in a table to 70 % of the heap, about the size of the
- * old generation. Near that limit, the collector takes nearly all time. From half of it on, a table
- * is therefore also refused if a low estimate of its final counts is past the limit.
- *
- * @param counted the values of each column so far
- * @param maxCounted maps a column's position to the number of values at which its counting stops
+ * old generation. Near that limit, the collector takes nearly all time. At half of it, a table is
+ * therefore also refused if a low estimate of its final counts is past the limit. That estimate is
+ * made once: a sorted table looks like a random one for a while when its values begin to repeat.
+ * Used by one thread.
  */
-public record CountingLimit(
-    String file, List<CategoryIndex> counted, IntUnaryOperator maxCounted, long heapBytes) {
+public final class CountingLimit {
+  private final String file;
+  private final IntUnaryOperator maxCounted;
+  private final long heapBytes;
+  private boolean isEstimated;
 
-  public CountingLimit(String file, List<CategoryIndex> counted, IntUnaryOperator maxCounted) {
-    this(file, counted, maxCounted, Runtime.getRuntime().maxMemory());
+  /**
+   * @param maxCounted maps a column's position to the number of values at which its counting stops
+   */
+  public CountingLimit(String file, IntUnaryOperator maxCounted) {
+    this(file, maxCounted, Runtime.getRuntime().maxMemory());
+  }
+
+  CountingLimit(String file, IntUnaryOperator maxCounted, long heapBytes) {
+    this.file = file;
+    this.maxCounted = maxCounted;
+    this.heapBytes = heapBytes;
   }
 
   /**
+   * @param counted the values of each column so far
    * @param rows the rows that have been counted
    * @param expectedRows all rows; fewer than {@code rows} if unknown
    * @param excludable returns the columns whose exclusion frees much memory, the largest first
    * @throws HeapFullException if the table is past the limit
    */
-  public void require(long rows, long expectedRows, Supplier<List<String>> excludable) {
+  public void require(
+      List<CategoryIndex> counted,
+      long rows,
+      long expectedRows,
+      Supplier<List<String>> excludable) {
     long limit = heapBytes / 10 * 7;
     double growth = (double) Math.max(0, expectedRows - rows) / Math.max(1, rows);
-    if (bytes(column -> 0) <= limit / 2 || bytes(column -> column.fewestNew(growth)) <= limit) {
+    long bytes = bytes(counted, column -> 0);
+    if (bytes > limit / 2 && !isEstimated) {
+      isEstimated = true;
+      bytes = bytes(counted, column -> column.fewestNew(growth));
+    }
+    if (bytes <= limit) {
       return;
     }
     double mostGrowth = expectedRows < rows ? TableSurvey.MAX_COUNTED : growth;
@@ -50,13 +71,13 @@ public record CountingLimit(
                 rows,
                 counted.size(),
                 HeapFullException.megabytes(limit)),
-        Math.max(later, bytes(column -> column.mostNew(mostGrowth))),
+        Math.max(later, bytes(counted, column -> column.mostNew(mostGrowth))),
         largest.isEmpty()
             ? TableLimits.FEWER_COLUMNS
             : "use --without on the columns with most values: " + ColumnNames.listed(largest));
   }
 
-  private long bytes(ToDoubleFunction<CategoryIndex> newValues) {
+  private long bytes(List<CategoryIndex> counted, ToDoubleFunction<CategoryIndex> newValues) {
     long bytes = 0;
     for (int i = 0; i < counted.size(); i++) {
       CategoryIndex column = counted.get(i);

@@ -44,6 +44,7 @@ public final class TableSurvey {
 
   private final String file;
   private final long expectedRows;
+  private final CountingLimit limit;
   private final TableFormat format;
   private final TableOptions options;
   private final int target;
@@ -67,6 +68,7 @@ public final class TableSurvey {
       String file, long expectedRows, TableFormat format, TableOptions options, int target) {
     this.file = file;
     this.expectedRows = expectedRows;
+    limit = new CountingLimit(file, i -> column(i).maxCounted());
     this.format = format;
     this.options = options;
     this.target = target;
@@ -139,9 +141,11 @@ public final class TableSurvey {
     long rows = columns.stream().mapToLong(ColumnSurvey::rows).max().orElse(0);
     // After a restart only some columns grow, so the rows predict nothing.
     long predicting = surveyed.length == columns.size() ? expectedRows : 0;
-    new CountingLimit(
-            file, columns.stream().map(ColumnSurvey::texts).toList(), i -> column(i).maxCounted())
-        .require(rows, predicting, this::featuresWithManyValues);
+    limit.require(
+        columns.stream().map(ColumnSurvey::texts).toList(),
+        rows,
+        predicting,
+        this::featuresWithManyValues);
   }
 
   private List<String> featuresWithManyValues() {

@@ -12,6 +12,8 @@ import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("CountingLimitTest, seed " + CountingLimitTest.SEED)
 class CountingLimitTest {
@@ -25,12 +27,11 @@ class CountingLimitTest {
   private final CategoryIndex values = new CategoryIndex(TableSurvey.MAX_COUNTED);
 
   private void count(IntUnaryOperator valueOfRow, long expectedRows, long heapBytes) {
-    CountingLimit limit =
-        new CountingLimit("f", List.of(values), any -> TableSurvey.MAX_COUNTED, heapBytes);
+    CountingLimit limit = new CountingLimit("f", any -> TableSurvey.MAX_COUNTED, heapBytes);
     for (int row = 1; row <= ROWS; row++) {
       values.add("k" + valueOfRow.applyAsInt(row), row);
       if (row % 1_000 == 0) {
-        limit.require(row, expectedRows, () -> List.of("secret"));
+        limit.require(List.of(values), row, expectedRows, () -> List.of("secret"));
       }
     }
   }
@@ -56,6 +57,16 @@ class CountingLimitTest {
   @Test
   void shouldPassValuesThatRepeatOnlyAfterAllHaveOccurred() {
     assertThatCode(() -> count(row -> row % 21_000, ROWS, HEAP_BYTES)).doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100, 21_000})
+  void shouldPassASortedTableWithStrayRepeats(int maxDistance) {
+    IntUnaryOperator valueOfRow =
+        row ->
+            (row - (random.nextInt(50) == 0 ? 1 + random.nextInt(Math.min(row, maxDistance)) : 0))
+                % 21_000;
+    assertThatCode(() -> count(valueOfRow, ROWS, HEAP_BYTES)).doesNotThrowAnyException();
   }
 
   @Test
