@@ -26,8 +26,7 @@ public interface Cells {
   void forEach(IntPredicate isWanted, Sink sink);
 
   /**
-   * Returns a hash of each wanted sample. Run directories store such hashes of a {@link DataSet},
-   * so the function must not change.
+   * Returns a hash of each wanted sample.
    *
    * @param count the number of wanted samples
    */
@@ -37,10 +36,24 @@ public interface Cells {
         isWanted,
         (row, column, code) -> {
           if (includesTarget || column != TARGET) {
-            hashes[row] += RandomStream.scramble(RandomStream.scramble(column + 2L) ^ code);
+            hashes[row] += hashOfCell(column, code);
           }
         });
     return hashes;
+  }
+
+  /**
+   * Returns the hash of one row with its target. Run directories store such hashes, so the function
+   * must not change.
+   */
+  static long hashOf(DataSet set, int row) {
+    long[] hash = {0};
+    addRow(set, row, 0, (any, column, code) -> hash[0] += hashOfCell(column, code));
+    return hash[0];
+  }
+
+  private static long hashOfCell(int column, long code) {
+    return RandomStream.scramble(RandomStream.scramble(column + 2L) ^ code);
   }
 
   /** Returns the cells of data sets with one schema, one set after the other. */

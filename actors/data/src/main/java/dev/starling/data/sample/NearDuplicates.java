@@ -6,6 +6,7 @@ import dev.starling.data.FeatureColumn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -92,7 +93,8 @@ public final class NearDuplicates {
     }
     // The first is the distance of the row to itself.
     double[] nearest =
-        smallest(squares, Math.min(MAX_CLUSTER_ROWS, squares.length / MIN_CLUSTERS) + 1);
+        smallest(
+            Arrays.stream(squares), Math.min(MAX_CLUSTER_ROWS, squares.length / MIN_CLUSTERS) + 1);
     for (int size = nearest.length - 1; size > 1; size--) {
       if (nearest[size] > GAP * GAP * nearest[size - 1]) {
         return size;
@@ -109,17 +111,18 @@ public final class NearDuplicates {
   }
 
   /** Returns the {@code count} smallest values in ascending order, without sorting the others. */
-  static double[] smallest(double[] values, int count) {
+  static double[] smallest(DoubleStream values, int count) {
     double[] kept = new double[count];
     Arrays.fill(kept, Double.POSITIVE_INFINITY);
-    for (double value : values) {
-      if (value < kept[count - 1]) {
-        int found = Arrays.binarySearch(kept, value);
-        int at = found < 0 ? -found - 1 : found;
-        System.arraycopy(kept, at, kept, at + 1, count - 1 - at);
-        kept[at] = value;
-      }
-    }
+    values.forEachOrdered(
+        value -> {
+          if (value < kept[count - 1]) {
+            int found = Arrays.binarySearch(kept, value);
+            int at = found < 0 ? -found - 1 : found;
+            System.arraycopy(kept, at, kept, at + 1, count - 1 - at);
+            kept[at] = value;
+          }
+        });
     return kept;
   }
 }

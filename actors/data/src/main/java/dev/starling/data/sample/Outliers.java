@@ -7,10 +7,10 @@ import dev.starling.data.Scale;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -47,11 +47,12 @@ public record Outliers(String column, String extreme, BitSet rows) {
 
   private record Range(double low, double high) {
     static Range of(int size, IntToDoubleFunction values, int trimmed) {
-      double[] all = new double[size];
-      Arrays.setAll(all, values);
-      double low = NearDuplicates.smallest(all, trimmed + 1)[trimmed];
-      Arrays.setAll(all, row -> -all[row]);
-      return new Range(low, -NearDuplicates.smallest(all, trimmed + 1)[trimmed]);
+      IntToDoubleFunction negated = row -> -values.applyAsDouble(row);
+      return new Range(
+          NearDuplicates.smallest(IntStream.range(0, size).mapToDouble(values), trimmed + 1)[
+              trimmed],
+          -NearDuplicates.smallest(IntStream.range(0, size).mapToDouble(negated), trimmed + 1)[
+              trimmed]);
     }
 
     boolean isFarFrom(double value) {
@@ -135,16 +136,14 @@ public record Outliers(String column, String extreme, BitSet rows) {
       double harmless,
       Supplier<Range> ofReference,
       double minShare) {
-    int[] large =
-        IntStream.range(0, size)
-            .filter(row -> Math.abs(values.applyAsDouble(row)) > harmless)
-            .toArray();
-    if (large.length == 0) {
+    IntPredicate isLarge = row -> Math.abs(values.applyAsDouble(row)) > harmless;
+    if (IntStream.range(0, size).noneMatch(isLarge)) {
       return Optional.empty();
     }
     Range range = ofReference.get();
     BitSet rows = new BitSet();
-    Arrays.stream(large)
+    IntStream.range(0, size)
+        .filter(isLarge)
         .filter(row -> range.isFarFrom(values.applyAsDouble(row)))
         .forEach(rows::set);
     int count = rows.cardinality();

@@ -49,7 +49,7 @@ public final class RowCopies {
   private RowCopies(Cells cells, int[] rows) {
     this.cells = cells;
     this.rows = rows;
-    groups = numbered(cells.hashes(among(rows), rows.length, true));
+    groups = groupsOfEqualRows();
     firsts = new int[count(groups)];
     for (int row = 0, next = 0; row < groups.length; row++) {
       if (groups[row] == next) {
@@ -58,6 +58,48 @@ public final class RowCopies {
         copiedGroups.set(groups[row]);
       }
     }
+  }
+
+  /**
+   * Hashes the rows twice. A hash table of all rows would take more memory than the samples of a
+   * narrow table do.
+   */
+  private int[] groupsOfEqualRows() {
+    long[] repeated = repeatedKeys(cells.hashes(among(rows), rows.length, true));
+    if (repeated.length == 0) {
+      return IntStream.range(0, rows.length).toArray();
+    }
+    int[] groupOfRepeated = new int[repeated.length];
+    Arrays.fill(groupOfRepeated, -1);
+    long[] hashes = cells.hashes(among(rows), rows.length, true);
+    int[] numbers = new int[rows.length];
+    for (int row = 0, next = 0; row < rows.length; row++) {
+      int place = Arrays.binarySearch(repeated, hashes[row]);
+      if (place >= 0 && groupOfRepeated[place] < 0) {
+        groupOfRepeated[place] = next++;
+      }
+      numbers[row] = place < 0 ? next++ : groupOfRepeated[place];
+    }
+    return numbers;
+  }
+
+  /** Returns the keys that occur more than once, in ascending order. Overwrites {@code keys}. */
+  private static long[] repeatedKeys(long[] keys) {
+    Arrays.sort(keys);
+    int count = 0;
+    for (int i = 1; i < keys.length; i++) {
+      if (keys[i] == keys[i - 1] && (count == 0 || keys[i] != keys[count - 1])) {
+        keys[count++] = keys[i];
+      }
+    }
+    return Arrays.copyOf(keys, count);
+  }
+
+  /** Sorts {@code keys} in place. */
+  private static int countDistinct(long[] keys) {
+    Arrays.sort(keys);
+    return (int)
+        IntStream.range(0, keys.length).filter(i -> i == 0 || keys[i] != keys[i - 1]).count();
   }
 
   /**
@@ -157,7 +199,7 @@ public final class RowCopies {
     if (firsts.length * ofFeatures >= CHANCE_SHARE * COMMON_SHARE) {
       return true;
     }
-    int conflicts = firsts.length - count(numbered(cells.hashes(among(rows), rows.length, false)));
+    int conflicts = firsts.length - countDistinct(cells.hashes(among(rows), rows.length, false));
     double copiesPerConflict = Math.max(1, ofTarget / (1 - ofTarget));
     return conflicts > 0
         && conflicts * copiesPerConflict >= CHANCE_SHARE * copiedGroups.cardinality();

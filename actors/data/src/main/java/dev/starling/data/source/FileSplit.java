@@ -178,17 +178,20 @@ final class FileSplit {
     if (!isStratified()) {
       return holdOut.random(rows.length);
     }
-    int[] ofClients = ids(clients, rows);
     int[] classes = classes(rows);
     Optional<int[]> copies =
         file.codedCells()
             .filter(any -> ReadingVersion.of(source).has(Change.COPIES_IN_ONE_SET))
             .filter(any -> holdOut.validates() || holdOut.tests())
             .flatMap(cells -> RowCopies.groups(cells, rows, classes));
+    int[] ofClients = ids(clients, rows);
     if (copies.isPresent()) {
       hasCopies = true;
       int[] groups = copies.get();
       heldOutWarnings.add("warning: " + RowCopies.note(groups));
+      if (clients.isEmpty()) {
+        return holdOut.grouped(groups, ofClients, classes, "");
+      }
       // A group that spanned clients could take all training rows from one of them.
       long[] keys = new long[rows.length];
       Arrays.setAll(keys, i -> (long) ofClients[i] << Integer.SIZE | groups[i]);

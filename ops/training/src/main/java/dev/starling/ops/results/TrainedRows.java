@@ -41,7 +41,14 @@ final class TrainedRows {
    * @param heldOut rows that were split off the same data
    */
   static TrainedRows of(DataSet train, DataSet heldOut) {
-    TrainedRows rows = new TrainedRows(smallest(hashesOf(train)), 0);
+    TrainedRows rows = NONE;
+    // The training set may leave no room in the heap for a hash of each row.
+    for (int from = 0, to; from < train.size(); from = to) {
+      to = from + Math.min(MAX_HASHES, train.size() - from);
+      int[] candidates =
+          IntStream.range(from, to).map(row -> hashOf(train, row)).filter(rows::isKnown).toArray();
+      rows = rows.plus(new TrainedRows(smallest(candidates), 0));
+    }
     int[] known = rows.knownAmong(heldOut);
     return new TrainedRows(rows.hashes, (float) rows.trainedShare(known));
   }
@@ -63,10 +70,9 @@ final class TrainedRows {
 
   /** Returns the rows of a set that are known not to have been trained on; empty if none is. */
   Optional<DataSet> unseenOf(DataSet set) {
-    int[] ofRows = hashesOf(set);
     int[] rows =
-        IntStream.range(0, ofRows.length)
-            .filter(row -> isKnown(ofRows[row]) && !isTrained(ofRows[row]))
+        IntStream.range(0, set.size())
+            .filter(row -> isKnown(hashOf(set, row)) && !isTrained(hashOf(set, row)))
             .toArray();
     return rows.length == 0 ? Optional.empty() : Optional.of(set.subset(rows));
   }
@@ -90,7 +96,10 @@ final class TrainedRows {
   }
 
   private int[] knownAmong(DataSet set) {
-    return Arrays.stream(hashesOf(set)).filter(this::isKnown).toArray();
+    return IntStream.range(0, set.size())
+        .map(row -> hashOf(set, row))
+        .filter(this::isKnown)
+        .toArray();
   }
 
   private double trainedShare(int[] known) {
@@ -106,10 +115,8 @@ final class TrainedRows {
     return Arrays.binarySearch(hashes, hash) >= 0;
   }
 
-  private static int[] hashesOf(DataSet set) {
-    return Arrays.stream(Cells.of(set).hashes(row -> true, set.size(), true))
-        .mapToInt(Long::hashCode)
-        .toArray();
+  private static int hashOf(DataSet set, int row) {
+    return Long.hashCode(Cells.hashOf(set, row));
   }
 
   /** Sorts {@code all} in place. */
