@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.random.RandomStream;
 import java.io.IOException;
@@ -57,9 +58,15 @@ class TabularEndToEndTest {
   @Test
   void shouldKeepItsEmbeddingsWhenContinuedOnOtherRows() throws IOException {
     succeeded(run("simulate", "later.csv", "second", "--from", path("first"), "--updates", "2"));
-    assertThat(folder.resolve("second/model.json"))
-        .hasSameBinaryContentAs(folder.resolve("first/model.json"));
+    assertThat(withoutProfile("second")).isEqualTo(withoutProfile("first"));
     assertThat(evaluated("second").get("accuracy").asDouble()).isGreaterThan(0.98);
+  }
+
+  /** Reads a run's {@code model.json} without the profile, which describes that run's own rows. */
+  private JsonNode withoutProfile(String run) throws IOException {
+    JsonNode model = new ObjectMapper().readTree(folder.resolve(run + "/model.json").toFile());
+    model.findParents("profile").forEach(parent -> ((ObjectNode) parent).remove("profile"));
+    return model;
   }
 
   @Test
