@@ -1,6 +1,6 @@
 # Three nodes: set image: to the name of your image, then
 # kubectl apply -f kubernetes.yaml
-# kubectl exec starling-0 -- starling train --cluster starling-0
+# kubectl exec starling-0 -- env STARLING_JAVA_OPTS=-Xmx512m starling train --cluster starling-0
 apiVersion: v1
 kind: Service
 metadata:

@@ -18,6 +18,7 @@ import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
 import dev.starling.cluster.joining.JoinProbe;
+import dev.starling.cluster.joining.NodeIdentity;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.LinksRead;
@@ -77,6 +78,7 @@ public final class ClusterClient implements AutoCloseable {
 
   private final ActorSystem<Void> system;
   private final ActorRef<CoordinatorMessage> gate;
+  private final HostPort contact;
   private final String where;
   private final SubmitterFiles files;
   private volatile Runnable onWait = () -> {};
@@ -92,6 +94,7 @@ public final class ClusterClient implements AutoCloseable {
       boolean isSealing) {
     this.system = system;
     this.gate = gate;
+    this.contact = contact;
     files = new SubmitterFiles(system, this::reachableNodes);
     where = system.name() + " at " + contact;
     this.isSealing = isSealing;
@@ -213,6 +216,13 @@ public final class ClusterClient implements AutoCloseable {
                 ClusterStatus.NodeStatus::name,
                 ClusterStatus.NodeStatus::address,
                 (first, second) -> first));
+  }
+
+  /** Returns the contact node's account of itself. */
+  public NodeIdentity identity() {
+    return NodeIdentity.ask(system, contact, TIMEOUT)
+        .join()
+        .orElseThrow(() -> new NodeException("node " + where + " did not identify itself", null));
   }
 
   /** Informs the contact node of another node of its cluster. */

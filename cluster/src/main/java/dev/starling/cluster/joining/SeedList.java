@@ -101,7 +101,8 @@ public final class SeedList {
         .toList();
   }
 
-  private boolean isLoopback(HostPort entry) {
+  /** Returns whether the entry resolves to a loopback address. */
+  public boolean isLoopback(HostPort entry) {
     return addresses(entry).stream()
         .anyMatch(address -> address.startsWith("127.") || address.equals("::1"));
   }

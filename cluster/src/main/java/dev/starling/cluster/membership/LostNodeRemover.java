@@ -16,11 +16,14 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Down;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.joining.NodeIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -33,7 +36,8 @@ import org.slf4j.Logger;
  * that its machine refuses connections to the control port, which does not happen for a hung, slow
  * or partitioned node. A node's port is probed when its heartbeat is late, which also marks it
  * unreachable sooner ({@link NodeFailureDetector}); all ports are probed while any node is
- * unreachable. A node that does not refuse is left to the cluster's own timeouts.
+ * unreachable. A node that does not refuse is left to the cluster's own timeouts, unless a new
+ * process answers at its address. That counts as a refusal, since the node has restarted.
  *
  * <p>A firewall that starts rejecting connections looks the same from outside. Nodes are therefore
  * downed only if at least half of all nodes are present: this one and those that currently accept
@@ -51,6 +55,8 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
   /** One refusal is not enough: a leaving node closes its port before all nodes know. */
   private static final int REFUSALS = 2;
 
+  private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(3);
+
   private final Membership membership;
   private final Function<HostPort, PortAnswer> tryPort;
   private final TimerScheduler<Command> timers;
@@ -59,6 +65,7 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
   private final Executor blocking;
   private final Logger log;
   private final Map<UniqueAddress, Integer> refusals = new HashMap<>();
+  private final Set<UniqueAddress> restarted = new HashSet<>();
   private Set<UniqueAddress> missed = Set.of();
   private int rest;
   private int looks;
@@ -102,6 +109,7 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
     return newReceiveBuilder()
         .onMessage(Look.class, look -> onLook())
         .onMessage(Tried.class, this::onTried)
+        .onMessage(Identified.class, this::onIdentified)
         .build();
   }
 
@@ -115,6 +123,7 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
     List<Member> others = others();
     List<Member> late = others.stream().filter(this::isLate).toList();
     refusals.keySet().removeIf(node -> !now.contains(node) && isNoneOf(late, node));
+    restarted.removeIf(node -> isNoneOf(others, node));
     boolean isEveryone = !now.isEmpty() && (!refusals.isEmpty() || looks++ >= rest);
     List<Member> tried =
         isEveryone
@@ -134,9 +143,34 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
   }
 
   private CompletableFuture<Port> tryPortOf(Member member) {
-    HostPort port = HostPort.parse(NodeAddress.text(member.address()), 0);
-    return CompletableFuture.supplyAsync(() -> new Port(member, tryPort.apply(port)), blocking)
+    if (restarted.contains(member.uniqueAddress())) {
+      return CompletableFuture.completedFuture(new Port(member, PortAnswer.REFUSES));
+    }
+    return CompletableFuture.supplyAsync(
+            () -> new Port(member, tryPort.apply(portOf(member))), blocking)
         .exceptionally(fault -> new Port(member, PortAnswer.NONE));
+  }
+
+  private static HostPort portOf(Member member) {
+    return HostPort.parse(NodeAddress.text(member.address()), 0);
+  }
+
+  private void identify(Member member) {
+    getContext()
+        .pipeToSelf(
+            NodeIdentity.ask(getContext().getSystem(), portOf(member), IDENTITY_TIMEOUT),
+            (found, never) -> new Identified(member.uniqueAddress(), found));
+  }
+
+  private Behavior<Command> onIdentified(Identified answer) {
+    if (answer
+        .found()
+        .filter(found -> found.incarnation() != answer.node().longUid())
+        .isPresent()) {
+      restarted.add(answer.node());
+      rest = 0;
+    }
+    return this;
   }
 
   private static boolean isNoneOf(List<Member> members, UniqueAddress node) {
@@ -183,6 +217,10 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
       NodeFailureDetector.of(getContext().getSystem(), address)
           .ifPresent(detector -> detector.onAnswer(address, port.answer()));
       present += port.answer() == PortAnswer.ACCEPTS ? 1 : 0;
+      if (port.answer() == PortAnswer.ACCEPTS
+          && (stillMissed.contains(node) || isLate(port.member()))) {
+        identify(port.member());
+      }
       if (port.answer() != PortAnswer.REFUSES) {
         refusals.remove(node);
       } else if (refusals.merge(node, 1, Integer::sum) >= REFUSALS && stillMissed.contains(node)) {
@@ -205,8 +243,11 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
   private void giveUp(Member ended) {
     refusals.remove(ended.uniqueAddress());
     log.warn(
-        "node {} exited without leaving the cluster: its machine refuses connections",
-        membership.whois(NodeAddress.text(ended.address())));
+        "node {} exited without leaving the cluster: {}",
+        membership.whois(NodeAddress.text(ended.address())),
+        restarted.contains(ended.uniqueAddress())
+            ? "a new process has its address"
+            : "its machine refuses connections");
     cluster.manager().tell(new Down(ended.address()));
   }
 
@@ -215,6 +256,8 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
   private record Look() implements Command {}
 
   private record Tried(boolean isEveryone, List<Port> ports) implements Command {}
+
+  private record Identified(UniqueAddress node, Optional<NodeIdentity> found) implements Command {}
 
   private record Port(Member member, PortAnswer answer) {}
 }

@@ -140,8 +140,19 @@ public final class Membership {
     heardOf.remove(node);
   }
 
+  /** Stops looking for a former member, whose address now belongs to another cluster. */
+  public void forgetFormer(HostPort node) {
+    others.remove(node);
+    heardOf.remove(node);
+  }
+
+  /** Returns the addresses of the past and present members, including this node. */
+  public List<HostPort> addresses() {
+    return names.keySet().stream().map(address -> HostPort.parse(address, 0)).toList();
+  }
+
   /** Returns all other past, present and reported members of this cluster. */
-  Set<HostPort> known() {
+  public Set<HostPort> known() {
     Set<HostPort> known = new LinkedHashSet<>(others);
     known.addAll(heardOf);
     return known;

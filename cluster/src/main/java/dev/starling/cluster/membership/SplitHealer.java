@@ -28,10 +28,10 @@ import org.slf4j.Logger;
  * nodes formed separate clusters. The actor queries known non-members in turn for the members of
  * their part, which also informs them of this node.
  *
- * <p>The smaller part yields; on a tie, the part without the lowest address. Its nodes terminate
- * their actor systems, since Akka never readmits a removed node, and join the other part as new
- * members. The smaller part's training progress since the split is lost; its learners continue from
- * their state in the other part.
+ * <p>Unless only one part has work to lose, the smaller part yields; on a tie, the part without the
+ * lowest address. Its nodes terminate their actor systems, since Akka never readmits a removed
+ * node, and join the other part as new members. The yielding part's training progress since the
+ * split is lost; its learners continue from their state in the other part.
  */
 public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
   private static final Duration INTERVAL = Duration.ofSeconds(3);
@@ -119,15 +119,9 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
     return Behaviors.stopped();
   }
 
-  /**
-   * Terminates this node, whose part has no coordinator left, to join the part of node {@code to}.
-   */
-  public static void giveWayWithoutCoordinator(ActorSystem<?> system, HostPort to) {
-    system
-        .log()
-        .warn(
-            "this partition no longer has a coordinator: joining the partition of node" + " {}",
-            to);
+  /** Terminates this node to join the part of node {@code to}, whatever the parts' sizes. */
+  public static void giveWay(ActorSystem<?> system, HostPort to, String reason) {
+    system.log().warn("{}: joining the partition of node {}", reason, to);
     NodeEnd.endAtOnce(system, new GivingWay(to));
   }
 

@@ -23,21 +23,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Brings a node that has started into its cluster. Without a seed list the node forms a cluster.
- * With a list of other nodes it joins theirs. A node that is in its own list probes the list in
- * rounds, until it finds a cluster or {@link ClusterBootstrap} lets it form one. Used by one
- * thread, once.
+ * With a list of other nodes it joins theirs, also through a member that remembers this node. A
+ * node that is in its own list probes the list in rounds, until it finds a cluster or {@link
+ * ClusterBootstrap} lets it form one. Used by one thread, once.
  */
 final class ClusterEntry {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
@@ -61,6 +64,7 @@ final class ClusterEntry {
 
   private final ActorSystem<?> system;
   private final NodeSettings settings;
+  private final Supplier<Set<HostPort>> reported;
   private final NanoClock clock;
   private final CompletableFuture<?> up;
   private final Cluster cluster;
@@ -69,12 +73,18 @@ final class ClusterEntry {
   private long loggedNs;
 
   /**
+   * @param reported supplies the members that have found this node, and greeted it
    * @param up completes when the node is a member, or exceptionally if it never will be
    */
   ClusterEntry(
-      ActorSystem<?> system, NodeSettings settings, NanoClock clock, CompletableFuture<?> up) {
+      ActorSystem<?> system,
+      NodeSettings settings,
+      Supplier<Set<HostPort>> reported,
+      NanoClock clock,
+      CompletableFuture<?> up) {
     this.system = system;
     this.settings = settings;
+    this.reported = reported;
     this.clock = clock;
     this.up = up;
     cluster = Cluster.get(system);
@@ -112,8 +122,10 @@ final class ClusterEntry {
     long startNs = clock.nanoTime();
     boolean wasAbsent = false;
     while (!up.isDone()) {
+      List<HostPort> contacts =
+          Stream.concat(settings.joins().stream(), reported.get().stream()).distinct().toList();
       List<HostPort> answering =
-          seedProbe.call(settings.joins()).stream().flatMap(Optional::stream).toList();
+          seedProbe.call(contacts).stream().flatMap(Optional::stream).toList();
       if (!answering.isEmpty()) {
         joinBy(answering);
         return;

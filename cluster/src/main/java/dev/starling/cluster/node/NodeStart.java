@@ -27,6 +27,7 @@ import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
 import dev.starling.cluster.joining.DownedWhileJoining;
+import dev.starling.cluster.joining.NodeIdentity;
 import dev.starling.cluster.lane.LaneDispatcher;
 import dev.starling.cluster.lane.LaneGroup;
 import dev.starling.cluster.membership.FrozenNodeCheck;
@@ -139,11 +140,15 @@ final class NodeStart {
 
   /** Joins or forms the cluster, and blocks until the node is a member. */
   void join(ActorSystem<Void> system) throws Exception {
+    if (settings.standing()) {
+      NodeIdentity.serve(system, settings.joins());
+    }
     BuildGreeter.start(system, Build.current());
     coordinator.get(MAX_START_SECONDS, TimeUnit.SECONDS);
     system.getWhenTerminated().thenRun(() -> up.completeExceptionally(ended(system)));
     settings.joins().forEach(membership::hearOf);
-    new ClusterEntry(system, settings, SystemNanoClock.INSTANCE, up).enter(mayBeListed);
+    new ClusterEntry(system, settings, membership::known, SystemNanoClock.INSTANCE, up)
+        .enter(mayBeListed);
   }
 
   /** Returns the proxy of the coordinator singleton. Valid once {@link #join} has returned. */
@@ -220,7 +225,7 @@ final class NodeStart {
                   () -> StatusAnswer.ofNode(settings.name(), cluster.state(), membership),
                   membership::hearOf),
               NodeGate.NAME);
-          OtherParts others = new OtherParts(settings, system, singleton);
+          OtherParts others = new OtherParts(settings, system, singleton, membership);
           context.spawn(
               FrozenNodeCheck.create(SystemNanoClock.INSTANCE, others::membersAround),
               "standstill");

@@ -8,13 +8,16 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.joining.NodeIdentity;
 import dev.starling.cluster.joining.SeedList;
+import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.membership.PortAnswer;
 import dev.starling.cluster.membership.SplitHealer;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -35,15 +38,20 @@ final class OtherParts {
   private final NodeSettings settings;
   private final ActorSystem<?> system;
   private final ActorRef<CoordinatorMessage> coordinator;
+  private final Membership membership;
 
   /**
    * @param coordinator the run coordinator of this part of the cluster
    */
   OtherParts(
-      NodeSettings settings, ActorSystem<?> system, ActorRef<CoordinatorMessage> coordinator) {
+      NodeSettings settings,
+      ActorSystem<?> system,
+      ActorRef<CoordinatorMessage> coordinator,
+      Membership membership) {
     this.settings = settings;
     this.system = system;
     this.coordinator = coordinator;
+    this.membership = membership;
   }
 
   /** Returns the addresses of all nodes that {@code node} counts as its cluster. */
@@ -55,8 +63,8 @@ final class OtherParts {
 
   /**
    * Returns the addresses of the reachable nodes in the part of {@code node}, and informs that node
-   * of this part. Returns an empty set while this part has a run in progress and the other has
-   * none, so that yielding does not lose the run.
+   * of this part. Returns an empty set if the parts' sizes do not matter, because {@link
+   * MergeRules} decide; this node is then terminated if its part yields.
    *
    * <p>A node that recovers from a partition may still request a singleton hand-over as if it were
    * the successor, and Akka then stops the coordinator here permanently. A part in that state
@@ -74,16 +82,50 @@ final class OtherParts {
     }
     ClusterStatus remoteStatus;
     try (ClusterClient client = connect(node)) {
+      // A greeting would make another cluster look for this one.
+      if (!belongs(node, client)) {
+        return Set.of();
+      }
       client.greet(HostPort.parse(NodeAddress.text(Cluster.get(system).selfMember().address()), 0));
       remoteStatus = client.status();
     }
     Set<String> part = addresses(remoteStatus, node, NodeStatus::isReachable);
     Optional<ClusterStatus> here = here();
     if (here.isEmpty()) {
-      SplitHealer.giveWayWithoutCoordinator(system, node);
+      SplitHealer.giveWay(system, node, "this partition no longer has a coordinator");
       return Set.of();
     }
-    return remoteStatus.runId().isEmpty() && !here.get().runId().isEmpty() ? Set.of() : part;
+    MergeRules.Verdict verdict = MergeRules.byWork(here.get(), remoteStatus);
+    if (verdict == MergeRules.Verdict.YIELD && Collections.disjoint(members, part)) {
+      SplitHealer.giveWay(
+          system, node, "another partition has a run or its results, and this one has none");
+    }
+    return verdict == MergeRules.Verdict.BY_SIZE ? part : Set.of();
+  }
+
+  /** A node that was never a member is a seed, or has greeted this one, and so belongs. */
+  private boolean belongs(HostPort node, ClusterClient client) {
+    String address = node.toString();
+    if (!membership.knows(address)) {
+      return true;
+    }
+    NodeIdentity found = client.identity();
+    Set<HostPort> known = new HashSet<>(membership.known());
+    known.addAll(membership.addresses());
+    known.addAll(settings.joins());
+    if (MergeRules.belongs(node, membership.nameOf(address), found, known, SeedList.DNS)) {
+      return true;
+    }
+    if (found.oldest().isPresent()) {
+      system
+          .log()
+          .warn(
+              "the address of node {} now belongs to node {} of another cluster, which stays separate; to add that node, restart it with --join",
+              membership.whois(address),
+              found.name());
+      membership.forgetFormer(node);
+    }
+    return false;
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.messages.RunPart;
+import dev.starling.data.text.SpillDirectory;
 import dev.starling.measure.LinkGathering;
 import dev.starling.measure.LinkPart;
 import dev.starling.saved.IoErrors;
@@ -21,7 +22,6 @@ import org.slf4j.Logger;
  */
 final class KeptResults {
   private final Map<RunPart, CompletionStage<ResultFile>> files = new HashMap<>();
-  private final Path directory = Path.of(System.getProperty("java.io.tmpdir"));
   private final Executor blocking;
   private final Logger log;
 
@@ -34,6 +34,7 @@ final class KeptResults {
    * Copies the results of a run that has ended. Each lane does so before any task of the next run.
    */
   void keep(PreparedRun run, NodeContext node) {
+    Path directory = SpillDirectory.get();
     ResultFile file = new ResultFile(directory);
     RunPart part = RunPart.of(run.description());
     files.put(

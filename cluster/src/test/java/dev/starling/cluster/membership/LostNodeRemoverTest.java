@@ -10,6 +10,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.joining.NodeIdentity;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -68,6 +70,24 @@ class LostNodeRemoverTest {
       NodeEnd.endAtOnce(first.system, CoordinatedShutdown.unknownReason());
       first.awaitEnd();
       second.awaitMembers(1);
+    }
+  }
+
+  @Test
+  void shouldGiveUpANodeThatRestartedBeforeItsPortWasFoundClosed() {
+    try (TestMember first = new TestMember(PATIENT).form();
+        TestMember second = new TestMember(PATIENT).join(first).awaitUp()) {
+      first.awaitMembers(2);
+      NodeEnd.endAtOnce(first.system, CoordinatedShutdown.unknownReason());
+      first.awaitEnd();
+      Config samePort =
+          ConfigFactory.parseMap(Map.of("akka.remote.artery.canonical.port", first.port()));
+      try (TestMember again = new TestMember(samePort).form()) {
+        NodeIdentity.serve(again.system, List.of());
+        watch(second);
+        second.awaitMembers(1);
+        assertThat(second.cluster.selfMember().status()).isEqualTo(MemberStatus.up());
+      }
     }
   }
 

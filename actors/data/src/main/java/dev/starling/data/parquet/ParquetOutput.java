@@ -2,6 +2,7 @@ package dev.starling.data.parquet;
 
 import dev.starling.data.LoadProgress;
 import dev.starling.data.text.Pipes;
+import dev.starling.data.text.SpillDirectory;
 import io.airlift.compress.snappy.SnappyCompressor;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -77,7 +78,7 @@ public final class ParquetOutput implements AutoCloseable {
   private static IOException unspooled(IOException fault) {
     return new IOException(
         "the temporary directory %s cannot hold the rows (%s); choose another with STARLING_JAVA_OPTS=-Djava.io.tmpdir=DIR"
-            .formatted(System.getProperty("java.io.tmpdir"), fault.getMessage()),
+            .formatted(SpillDirectory.get(), fault.getMessage()),
         fault);
   }
 

@@ -70,7 +70,7 @@ public final class Pipes {
   /** Opens a file that only its owner may read, and that is deleted when it is closed. */
   public static FileChannel temporaryFile() throws IOException {
     return FileChannel.open(
-        Files.createTempFile("starling-data", ""),
+        Files.createTempFile(SpillDirectory.get(), "starling-data", ""),
         StandardOpenOption.READ,
         StandardOpenOption.WRITE,
         StandardOpenOption.DELETE_ON_CLOSE);
@@ -84,7 +84,8 @@ public final class Pipes {
         return copy;
       } catch (IOException error) {
         copy.close();
-        throw new IOException("copying it to java.io.tmpdir failed: " + error.getMessage(), error);
+        throw new IOException(
+            "copying it to " + SpillDirectory.get() + " failed: " + error.getMessage(), error);
       }
     } catch (IOException error) {
       throw new UncheckedIOException(error);

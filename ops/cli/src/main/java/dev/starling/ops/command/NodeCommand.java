@@ -9,6 +9,7 @@ import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.files.DataCache;
+import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.ClusterNode;
@@ -29,6 +30,7 @@ import dev.starling.ops.nodes.JoinList;
 import dev.starling.ops.nodes.LaneCount;
 import dev.starling.ops.nodes.LocalAddress;
 import dev.starling.ops.nodes.LongRunningNode;
+import dev.starling.ops.nodes.LoopbackWarning;
 import dev.starling.ops.nodes.NearbyNodes;
 import dev.starling.ops.options.AdvertiseOptions;
 import dev.starling.ops.options.ClusterOption;
@@ -442,6 +444,12 @@ public final class NodeCommand implements Callable<Integer> {
                 outside.map(HostPort::host).orElse(host),
                 outside.map(HostPort::port).orElse(port)));
     seeds.addAll(found);
+    // Behind a tunnel, others do reach a loopback address.
+    if (bind != null && outside.isEmpty()) {
+      console.warn(
+          LoopbackWarning.of(new HostPort(host, Math.max(1, port)), seeds, SeedList.DNS).stream()
+              .toList());
+    }
     return seeds;
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
@@ -63,11 +64,17 @@ public record NodesHere(String cluster, Path folder) {
   }
 
   void await(HostPort any, String... names) {
+    awaitStatus(
+        any,
+        status -> status.nodes().stream().map(NodeStatus::name).toList().equals(List.of(names)));
+  }
+
+  void awaitStatus(HostPort any, Predicate<ClusterStatus> isSo) {
     IdleStrategy idle = new SleepingMillisIdleStrategy(POLL_MS);
     long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_SECONDS);
     try (ClusterClient client = connect(any)) {
       ClusterStatus status = client.awaitCoordinator();
-      while (!status.nodes().stream().map(NodeStatus::name).toList().equals(List.of(names))) {
+      while (!isSo.test(status)) {
         assertThat(SystemNanoClock.INSTANCE.nanoTime()).as("%s", status).isLessThan(deadlineNs);
         idle.idle();
         status = client.awaitCoordinator();

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.joining.NodeIdentity;
+import dev.starling.cluster.membership.PortAnswer;
+import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.cluster.node.ClusterNode;
+import dev.starling.cluster.node.NodeSettings;
+import dev.starling.config.RunConfig;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
@@ -18,8 +24,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -62,7 +70,69 @@ class ReunionTest {
     nodes.await(list.get(0), "n1", "n2");
   }
 
+  @Test
+  void shouldGiveLearnersToTheFirstNodeWhenItRestartsWithoutSeedsDuringARun() throws Exception {
+    List<HostPort> list = freePorts();
+    Running first = start("n1", list.get(0), List.of());
+    first.awaitThere();
+    start("n2", list.get(1), List.of(list.get(0))).awaitThere();
+    nodes.await(list.get(1), "n1", "n2");
+    List<String> keys =
+        List.of(
+            "data.source=digits",
+            "run.model=softmax",
+            "run.learners=2",
+            "run.seconds=600",
+            "clock.kind=paced",
+            "clock.update-rate=5");
+    try (ClusterClient client = nodes.connect(list.get(1))) {
+      client.submit(RunConfig.load(Optional.empty(), keys).describe("run"), event -> {});
+      awaitLearners(list.get(1), 1, 1);
+      first.end();
+      awaitLearners(list.get(1), 2);
+      start("n1", list.get(0), List.of());
+      awaitLearners(list.get(1), 1, 1);
+      client.endRun("run");
+    }
+    nodes.await(list.get(0), "n1", "n2");
+  }
+
+  @Test
+  void shouldJoinThroughAMemberThatGreetsItWhileItsSeedIsDown() throws Exception {
+    List<HostPort> list = freePorts();
+    try (ClusterNode member = nodes.start("n3", List.of())) {
+      Running second =
+          start(
+              nodes.settings("n2", list.get(1).port(), List.of(list.get(0))).withAwaitsSeeds(true));
+      while (PortAnswer.of(list.get(1)) != PortAnswer.ACCEPTS) {
+        assertThat(second.ended()).isNotDone();
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+      }
+      try (ClusterClient client = nodes.connect(list.get(1))) {
+        assertThat(client.identity())
+            .extracting(NodeIdentity::name, NodeIdentity::oldest, NodeIdentity::seeds)
+            .containsExactly("n2", Optional.empty(), List.of(list.get(0)));
+        client.greet(NodesHere.addressOf(member));
+        second.awaitThere();
+        assertThat(client.identity().oldest()).contains(NodesHere.addressOf(member));
+      }
+      second.end();
+    }
+  }
+
+  /** Waits until the nodes, in the order of their names, train these numbers of learners. */
+  private void awaitLearners(HostPort any, Integer... learners) {
+    nodes.awaitStatus(
+        any,
+        status ->
+            status.nodes().stream().map(NodeStatus::learners).toList().equals(List.of(learners)));
+  }
+
   private Running start(String name, HostPort at, List<HostPort> joins) {
+    return start(nodes.settings(name, at.port(), joins));
+  }
+
+  private Running start(NodeSettings settings) {
     CompletableFuture<Void> there = new CompletableFuture<>();
     PrintStream lines =
         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8) {
@@ -76,11 +146,7 @@ class ReunionTest {
     Interruption interruption = new Interruption(() -> {});
     LongRunningNode node =
         new LongRunningNode(
-            nodes.settings(name, at.port(), joins),
-            new Console(lines, lines, 0),
-            interruption,
-            Timeline.NONE,
-            started -> {});
+            settings, new Console(lines, lines, 0), interruption, Timeline.NONE, started -> {});
     CompletableFuture<ExitCode> ended =
         CompletableFuture.supplyAsync(
             () -> {
@@ -90,7 +156,7 @@ class ReunionTest {
                 throw new IllegalStateException(interrupted);
               }
             },
-            command -> new Thread(command, name).start());
+            command -> new Thread(command, settings.name()).start());
     Running running = new Running(interruption, there, ended);
     all.add(running);
     return running;
