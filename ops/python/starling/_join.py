@@ -79,7 +79,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         staleness_target: steps of a peer that this model may lack on average, 1 or more; by default 2, or 16 with
             `outer_gain`. It sets the gossip rate, which grows with the logarithm of the group's size.
         adam_correction: whether the step of Adam or Muon is multiplied by √size, so that a learning rate tuned for DDP
-            fits. The factor ramps up over the first 300 steps. The weight decay per step is unchanged, and schedulers
+            fits. The factor ramps up over the first 300 steps. The weight decay per step is kept, and schedulers
             still see their own learning rate. Another optimizer beside them, such as SGD, is not corrected.
         equal_weight: whether each member's data count equally, however fast the member is. A slow member then moves
             less in an exchange, and every member corrects its drift on non-IID data, which costs up to one pass over
@@ -91,7 +91,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         pushes_per_step: highest gossip rate, in models sent per step; by default 2. A member begins at most half as
             many exchanges per step, and never more than one.
         bits: bits per parameter in a group that spans machines: 8, 16 or 32; by default 8 for a model of more than
-            1,024 parameters.
+            1,024 parameters. Running statistics, and blocks of very unequal values, get
+            [more](equations.md#between-machines).
         max_lead: staleness bound: the member waits while it is so many steps ahead of the slowest; by default never.
         transport: protocol for models between machines; by default TCP, with UDP as the fallback.
         mtu: largest payload of a packet in bytes, a multiple of 32; by default that of the interface. Lower it behind

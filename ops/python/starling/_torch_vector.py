@@ -143,8 +143,12 @@ class TorchVector:
                 part.copy_(torch.cat(pieces))
 
     def add(self, offset: int, values: Tensor) -> None:
-        """Adds in float32 or wider, so that a narrower tensor is rounded once, and without bias."""
+        """Adds in float32 or wider, so that a narrower tensor is rounded once, and without bias.
+
+        A move was computed from earlier values, and could exceed a running variance, which so loses at most half.
+        """
         plan = self._plan(offset, values.numel())
+        halves = [variance / 2 for variance in plan.variances]
         for run in plan.runs:
             pieces, part = run.targets, run.part_of(values)
             if not run.is_native and pieces[0].dtype in DROPPED_BITS:
@@ -155,8 +159,8 @@ class TorchVector:
                 # The unsafe split is faster because autograd does not track its views, which are only read.
                 moves = (part if run.is_native else part.to(pieces[0])).unsafe_split_with_sizes(run.sizes)
                 torch._foreach_add_(pieces, moves)
-        for variance in plan.variances:
-            variance.clamp_(min=0)  # The error of a quantized or late move can exceed a small variance.
+        for variance, half in zip(plan.variances, halves):
+            variance.copy_(torch.where(variance < half, half, variance))
 
     def assign(self, offset: int, values: Tensor) -> None:
         plan = self._plan(offset, values.numel())

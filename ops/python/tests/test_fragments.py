@@ -143,13 +143,13 @@ def test_parameters_that_overlap_in_part_are_refused(fake):
         fake({"a": (array := np.zeros(6))[:4], "b": array[2:]})
 
 
-def test_a_running_variance_stays_at_zero_or_above_after_its_buffer_was_replaced(fake):
+def test_a_running_variance_loses_at_most_half_in_a_move_also_after_its_buffer_was_replaced(fake):
     model = nn.BatchNorm1d(2)
     member, node = fake(model)
     model.double()
     node.add(0, np.full(node.mixed_length, -2))
     node.read(member)
-    assert (model.running_mean.tolist(), model.running_var.tolist()) == ([-2, -2], [0, 0])
+    assert (model.running_mean.tolist(), model.running_var.tolist()) == ([-2, -2], [0.5, 0.5])
 
 
 @pytest.mark.parametrize("dtype", [torch.float32, torch.bfloat16])

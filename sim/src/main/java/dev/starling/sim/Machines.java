@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.algorithm.compress.SliceEncoder;
 import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.Placement;
@@ -43,6 +44,7 @@ final class Machines implements AutoCloseable {
 
   private final CounterTotals counters = CounterTotals.none();
   private final SliceQuantizer quantizer = new SliceQuantizer();
+  private final SliceEncoder encoder = new SliceEncoder();
   private final RelayedFrame relayed = new RelayedFrame();
   private final ParameterView slice = new ParameterView();
   private final ParameterVector encoded;
@@ -73,7 +75,7 @@ final class Machines implements AutoCloseable {
               new NodeControl(options.control(), options.stalenessTarget(), this::pushBytes));
     }
     placement = new Placement(machineOf, threadOf);
-    encoded = ParameterVector.allocate(SliceQuantizer.words(cut.parameters(), Float.SIZE) + 1);
+    encoded = ParameterVector.allocate(SliceEncoder.maxWords(cut.parameters()));
     decoded = ParameterVector.allocate(cut.parameters());
   }
 
@@ -233,8 +235,9 @@ final class Machines implements AutoCloseable {
 
   private ParameterView quantized(FrameView frame, ParameterVector model, int bits) {
     Learner addressee = slots[frame.target()].learner();
-    slice.wrap(encoded, 0, SliceQuantizer.words(frame.length(), bits));
-    quantizer.encode(model, frame.offset(), frame.length(), bits, slice);
+    encoder.plan(
+        model, addressee.tensors(), frame.offset(), frame.length(), bits, encoded.length());
+    encoder.encode(model, frame.offset(), slice.wrap(encoded, 0, encoder.words()));
     quantizer.decode(
         slice,
         addressee.state().isActive() ? addressee.parameters() : null,

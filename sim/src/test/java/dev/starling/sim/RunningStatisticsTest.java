@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nd4j.linalg.activations.Activation;
+import org.nd4j.linalg.learning.config.Sgd;
 
 /** What becomes of the statistics of batch normalisation where learners know different classes. */
 @Tag("compute")
@@ -62,12 +64,35 @@ class RunningStatisticsTest {
     assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(0.85);
   }
 
+  /** A frozen layer gives features whose mean is thousands of times their standard deviation. */
+  @ParameterizedTest
+  @ValueSource(strings = {"exchange", "push"})
+  @Tag("long")
+  void shouldSurviveQuantizationExceptInAStoredRun(String betweenMachines) throws IOException {
+    DenseLayer.Builder offset =
+        new DenseLayer.Builder().activation(Activation.IDENTITY).biasInit(1000).updater(new Sgd(0));
+    String run =
+        "algorithm.name=anchored-gossip data.source=digits data.split=iid run.learners=3"
+            + " run.updates=300 machines.count=3 machines.bandwidth=[3e5]"
+            + " gossip.between-machines=%s run.model=dl4j:%s"
+                .formatted(betweenMachines, network(offset, false));
+
+    double latest = Configured.worstAccuracy(Configured.run(run));
+    double stored = Configured.worstAccuracy(Configured.run(run + " run.behaviour=7"));
+
+    assertThat(latest).isGreaterThan(0.7).isGreaterThan(stored + 0.2);
+  }
+
   private Path network(boolean keepsLogarithms) throws IOException {
+    return network(new DenseLayer.Builder(), keepsLogarithms);
+  }
+
+  private Path network(DenseLayer.Builder first, boolean keepsLogarithms) throws IOException {
     MultiLayerConfiguration network =
         new NeuralNetConfiguration.Builder()
             .seed(1)
             .list()
-            .layer(new DenseLayer.Builder().nIn(PIXELS).nOut(HIDDEN).build())
+            .layer(first.nIn(PIXELS).nOut(HIDDEN).build())
             .layer(
                 new BatchNormalization.Builder()
                     .useLogStd(keepsLogarithms)

@@ -142,6 +142,9 @@ public enum Change {
       Since.BEHAVIOUR_8, "The model tabular has less dropout and decay in a clean regression."),
   PLATEAU_NEEDS_FLAT_TREND(
       Since.BEHAVIOUR_8, "A plateau also needs a flat trend of the validation loss."),
+  QUANTIZED_BY_TENSOR(
+      Since.BEHAVIOUR_8,
+      "A DL4J network is quantized tensor by tensor, and its running statistics not at all."),
   ;
 
   private final Since since;

@@ -19,6 +19,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.TensorSpans;
 import dev.starling.random.RandomStream;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
@@ -223,6 +224,7 @@ final class MemberExchange implements AutoCloseable {
     private final Fragment fragment;
     private final int start;
     private final ParameterVector values;
+    private final TensorSpans tensors;
     private final VersionVector known;
     private final MachineExchange exchange;
 
@@ -234,6 +236,7 @@ final class MemberExchange implements AutoCloseable {
       start = shared.shape().startOf(fragment.index());
       int end = shared.shape().startOf(fragment.index() + 1);
       values = mirror.parameters().slice(start, end - start);
+      tensors = learner.tensors().from(start);
       known = learner.versionsOf(fragment.index());
       exchange = new MachineExchange(this, this, unused, random);
     }
@@ -241,6 +244,11 @@ final class MemberExchange implements AutoCloseable {
     @Override
     public ParameterVector parameters() {
       return values;
+    }
+
+    @Override
+    public TensorSpans tensors() {
+      return tensors;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.starling.learning.exchange.ExchangedModel;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.TensorSpans;
 import dev.starling.version.VersionVector;
 import org.agrona.concurrent.NanoClock;
 
@@ -18,6 +19,11 @@ public record ExchangedLearner(Learner learner, NanoClock clock) implements Exch
   @Override
   public ParameterVector parameters() {
     return learner.parts().theta();
+  }
+
+  @Override
+  public TensorSpans tensors() {
+    return learner.tensors();
   }
 
   @Override

@@ -23,6 +23,7 @@ import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.params.TensorSpans;
 import dev.starling.topology.Topology;
 import dev.starling.version.VersionVector;
 import java.util.BitSet;
@@ -428,6 +429,11 @@ public final class Learner implements LearnerView, AutoCloseable {
   @Override
   public ParameterVector parameters() {
     return theta;
+  }
+
+  @Override
+  public TensorSpans tensors() {
+    return parts.tensors();
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.starling.algorithm.async.AsyncSetup;
 import dev.starling.algorithm.async.CompressedPush;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.LearnerContext;
+import dev.starling.change.Change;
 import dev.starling.gossiprate.CapacityController;
 import dev.starling.learning.async.AsyncProtocol;
 import dev.starling.learning.async.CompressedPushProtocol;
@@ -40,6 +41,7 @@ import dev.starling.learning.stage.StageProtocol;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.params.TensorSpans;
 import dev.starling.random.RandomStream;
 import dev.starling.topology.Topology;
 import dev.starling.version.Origins;
@@ -55,6 +57,7 @@ import java.util.function.Function;
  */
 record LearnerParts(
     ParameterVector theta,
+    TensorSpans tensors,
     VersionVector versions,
     LearnerCounters counters,
     UpdateRateEstimator rates,
@@ -169,6 +172,9 @@ record LearnerParts(
     GossipProtocol protocol = method.protocol().apply(model);
     return new LearnerParts(
         theta,
+        settings.updates().behaviour().has(Change.QUANTIZED_BY_TENSOR)
+            ? task.tensors()
+            : TensorSpans.UNKNOWN,
         versions,
         counters,
         rates,

@@ -1,6 +1,7 @@
 package dev.starling.learning;
 
 import dev.starling.params.ParameterVector;
+import dev.starling.params.TensorSpans;
 import dev.starling.version.VersionVector;
 
 /** The state of a learner that a host reads to send its pushes and to decode those of its peers. */
@@ -12,6 +13,9 @@ public interface LearnerView {
 
   /** Returns θ, the model that is pushed. */
   ParameterVector parameters();
+
+  /** Returns the tensors of θ, which the quantization keeps apart. */
+  TensorSpans tensors();
 
   /** Returns the version vector of θ, as a live view. */
   VersionVector versions();

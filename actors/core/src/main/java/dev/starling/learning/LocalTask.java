@@ -6,6 +6,7 @@ import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.params.TensorSpans;
 import dev.starling.random.RandomStream;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,11 @@ public interface LocalTask {
   /** Returns the layers of θ; one for all of θ by default. */
   default List<LayerRange> layers() {
     return LayerRange.consecutive(parameters());
+  }
+
+  /** Returns the tensors of θ, which the quantization keeps apart; unknown by default. */
+  default TensorSpans tensors() {
+    return TensorSpans.UNKNOWN;
   }
 
   /** Returns the number of samples in the partition, at least 1. */

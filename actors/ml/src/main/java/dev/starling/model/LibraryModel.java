@@ -2,6 +2,7 @@ package dev.starling.model;
 
 import dev.starling.data.DataSchema;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.TensorSpans;
 import java.io.IOException;
 import java.io.OutputStream;
 
@@ -15,6 +16,11 @@ public interface LibraryModel extends Model {
    * @param out not closed by this method
    */
   void write(DataSchema data, float[] theta, OutputStream out) throws IOException;
+
+  /** Returns the tensors of θ, which the quantization keeps apart; unknown by default. */
+  default TensorSpans tensors() {
+    return TensorSpans.UNKNOWN;
+  }
 
   /** Returns the indices in θ of the running statistics of batch normalization; not a copy. */
   int[] runningStatistics();

@@ -7,6 +7,7 @@ import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.params.TensorSpans;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.List;
@@ -183,6 +184,11 @@ public final class PartitionTask implements LocalTask {
     if (library != null) {
       library.beforeStep(step, step * batchSize / order.length, decouplesDecay);
     }
+  }
+
+  @Override
+  public TensorSpans tensors() {
+    return library == null ? TensorSpans.UNKNOWN : library.tensors();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.starling.cluster.frames;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.SendStream;
@@ -74,6 +73,7 @@ public final class FrameSender {
   /** Bits per parameter of such a push. */
   private int bits;
 
+  private long planningNs;
   private boolean begun;
   private long aimedNs;
   private boolean active;
@@ -295,9 +295,8 @@ public final class FrameSender {
 
   private long sendParameters() {
     int most = FrameWriter.maxParametersPerFrame(room.maxFrameBytes());
-    int count =
-        Math.min(
-            parametersEnd - parametersSent, isRemote ? SliceQuantizer.capacity(most, bits) : most);
+    int left = parametersEnd - parametersSent;
+    int count = isRemote ? planQuantized(left, most) : Math.min(left, most);
     long result = isRemote ? writeQuantized(count) : writeExact(count);
     if (result < 0) {
       return result;
@@ -329,15 +328,25 @@ public final class FrameSender {
     return result;
   }
 
+  private int planQuantized(int maxCount, int maxWords) {
+    long startNs = clock.nanoTime();
+    int count =
+        run.link()
+            .encoder()
+            .plan(parameters, learner.tensors(), parametersSent, maxCount, bits, maxWords);
+    planningNs = clock.nanoTime() - startNs;
+    return count;
+  }
+
   private long writeQuantized(int count) {
-    int words = SliceQuantizer.words(count, bits);
+    int words = run.link().encoder().words();
     long result = claim(FrameWriter.parameterFrameBytes(words));
     if (result > 0) {
       writer.encodeQuantizedHeader(room.buffer(), room.offset(), parametersSent, words, slice);
       long startNs = clock.nanoTime();
-      run.link().quantizer().encode(parameters, parametersSent, count, bits, slice);
+      run.link().encoder().encode(parameters, parametersSent, slice);
       if (bits < Float.SIZE) {
-        run.link().measured().addEncoded(count, clock.nanoTime() - startNs);
+        run.link().measured().addEncoded(count, planningNs + clock.nanoTime() - startNs);
       }
     }
     return result;

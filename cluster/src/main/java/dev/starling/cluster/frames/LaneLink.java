@@ -1,5 +1,6 @@
 package dev.starling.cluster.frames;
 
+import dev.starling.algorithm.compress.SliceEncoder;
 import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeMeasurements;
@@ -13,6 +14,7 @@ import dev.starling.gossiprate.Placement;
 public final class LaneLink {
   private final NodeMeasurements measured = new NodeMeasurements();
   private final SliceQuantizer quantizer = new SliceQuantizer();
+  private final SliceEncoder encoder = new SliceEncoder();
   private NodeChoice choice = NodeChoice.NONE;
 
   /** Null until the node's controller has been told one. */
@@ -43,6 +45,10 @@ public final class LaneLink {
 
   SliceQuantizer quantizer() {
     return quantizer;
+  }
+
+  SliceEncoder encoder() {
+    return encoder;
   }
 
   boolean isControlled() {

@@ -124,7 +124,7 @@ public final class SharedFile implements AutoCloseable {
     }
     AtomicBuffer header = new UnsafeBuffer(map(0, SharedModel.HEADER_BYTES));
     if (version == 1) {
-      model = SharedModel.allocate(header, shape);
+      model = SharedModel.allocate(header, shape, layout.spans());
       int length = shape.blocks() * SharedModel.BLOCK_LENGTH;
       standIn =
           new Version1Trainer(
@@ -136,7 +136,11 @@ public final class SharedFile implements AutoCloseable {
     } else {
       model =
           new SharedModel(
-              header, shape, queue(0, shape.inboxCapacity()), queue(2, shape.outboxCapacity()));
+              header,
+              shape,
+              layout.spans(),
+              queue(0, shape.inboxCapacity()),
+              queue(2, shape.outboxCapacity()));
     }
     if (isNew) {
       model.initialise(layout);

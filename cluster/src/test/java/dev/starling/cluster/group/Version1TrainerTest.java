@@ -12,6 +12,7 @@ import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.TensorSpans;
 import dev.starling.random.RandomStream;
 import dev.starling.version.Version;
 import java.io.IOException;
@@ -151,7 +152,7 @@ class Version1TrainerTest {
     }
 
     void startNode() {
-      shared = new SharedModel(header, shape, queue(BLOCK / 2), queue(BLOCK));
+      shared = new SharedModel(header, shape, TensorSpans.UNKNOWN, queue(BLOCK / 2), queue(BLOCK));
       standIn = new Version1Trainer(shared, channel, theta, means, weights);
       learner = new ExternalLearner(shared);
       memory.add(learner);

@@ -2,10 +2,14 @@ package dev.starling.api;
 
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.learning.external.TensorLayout.Tensor;
+import dev.starling.params.TensorSpans;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.deeplearning4j.nn.api.Model;
+import org.deeplearning4j.nn.params.BatchNormalizationParamInitializer;
 import org.deeplearning4j.optimize.api.BaseTrainingListener;
 
 /**
@@ -48,9 +52,36 @@ public final class GossipListener extends BaseTrainingListener implements AutoCl
     GossipListener listener =
         new GossipListener(
             network,
-            GroupMember.join(network.params(), new TensorLayout(tensors, List.of()), options));
+            GroupMember.join(
+                network.params(), new TensorLayout(tensors, List.of()), spansOf(network), options));
     network.addListeners(listener);
     return listener;
+  }
+
+  /** Locates each tensor by its memory, because DL4J lists tensors in another order. */
+  static TensorSpans spansOf(Model network) {
+    int first = network.params().data().asNioFloat().position();
+    Map<Integer, TensorSpans.Kind> byStart = new HashMap<>();
+    network
+        .paramTable()
+        .forEach(
+            (name, values) -> {
+              if (!values.isEmpty()) {
+                byStart.put(values.data().asNioFloat().position() - first, kindOf(name));
+              }
+            });
+    return TensorSpans.of(byStart);
+  }
+
+  /** Takes a name such as {@code 2_var}: that of the layer, and that of the parameter. */
+  private static TensorSpans.Kind kindOf(String name) {
+    return switch (name.substring(name.lastIndexOf('_') + 1)) {
+      case BatchNormalizationParamInitializer.GLOBAL_VAR -> TensorSpans.Kind.VARIANCE;
+      case BatchNormalizationParamInitializer.GLOBAL_MEAN,
+          BatchNormalizationParamInitializer.GLOBAL_LOG_STD ->
+          TensorSpans.Kind.STATISTIC;
+      default -> TensorSpans.Kind.WEIGHTS;
+    };
   }
 
   /** Returns the member, for its rank, its statistics and the final consensus. */

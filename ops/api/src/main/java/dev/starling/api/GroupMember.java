@@ -5,6 +5,7 @@ import dev.starling.learning.external.BufferTrainer;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
+import dev.starling.params.TensorSpans;
 import java.nio.FloatBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
@@ -63,9 +64,13 @@ public final class GroupMember implements AutoCloseable {
   private boolean isClosed;
 
   private GroupMember(
-      FloatBuffer parameters, Object owner, TensorLayout layout, GroupOptions options) {
+      FloatBuffer parameters,
+      Object owner,
+      TensorLayout layout,
+      TensorSpans spans,
+      GroupOptions options) {
     this.owner = owner;
-    shared = SharedModel.allocate(layout);
+    shared = SharedModel.allocate(layout, spans);
     trainer = new BufferTrainer(shared, parameters, SystemNanoClock.INSTANCE);
     sample = new ParameterSample(parameters);
     shared.set(HeaderWord.LOADED, 1);
@@ -87,8 +92,8 @@ public final class GroupMember implements AutoCloseable {
     if (parameters.isReadOnly()) {
       throw new IllegalArgumentException("the parameters must be writable, and are read-only");
     }
-    return join(
-        parameters.slice(), parameters, TensorLayout.ofVector(parameters.remaining()), options);
+    TensorLayout layout = TensorLayout.ofVector(parameters.remaining());
+    return join(parameters.slice(), parameters, layout, layout.spans(), options);
   }
 
   /**
@@ -98,11 +103,13 @@ public final class GroupMember implements AutoCloseable {
    *     network's {@code params()}; must stay open until the member is closed
    */
   public static GroupMember join(INDArray parameters, GroupOptions options) {
-    return join(parameters, TensorLayout.ofVector(parameters.length()), options);
+    TensorLayout layout = TensorLayout.ofVector(parameters.length());
+    return join(parameters, layout, layout.spans(), options);
   }
 
-  static GroupMember join(INDArray parameters, TensorLayout layout, GroupOptions options) {
-    return join(bufferOf(parameters), parameters, layout, options);
+  static GroupMember join(
+      INDArray parameters, TensorLayout layout, TensorSpans spans, GroupOptions options) {
+    return join(bufferOf(parameters), parameters, layout, spans, options);
   }
 
   /** Returns a buffer over the array's memory. */
@@ -123,10 +130,14 @@ public final class GroupMember implements AutoCloseable {
 
   @SuppressWarnings("FutureReturnValueIgnored") // Logging cannot fail.
   private static GroupMember join(
-      FloatBuffer parameters, Object owner, TensorLayout layout, GroupOptions options) {
+      FloatBuffer parameters,
+      Object owner,
+      TensorLayout layout,
+      TensorSpans spans,
+      GroupOptions options) {
     GroupMember member = null;
     try {
-      member = new GroupMember(parameters, owner, layout, options);
+      member = new GroupMember(parameters, owner, layout, spans, options);
       member.applyUntil(member.node.joined()::isDone);
       member.node.joined().join();
       member.node.failed().thenAccept(fault -> LOG.error("Training goes on alone", fault));

@@ -25,6 +25,7 @@ import org.agrona.UnsafeApi;
  *   32 bits    the float32 values
  *   otherwise  per block: the grid's spacing as float32, then the codes, padded to a whole word
  *   4 bits     the first half of a block's codes is in the low nibbles, the rest in the high ones
+ *   0 bits     consecutive parts of the slice, each in this layout; see {@link SliceEncoder}
  * </pre>
  *
  * <p>Holds scratch memory, so it is used by one thread. Allocates nothing per call.
@@ -35,7 +36,10 @@ public final class SliceQuantizer {
 
   private static final int MAX_DIFFERENCE_CODE = (1 << (DIFFERENCE_BITS - 1)) - 1;
 
-  private static final int BLOCK = 128;
+  static final int BLOCK = 128;
+
+  /** Stands for the bits per value of a slice whose parts each have their own. */
+  static final int IN_PARTS = 0;
 
   /** Adding 1.5·2²³ to a small float leaves it, rounded, in the low bits of the sum. */
   private static final float ROUNDER = 12_582_912f;
@@ -81,14 +85,28 @@ public final class SliceQuantizer {
    */
   public static int count(ParameterView encoded, boolean isDifference) {
     int head = encoded.length() == 0 ? 0 : UnsafeApi.getInt(encoded.address());
-    int bits = head & 0xff;
     int count = head >> Byte.SIZE;
+    long word = (head & 0xff) == IN_PARTS ? 1 : 0;
+    long found = 0;
+    while (word < encoded.length()) {
+      int part = UnsafeApi.getInt(encoded.address() + word * Integer.BYTES);
+      if (!isValidPart(part, isDifference)) {
+        return -1;
+      }
+      found += part >> Byte.SIZE;
+      word += words(part >> Byte.SIZE, part & 0xff);
+    }
+    return count > 0 && found == count && word == encoded.length() ? count : -1;
+  }
+
+  private static boolean isValidPart(int head, boolean isDifference) {
+    int bits = head & 0xff;
     boolean isKnown =
         bits == Byte.SIZE
             || bits == Short.SIZE
             || bits == Float.SIZE
             || (isDifference && bits == DIFFERENCE_BITS);
-    return isKnown && count > 0 && words(count, bits) == encoded.length() ? count : -1;
+    return isKnown && head >> Byte.SIZE > 0;
   }
 
   /**
@@ -152,14 +170,37 @@ public final class SliceQuantizer {
       throw new IllegalArgumentException(
           "cannot decode " + count + " values into " + target.length());
     }
-    int bits = UnsafeApi.getInt(encoded.address()) & 0xff;
-    long address = encoded.address() + Integer.BYTES;
-    if (bits == Float.SIZE) {
-      UnsafeApi.copyMemory(address, target.address(), (long) count * Float.BYTES);
-      return count;
+    long address = encoded.address();
+    address += (UnsafeApi.getInt(address) & 0xff) == IN_PARTS ? Integer.BYTES : 0;
+    for (int start = 0; start < count; ) {
+      int head = UnsafeApi.getInt(address);
+      int end = start + (head >> Byte.SIZE);
+      decodePart(address + Integer.BYTES, head & 0xff, start, end, model, offset, target);
+      address += (long) Integer.BYTES * words(end - start, head & 0xff);
+      start = end;
     }
-    for (int from = 0; from < count; from += BLOCK) {
-      int length = Math.min(BLOCK, count - from);
+    return count;
+  }
+
+  /** Decodes the values of the slice from {@code start} to {@code end}. */
+  private void decodePart(
+      long payload,
+      int bits,
+      int start,
+      int end,
+      ParameterVector model,
+      int offset,
+      ParameterVector target) {
+    if (bits == Float.SIZE) {
+      UnsafeApi.copyMemory(
+          payload,
+          target.address() + (long) start * Float.BYTES,
+          (long) (end - start) * Float.BYTES);
+      return;
+    }
+    long address = payload;
+    for (int from = start; from < end; from += BLOCK) {
+      int length = Math.min(BLOCK, end - from);
       if (bits == DIFFERENCE_BITS) {
         decodeDifferences(length, address);
       } else if (model == null) {
@@ -171,17 +212,26 @@ public final class SliceQuantizer {
       target.copyFrom(from, values, 0, length);
       address += Float.BYTES + BLOCK * bits / Byte.SIZE;
     }
-    return count;
   }
 
-  /** Returns the spacing at which the block's largest magnitude has the code {@code maxCode}. */
-  private float spacing(int length, int maxCode) {
+  /** Returns the code of a block's largest magnitude; one code is spared for the dither. */
+  static int maxCode(int bits) {
+    return (1 << (bits - 1)) - 2;
+  }
+
+  /** Returns the largest magnitude among the first {@code length} values. */
+  static float largest(float[] values, int length) {
     // The magnitudes of finite floats are ordered like their bits.
     int largest = 0;
     for (int i = 0; i < length; i++) {
       largest = Math.max(largest, Float.floatToRawIntBits(values[i]) & Integer.MAX_VALUE);
     }
-    return Math.max(Float.MIN_NORMAL, Float.intBitsToFloat(largest) / maxCode);
+    return Float.intBitsToFloat(largest);
+  }
+
+  /** Returns the spacing at which the block's largest magnitude has the code {@code maxCode}. */
+  private float spacing(int length, int maxCode) {
+    return Math.max(Float.MIN_NORMAL, largest(values, length) / maxCode);
   }
 
   private void encodeDifferences(int length, long address) {
@@ -215,8 +265,7 @@ public final class SliceQuantizer {
   }
 
   private void encodeBlock(int length, int bits, long address) {
-    // One code is spared for the dither.
-    float spacing = spacing(length, (1 << (bits - 1)) - 2);
+    float spacing = spacing(length, maxCode(bits));
     float inverse = 1 / spacing;
     float dither = dither(spacing);
     UnsafeApi.putFloat(address, spacing);

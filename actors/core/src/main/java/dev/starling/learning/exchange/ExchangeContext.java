@@ -1,5 +1,6 @@
 package dev.starling.learning.exchange;
 
+import dev.starling.algorithm.compress.SliceEncoder;
 import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeMeasurements;
 import dev.starling.learning.message.FrameKind;
@@ -40,11 +41,13 @@ final class ExchangeContext implements AutoCloseable {
   long secondMomentSteps = Long.MAX_VALUE;
 
   private final SliceQuantizer quantizer = new SliceQuantizer();
+  private final SliceEncoder encoder = new SliceEncoder();
   private final MachineMean mean;
   private final ParameterVector encoded;
   private final ParameterView words = new ParameterView();
   private final ParameterView slice = new ParameterView();
   private final int sliceValues;
+  private long planningNs;
   private long stepsAtLastMove;
   private double intervalSteps;
   private double roundTripSteps;
@@ -60,7 +63,7 @@ final class ExchangeContext implements AutoCloseable {
     sliceValues =
         Math.min(MachineExchange.MAX_SLICE, Math.max(least, (parameters + SLICES - 1) / SLICES));
     values = ParameterVector.allocate(Math.min(parameters, MachineExchange.MAX_SLICE));
-    encoded = ParameterVector.allocate(SliceQuantizer.words(values.length(), Float.SIZE) + 1);
+    encoded = ParameterVector.allocate(SliceQuantizer.words(values.length(), Float.SIZE) + 2);
     mean = new MachineMean(model);
     stepsAtLastMove = steps();
   }
@@ -77,9 +80,23 @@ final class ExchangeContext implements AutoCloseable {
     return sliceValues;
   }
 
-  /** Returns the most values of a slice whose frame has a payload of {@code maxBytes}. */
-  int capacity(int maxBytes, int bits) {
-    return Math.min(sliceValues, SliceQuantizer.capacity(maxBytes / Float.BYTES, bits));
+  /**
+   * Prepares to {@link #encode} the next slice of a message, and returns its number of values.
+   *
+   * @param maxBytes the largest payload of the slice's frame
+   */
+  int plan(OutgoingSlices message, int maxCount, int maxBytes, int bits) {
+    long startNs = host.cpuNs();
+    int count =
+        encoder.plan(
+            model.parameters(),
+            model.tensors(),
+            message.nextOffset(),
+            message.nextCount(Math.min(sliceValues, maxCount)),
+            bits,
+            Math.min(maxBytes / Float.BYTES, encoded.length()));
+    planningNs = host.cpuNs() - startNs;
+    return count;
   }
 
   /**
@@ -116,13 +133,13 @@ final class ExchangeContext implements AutoCloseable {
     return slice.wrap(vector, offset, count);
   }
 
-  /** Quantizes a slice; the result is valid until the next call. */
+  /** Quantizes the planned slice; the result is valid until the next call. */
   ParameterView encode(ParameterVector vector, int offset, int count, int bits) {
     long startNs = host.cpuNs();
-    words.wrap(encoded, 0, SliceQuantizer.words(count, bits));
-    quantizer.encode(vector, offset, count, bits, words);
+    words.wrap(encoded, 0, encoder.words());
+    encoder.encode(vector, offset, words);
     if (bits < Float.SIZE) {
-      measured.addEncoded(count, host.cpuNs() - startNs);
+      measured.addEncoded(count, planningNs + host.cpuNs() - startNs);
     }
     return words;
   }

@@ -270,7 +270,7 @@ final class ExchangeInitiator {
       return context.sendVersions(request, FrameKind.EXCHANGE_VERSIONS, slice(), maxBytes);
     }
     int offset = request.nextOffset();
-    int count = request.nextCount(context.capacity(maxBytes, context.modelBits));
+    int count = context.plan(request, slice(), maxBytes, context.modelBits);
     ParameterVector theta = context.machineModel(offset, count);
     if (!context.model.guard().isSane(context.view(theta, offset, count))) {
       context.count(LearnerCounter.PUSHES_ABANDONED);

@@ -140,7 +140,7 @@ final class ExchangeResponder implements AutoCloseable {
     int offset = reply.nextOffset();
     int index = slot.indexOf(reply);
     int stored = Math.min(slot.unanswered(), slot.values.length() - index);
-    int count = reply.nextCount(Math.min(stored, context.capacity(maxBytes, context.moveBits)));
+    int count = context.plan(reply, stored, maxBytes, context.moveBits);
     if (context.model.needsModel()) {
       return acknowledge(slot, offset, count);
     }

@@ -4,6 +4,7 @@ import dev.starling.algorithm.AdamOptimizer;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.TensorSpans;
 import dev.starling.version.VersionVector;
 
 /**
@@ -13,6 +14,11 @@ import dev.starling.version.VersionVector;
  */
 public interface ExchangedModel {
   ParameterVector parameters();
+
+  /** Returns the tensors of {@link #parameters}, which the quantization keeps apart. */
+  default TensorSpans tensors() {
+    return TensorSpans.UNKNOWN;
+  }
 
   /** Returns which part of a larger model {@link #parameters} is. */
   default Fragment fragment() {

@@ -2,6 +2,7 @@ package dev.starling.learning.external;
 
 import dev.starling.learning.external.FragmentQueue.Field;
 import dev.starling.params.Kernels;
+import dev.starling.params.TensorSpans;
 import java.nio.FloatBuffer;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -91,11 +92,22 @@ public final class BufferTrainer {
       queue.values().copyTo(queue.position(record) + done, received, 0, count);
       if (queue.get(record, Field.KIND) == FragmentQueue.ADD) {
         parameters.get(offset + done, own, 0, count);
-        for (int i = 0; i < count; i++) {
-          received[i] += own[i];
-        }
+        addOwn(offset + done, count);
       }
       parameters.put(offset + done, received, 0, count);
+    }
+  }
+
+  /**
+   * A move was computed from earlier values, and could make a running variance negative. A variance
+   * therefore loses at most half of its value.
+   */
+  private void addOwn(int offset, int count) {
+    for (int i = 0; i < count; ) {
+      boolean isVariance = shared.tensors().kindAt(offset + i) == TensorSpans.Kind.VARIANCE;
+      for (int end = Math.min(count, shared.tensors().endAt(offset + i) - offset); i < end; i++) {
+        received[i] = own[i] + (isVariance ? Math.max(received[i], -own[i] / 2) : received[i]);
+      }
     }
   }
 

@@ -15,6 +15,7 @@ import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.TensorSpans;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 import java.util.function.IntToDoubleFunction;
@@ -288,6 +289,11 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
   @Override
   public ParameterVector parameters() {
     return mirror.parameters();
+  }
+
+  @Override
+  public TensorSpans tensors() {
+    return shared.tensors();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.starling.learning.external;
 
+import dev.starling.params.TensorSpans;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.agrona.BufferUtil;
@@ -16,7 +17,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param outbox fragments that the node has asked for
  */
 public record SharedModel(
-    AtomicBuffer header, ModelShape shape, FragmentQueue inbox, FragmentQueue outbox) {
+    AtomicBuffer header,
+    ModelShape shape,
+    TensorSpans tensors,
+    FragmentQueue inbox,
+    FragmentQueue outbox) {
   public static final int HEADER_BYTES = 4096;
 
   /** The unit in which the node reads θ, in values. */
@@ -27,19 +32,26 @@ public record SharedModel(
 
   /** Allocates the memory for a trainer in this JVM. */
   public static SharedModel allocate(TensorLayout layout) {
+    return allocate(layout, layout.spans());
+  }
+
+  /** Allocates the memory for a trainer in this JVM whose tensors lie at other offsets. */
+  public static SharedModel allocate(TensorLayout layout, TensorSpans tensors) {
     SharedModel model =
         allocate(
             new UnsafeBuffer(BufferUtil.allocateDirectAligned(HEADER_BYTES, Long.BYTES)),
-            layout.shape());
+            layout.shape(),
+            tensors);
     model.initialise(layout);
     return model;
   }
 
   /** Allocates the queues for a header that exists. */
-  public static SharedModel allocate(AtomicBuffer header, ModelShape shape) {
+  public static SharedModel allocate(AtomicBuffer header, ModelShape shape, TensorSpans tensors) {
     return new SharedModel(
         header,
         shape,
+        tensors,
         FragmentQueue.allocate(shape.inboxCapacity()),
         FragmentQueue.allocate(shape.outboxCapacity()));
   }

@@ -1,11 +1,14 @@
 package dev.starling.learning.external;
 
+import dev.starling.params.TensorSpans;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -80,6 +83,14 @@ public record TensorLayout(List<Tensor> shared, List<Tensor> copied, List<Tensor
       return Math.ceil(length / ALIGNMENT) * ALIGNMENT;
     }
 
+    /** Recognizes running statistics by the names that PyTorch gives them. */
+    private TensorSpans.Kind kind() {
+      if (name.endsWith("running_var")) {
+        return TensorSpans.Kind.VARIANCE;
+      }
+      return name.endsWith("running_mean") ? TensorSpans.Kind.STATISTIC : TensorSpans.Kind.WEIGHTS;
+    }
+
     private String describe() {
       return (name + " " + shape + " " + details).strip();
     }
@@ -101,6 +112,16 @@ public record TensorLayout(List<Tensor> shared, List<Tensor> copied, List<Tensor
       offsets[i + 1] = offsets[i] + (int) all.get(i).paddedLength();
     }
     return offsets;
+  }
+
+  /** Returns the shared tensors at their {@link #offsets}. */
+  public TensorSpans spans() {
+    int[] offsets = offsets();
+    Map<Integer, TensorSpans.Kind> byStart = new HashMap<>();
+    for (int i = 0; i < shared.size(); i++) {
+      byStart.put(offsets[i], shared.get(i).kind());
+    }
+    return TensorSpans.of(byStart);
   }
 
   public ModelShape shape() {

@@ -6,12 +6,14 @@ import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.TensorSpans;
 import dev.starling.random.RandomStream;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +47,28 @@ class ModelMirrorTest {
 
       assertThat(node.parameters().get(15)).isEqualTo(1);
       assertThat(node.parameters().get(16)).isZero();
+    }
+  }
+
+  @Test
+  void shouldTakeAtMostHalfOfARunningVariance() {
+    List<TensorLayout.Tensor> tensors =
+        Stream.of("norm.running_mean", "norm.running_var", "weight")
+            .map(name -> new TensorLayout.Tensor(name, List.of(16L), ""))
+            .toList();
+    SharedModel shared = SharedModel.allocate(new TensorLayout(tensors, List.of()));
+    float[] parameters = new float[48];
+    Arrays.fill(parameters, 1);
+    try (ExternalLearner node = new ExternalLearner(shared);
+        ParameterVector move = ParameterVector.allocate(18)) {
+      move.fill(-3);
+
+      node.mirror().add(15, new ParameterView().wrap(move, 0, move.length()));
+      node.mirror().flush();
+      new BufferTrainer(shared, FloatBuffer.wrap(parameters), () -> 0).applyInbox();
+
+      assertThat(Arrays.copyOfRange(parameters, 14, 17)).containsExactly(1, -2, 0.5f);
+      assertThat(Arrays.copyOfRange(parameters, 31, 34)).containsExactly(0.5f, -2, 1);
     }
   }
 
@@ -150,6 +174,7 @@ class ModelMirrorTest {
           new SharedModel(
               new UnsafeBuffer(ByteBuffer.allocateDirect(SharedModel.HEADER_BYTES)),
               shape,
+              TensorSpans.UNKNOWN,
               queue(inboxCapacity),
               queue(block + random.nextInt(2 * block)));
       trainer = new BufferTrainer(shared, FloatBuffer.wrap(parameters), () -> 0);

@@ -5,12 +5,14 @@ import dev.starling.model.Batch;
 import dev.starling.model.LibraryModel;
 import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.TensorSpans;
 import dev.starling.random.RandomStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
@@ -94,6 +96,14 @@ final class NetworkModel implements LibraryModel {
   @Override
   public boolean classifies() {
     return classes > 0;
+  }
+
+  @Override
+  public TensorSpans tensors() {
+    return TensorSpans.of(
+        blocks.stream()
+            .map(ParameterBlock::from)
+            .collect(Collectors.toMap(from -> from, statistics::kindAt)));
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.starling.model.dl4j;
 
 import dev.starling.params.ParameterVector;
+import dev.starling.params.TensorSpans;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.deeplearning4j.nn.api.Trainable;
 import org.deeplearning4j.nn.params.BatchNormalizationParamInitializer;
@@ -35,6 +37,15 @@ record RunningStatistics(int[] indices, int[] variances) {
     return new RunningStatistics(
         found.stream().mapToInt(Integer::intValue).toArray(),
         variances.stream().mapToInt(Integer::intValue).toArray());
+  }
+
+  TensorSpans.Kind kindAt(int index) {
+    if (Arrays.binarySearch(variances, index) >= 0) {
+      return TensorSpans.Kind.VARIANCE;
+    }
+    return Arrays.binarySearch(indices, index) >= 0
+        ? TensorSpans.Kind.STATISTIC
+        : TensorSpans.Kind.WEIGHTS;
   }
 
   /** Updates the statistics in θ and zeroes their entries in the gradient. */
