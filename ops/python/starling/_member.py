@@ -418,13 +418,15 @@ class Member:
             raise StarlingError(f"finish() cannot be called inside paused() or {self._leave_reason}")
         self._queues.refuse_reentry("finish()")
         self._observer.conclude(self._steps)
-        self._queues.rest()
+        self._queues.begin_finish()
         self._follow_group()
         self._words[header.FINISH] += 1
         try:
             return self._await_consensus(timeout)
         finally:
             self._words[header.WITHDRAWN] = self._words[header.FINISH]
+            if self._queues:
+                self._queues.end_finish(was_reset=self._words[header.RESETS] != self._resets.count)
 
     def _await_consensus(self, timeout: float | None) -> int:
         deadline = time.monotonic() + (math.inf if timeout is None else timeout)

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from typing import Any, Sequence
 
-from ._step_scaling import RAMP_STEPS, Factors, is_adam, is_adamw, is_named
+from ._step_scaling import RAMP_STEPS, Factors, is_adam, is_adamw, is_named, is_sgd
 
 MAX_GAIN = 4
 DEFAULT_STALENESS_TARGET = 16
@@ -24,7 +24,7 @@ def factors(optimizer: Any, group: dict[str, Any], size: int, progress: float) -
     added to the gradient is a part of the loss, and is kept too.
     """
     optimizer = getattr(optimizer, "optim", optimizer)  # ZeroRedundancyOptimizer steps this one.
-    if is_adam(optimizer, group) or "eps" in group:
+    if is_adam(optimizer, group) or ("eps" in group and not is_sgd(optimizer)):
         return Factors(1, gain(size, progress) if _is_decoupled(optimizer, group) else 1)
     return Factors(1 / gain(size, progress), 1)
 

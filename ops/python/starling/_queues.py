@@ -61,6 +61,8 @@ class Queues:
 
     def end_step(self) -> None:
         self.serve_outbox()
+        if self._gain:
+            self._gain.end_step()
         if self._load_check.is_watching:
             self._load_check.after_step()
         self._step_check.steps += 1
@@ -71,9 +73,16 @@ class Queues:
         if self._gain:
             self._gain.before_load(may_round)
 
-    def rest(self) -> None:
+    def begin_finish(self) -> None:
         """Suspends the checks for `finish`, which replaces the weights on request, until the next step or load."""
         self._step_check.is_idle = self._load_check.is_watching = False
+        if self._gain:
+            self._gain.begin_finish()
+
+    def end_finish(self, was_reset: bool) -> None:
+        if self._gain:
+            with self._lock:
+                self._gain.end_finish(was_reset)
 
     def check_idle_weights(self) -> None:
         """Runs on the supervisor's thread, and like `serve_snapshot` never waits for the lock."""
@@ -159,9 +168,9 @@ class Queues:
             elif values:
                 self._undo_check.is_probing = False
                 self._is_comparing = self._is_comparing and self._holds(offset, values)
-                self._parameters.assign(offset, values)
                 if self._gain:
                     self._gain.assign(offset, values)
+                self._parameters.assign(offset, values)
             self._words[header.INBOX_DONE] = self._inbox_done = end
         if self._load_check.is_watching:
             self._load_check.after_mixing()

@@ -4,6 +4,8 @@ from __future__ import annotations
 from typing import Any, Callable, NamedTuple
 
 RAMP_STEPS = 300
+# The weight decay follows the ramp in stairs, because a compiled optimizer compiles anew for each value of it.
+DECAY_STAIRS = 4
 
 
 class Factors(NamedTuple):
@@ -15,9 +17,14 @@ class Factors(NamedTuple):
 Rule = Callable[[Any, dict[str, Any], int, float], Factors]
 
 
+def is_sgd(optimizer: Any) -> bool:
+    """Goes by the name, because the SGD of bitsandbytes has Adam's settings too."""
+    return type(optimizer).__name__.startswith("SGD")
+
+
 def is_adam(optimizer: Any, group: dict[str, Any]) -> bool:
     """Includes the relatives of Adam, and Muon."""
-    return group.get("lr") is not None and ("betas" in group or is_named(optimizer, "Muon"))
+    return group.get("lr") is not None and not is_sgd(optimizer) and ("betas" in group or is_named(optimizer, "Muon"))
 
 
 def is_adamw(optimizer: Any, group: dict[str, Any]) -> bool:
@@ -39,8 +46,10 @@ class StepScaling:
 
     def apply(self, size: int, progress: float) -> None:
         self.restore()
+        stair = round(progress / RAMP_STEPS * DECAY_STAIRS) * RAMP_STEPS / DECAY_STAIRS
         for group in self._optimizer.param_groups:
-            on_rate, divisor = self._rule(self._optimizer, group, size, progress)
+            on_rate = self._rule(self._optimizer, group, size, progress).on_rate
+            divisor = self._rule(self._optimizer, group, size, stair).decay_divisor
             if on_rate != 1 and group.get("lr") is not None:
                 self._substitute(group, "lr", group["lr"] * on_rate)
             if divisor != 1 and "weight_decay" in group:

@@ -7,6 +7,9 @@ extrapolation y = z + G·(x − z). A move m of y, δ steps after the last one o
 
 with s = min(1/G, δ / min(256, 1 + t/2)). The terms in d leave y as it is. So a step reaches x at once, and G times over
 in the long run, by when gossip has averaged its noise. The bound 1/G keeps z from passing x when moves are rare.
+
+The momentum is x − z. The final mean shifts z with x, which keeps the momentum and the members' mean of y. Any other
+change that is no step, such as a load or an edit, begins z anew at x.
 """
 from __future__ import annotations
 
@@ -17,6 +20,7 @@ from typing import Sequence
 import torch
 from torch import Tensor
 
+from ._log import LOG, listed
 from ._outer_gain import gain
 from ._parameters import Parameters, overlapping
 from ._torch_selection import Entry
@@ -37,10 +41,12 @@ class OuterGain:
         self._parameters, self._trained = parameters, trained
         self._gain, self._progress = 1.0, 0.0
         self._sums_before_load: list[float] | None = None
-        self._may_round = False
+        self._may_round = self._is_finishing = False
+        self._edits = Edits(trained)
 
     def place(self, offsets: Sequence[int], length: int) -> None:
-        self._average = _floats([*offsets, length][len(self._trained)])
+        self._bounds = [*offsets, length][:len(self._trained) + 1]
+        self._average = _floats(self._bounds[-1])
         self._moved = MoveTimes(len(self._average), 0)
 
     def before_load(self, may_round: bool) -> None:
@@ -49,18 +55,35 @@ class OuterGain:
         In a pause it may do so by arithmetic, which rounds, as a schedule-free optimizer's `eval` and `train` do.
         """
         if self._sums_before_load is None:
-            self._sums_before_load, self._may_round = [_sum(entry.memory) for entry in self._trained], True
+            self._edits.compare()
+            self._sums_before_load, self._may_round = _sums(self._trained), True
         self._may_round &= may_round
 
     def follow(self, size: int, progress: float) -> None:
-        """Sets G. z begins at x when G exceeds 1 and after a load, so that neither is extrapolated."""
-        new_gain = gain(size, progress)
+        """Sets G. z begins at x when G exceeds 1 and after a load or an edit, so that none is extrapolated."""
+        new_gain, self._progress = gain(size, progress), max(progress, 0)
+        edited = self._edits.take(progress)
         if new_gain > 1 and (self._gain == 1 or self._was_loaded()):
-            for offset in range(0, len(self._average), CHUNK_VALUES):
-                part = self._average[offset:offset + CHUNK_VALUES]
-                part.copy_(self._weights(offset, len(part)))
-            self._moved = MoveTimes(len(self._average), progress)
-        self._gain, self._progress, self._sums_before_load = new_gain, max(progress, 0), None
+            self._restart(0, len(self._average))
+        elif new_gain > 1:
+            for index in edited:
+                self._restart(self._bounds[index], self._bounds[index + 1])
+        self._gain, self._sums_before_load = new_gain, None
+
+    def end_step(self) -> None:
+        """Notes the weights, whose changes from now until the next `follow` are edits."""
+        if self._gain > 1 and self._sums_before_load is None:
+            self._edits.watch()
+
+    def begin_finish(self) -> None:
+        self._is_finishing = True
+
+    def end_finish(self, was_reset: bool) -> None:
+        """The momentum of a model that had diverged is no use."""
+        self._is_finishing = False
+        if was_reset and self._gain > 1:
+            self._restart(0, len(self._average))
+        self.end_step()
 
     def extrapolate(self, offset: int, values: memoryview) -> None:
         """Turns a fragment of x into one of y, unless z may belong to the weights before a load."""
@@ -83,11 +106,22 @@ class OuterGain:
         return result
 
     def assign(self, offset: int, values: memoryview) -> None:
-        """Begins anew from a fragment of a peer's weights, or of the final mean."""
-        if self._covers(offset):
-            weights, average = self._parts(offset, values)
+        """Takes a fragment of a peer's weights, or of the final mean, before that fragment replaces x."""
+        if not self._covers(offset):
+            return
+        weights, average = self._parts(offset, values)
+        if self._is_finishing:
+            average.sub_(self._weights(offset, len(weights))).nan_to_num_(0, 0, 0).add_(weights)
+        else:
             average.copy_(weights)
             self._moved.renew(offset, offset + len(weights), self._progress)
+
+    def _restart(self, start: int, end: int) -> None:
+        for offset in range(start, end, CHUNK_VALUES):
+            part = self._average[offset:min(end, offset + CHUNK_VALUES)]
+            part.copy_(self._weights(offset, len(part)))
+        if start < end:
+            self._moved.renew(start, end, self._progress)
 
     def _covers(self, offset: int) -> bool:
         return self._gain > 1 and offset < len(self._average)
@@ -105,6 +139,51 @@ class OuterGain:
     def _was_loaded(self) -> bool:
         return not all(_has_sum(entry.memory, total, self._may_round)
                        for entry, total in zip(self._trained, self._sums_before_load or ()))
+
+
+class Edits:
+    """Finds the tensors that the script changes between two steps, by their sums.
+
+    An edit cannot be told from the momentum afterwards, so its tensor loses the momentum. A tensor that is edited after
+    every step, as by a constraint, would never have any. Such edits count as a part of the steps instead.
+    """
+
+    def __init__(self, trained: Sequence[Entry]) -> None:
+        self._trained = trained
+        self._sums: list[float] | None = None
+        self._found: set[int] | None = None
+        self._previous: set[int] = set()
+        self._edited_at: dict[int, float] = {}
+        self._has_warned = False
+
+    def watch(self) -> None:
+        self._sums = _sums(self._trained)
+
+    def compare(self) -> None:
+        """Ends the watch. Diverged weights have no sum to compare."""
+        if self._sums is not None:
+            pairs = enumerate(zip(self._sums, _sums(self._trained)))
+            self._found = {index for index, (before, now) in pairs if now != before and math.isfinite(before)
+                           and not _has_sum(self._trained[index].memory, before, may_round=True)}
+            self._sums = None
+
+    def take(self, progress: float) -> list[int]:
+        """Returns the indices of the tensors whose momentum must begin anew."""
+        self.compare()
+        if self._found is None:
+            return []
+        found, previous = sorted(self._found), self._previous
+        self._previous, self._found = self._found, None
+        repeated = [self._trained[index].name for index in found
+                    if progress - self._edited_at.get(index, -math.inf) < HORIZON_STEPS]
+        self._edited_at.update(dict.fromkeys(found, progress))
+        if repeated and not self._has_warned:
+            self._has_warned = True
+            LOG.warning("starling: the script keeps changing %s outside the steps of the optimizers that join was "
+                        "given. outer_gain amplifies such a change if it follows every step, and otherwise discards "
+                        "the tensor's momentum, which slows its training. Unless the change is a constraint such as "
+                        "clipping, pass join all optimizers, or leave outer_gain out", listed(repeated))
+        return [index for index in found if index not in previous]
 
 
 class MoveTimes:
@@ -125,6 +204,12 @@ class MoveTimes:
 
 def _sum(weights: Tensor) -> float:
     return float(weights.detach().sum(dtype=torch.float32))
+
+
+def _sums(entries: Sequence[Entry]) -> list[float]:
+    """Waits for a device only once all sums have been queued."""
+    with torch.no_grad():
+        return [float(total) for total in [entry.memory.sum(dtype=torch.float32) for entry in entries]]
 
 
 def _has_sum(weights: Tensor, expected: float, may_round: bool) -> bool:

@@ -105,6 +105,67 @@ def test_the_rounding_errors_of_a_pause_keep_the_extrapolation_but_the_smallest_
     assert np.allclose(shown, (1 if is_load else 4) * weights.float(), atol=1e-4)
 
 
+def finish(member, node, mean, monkeypatch):
+    """Lets the node answer `finish` with this mean."""
+    def answer(*_):
+        node.assign(0, np.full(node.length, mean))
+        node.words[header.FINISHED] = node.words[header.FINISH]
+
+    monkeypatch.setattr("starling._member.FinishWait.on_poll", answer)
+    member.finish()
+
+
+@pytest.mark.parametrize("change, resets, shown", [(1, 0, 5), (1e6, 1, 2), (math.nan, 1, 2)])
+def test_the_final_mean_keeps_the_momentum_unless_the_model_had_diverged(gained, monkeypatch, change, resets, shown):
+    model = nn.ParameterList([torch.zeros(16)])
+    member, node = gained(model)
+    shift(member, model, change)
+    node.words[header.RESETS] = resets
+    for _ in range(2):
+        finish(member, node, 2, monkeypatch)
+        assert model[0].tolist() == [2] * 16
+    assert node.read(member).tolist() == [shown] * 16
+
+
+@pytest.mark.parametrize("moment", ["after a step", "after finish", "before a pause"])
+def test_an_edit_between_steps_is_not_amplified_and_other_tensors_keep_their_momentum(gained, monkeypatch, caplog,
+                                                                                      moment):
+    model = nn.ParameterList([torch.zeros(16), torch.zeros(16)])
+    member, node = gained(model)
+    with member.step():
+        for each in model:
+            each.data += 1
+    if moment == "after finish":
+        finish(member, node, 1, monkeypatch)
+    model[1].data[3] = 7
+    if moment == "before a pause":
+        with member.paused():
+            pass
+    assert node.read(member).tolist() == [4] * 16 + model[1].tolist()
+    assert "outer_gain" not in warnings_in(caplog)
+
+
+def test_a_constraint_after_every_step_counts_as_a_part_of_it_with_one_warning(gained, caplog):
+    model = nn.ParameterList([torch.zeros(16)])
+    member, node = gained(model)
+    for limit in range(1, 5):
+        shift(member, model, 2)
+        model[0].data.clamp_(max=limit)
+    assert node.read(member).tolist() == [1 + 4 * 3] * 16
+    assert warnings_in(caplog).count("keeps changing '0' outside the steps") == 1
+
+
+def test_the_weight_decay_takes_few_values_during_the_ramp(gained):
+    model, seen = nn.Linear(2, 2), []
+    optimizer = torch.optim.AdamW(model.parameters(), weight_decay=1)
+    _, node = gained(model, optimizer)
+    for progress in range(400):
+        node.doubles[header.PROGRESS] = progress
+        optimizer.step(lambda: seen.append(optimizer.param_groups[0]["weight_decay"]))
+    assert len(set(seen)) == 5 and seen[-1] == 0.25
+    assert sum(seen) == pytest.approx(sum(4 ** -min(1, progress / 300) for progress in range(400)), rel=0.02)
+
+
 def test_rare_moves_do_not_make_a_converged_model_oscillate(gained):
     model = nn.ParameterList([torch.ones(16)])
     member, node = gained(model)
@@ -126,7 +187,12 @@ class Lion(torch.optim.Optimizer):
         closure()
 
 
+class SGD8bit(Lion):
+    """Has Adam's settings, as in bitsandbytes."""
+
+
 @pytest.mark.parametrize("kind, rate, decay", [
+    (functools.partial(SGD8bit, eps=0), 0.25, 0.5),
     (Lion, 1, 0.125), (functools.partial(Lion, weight_decouple=False), 1, 0.5),
     *((getattr(torch.optim, name), 1, 0.125) for name in ("Adafactor", "Muon") if hasattr(torch.optim, name)),
     (torch.optim.AdamW, 1, 0.125), (torch.optim.Adam, 1, 0.5), (torch.optim.RMSprop, 1, 0.5),
