@@ -310,7 +310,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     log.track().turnBack(before);
     noteModel(awaited);
     if (isMixed) {
-      run.links().onMixed(frame.source(), learner.id(), run.sinceStartNs(nowNs));
+      run.links().onMixed(frame.source(), learner.id(), run.partTimeNs());
     }
     settlePush();
   }

@@ -93,6 +93,21 @@ class LaneStopTest {
   }
 
   @Test
+  void shouldDateTheLastPushOfALinkByTheMachinesTimeWhichIncludesStalls() throws Exception {
+    RunDescription.Clock natural = new RunDescription.Clock("natural", 20, 0, List.of(1.0));
+    try (LaneRig rig = new LaneRig(1, LaneRig.describe(LEARNERS, natural, 100))) {
+      rig.begin();
+      rig.awaitMore(LearnerCounter.PUSHES_MIXED, 20);
+      double earlier = rig.run.grid().elapsedNs(SystemNanoClock.INSTANCE.nanoTime()) / 1e9;
+      rig.awaitMore(LearnerCounter.PUSHES_MIXED, 1);
+      rig.stopClocks();
+
+      assertThat(LaneRig.await(rig.lanes.all().get(0).links()).rows())
+          .anyMatch(link -> link.lastHeardSeconds() >= earlier);
+    }
+  }
+
+  @Test
   void shouldCountThePushThatIsHalfThereWhenItsLearnerLeaves() throws Exception {
     try (LaneRig rig = new LaneRig(1, LaneRig.describe(LEARNERS, PACED, 100))) {
       rig.learnerSlot();
