@@ -17,14 +17,15 @@ public final class NearestName {
     return nearest.isEmpty() ? "" : " (did you mean " + nearest + "?)";
   }
 
-  /** Returns the closest known name, or "" if none is close. */
+  /** Returns the closest known name, ignoring case, or "" if none is close. */
   public static String of(String typed, Collection<String> known) {
     String nearest = "";
     // A third of the letters may be wrong; beyond that a guess confuses more than it helps.
     int nearestDistance = Math.max(2, typed.length() / 3) + 1;
     for (String name : known) {
-      int distance = distance(typed, name);
-      if (distance < nearestDistance) {
+      int distance = distance(typed.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
+      boolean keepsALetter = distance < Math.max(typed.length(), name.length());
+      if (distance < nearestDistance && keepsALetter) {
         nearest = name;
         nearestDistance = distance;
       }

@@ -23,4 +23,15 @@ class NearestNameTest {
     assertThat(NearestName.question("imagenet", known)).isEmpty();
     assertThat(NearestName.question("", known)).isEmpty();
   }
+
+  @Test
+  void shouldGuessANameInAnotherCase() {
+    assertThat(NearestName.of("PRICE", List.of("area", "price"))).isEqualTo("price");
+    assertThat(NearestName.of("Y2", List.of("g", "x", "y"))).isEqualTo("y");
+  }
+
+  @Test
+  void shouldNotGuessAShortNameThatSharesNoLetter() {
+    assertThat(NearestName.of("id", List.of("g", "x", "y"))).isEmpty();
+  }
 }
