@@ -67,6 +67,23 @@ class TrustedScoresTest {
   }
 
   @Test
+  void shouldScoreBothModelsOnTheTestRowsThatTheStartModelHasNotSeen() throws IOException {
+    JsonNode grown =
+        simulate(
+            "grown.csv",
+            "trained",
+            "--from",
+            path("first"),
+            "--updates",
+            "5",
+            "--set",
+            "run.keep-best=off");
+
+    assertThat(notes(grown))
+        .containsPattern("other test rows, the saved model has rmse .*, and the start model rmse ");
+  }
+
+  @Test
   void shouldNotWarnOfTheSameSplit() throws IOException {
     JsonNode again = continued("first.csv", "first", "again");
     assertThat(again.at("/start/trainedTestShare").asDouble(-1)).isZero();

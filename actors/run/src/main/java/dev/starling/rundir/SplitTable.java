@@ -42,6 +42,17 @@ public final class SplitTable {
     return spec;
   }
 
+  /** Returns whether the samples are counted by class, which those of a regression are not. */
+  public boolean isByClass() {
+    return classes.size() > 1;
+  }
+
+  /** Returns the caption of a table or plot of the counts, without a full stop. */
+  public String caption() {
+    return "Training samples %sat each learner, split %s"
+        .formatted(isByClass() ? "of each class " : "", spec);
+  }
+
   /** Returns a copy that names each learner's client. */
   public SplitTable withClients(List<String> names) {
     return new SplitTable(spec, classes, samples, names);

@@ -29,7 +29,7 @@ public final class SweepTable {
     hasPredictions = results.stream().anyMatch(SweepResult::hasPrediction);
     if (!hasPredictions) {
       notes.add(
-          "These metrics have no analytical prediction, so the claim is not tested automatically."
+          "These metrics have no analytical prediction for these settings, so the claim is not tested automatically."
               + " Compare the arms by their confidence intervals.");
     } else if (results.stream().anyMatch(SweepTable::isMeasuredOnly)) {
       notes.add(MEASURED_ONLY + ": the metric has no analytical prediction for these settings.");

@@ -341,7 +341,7 @@ public final class HtmlReport {
       return;
     }
     section("Data partitioning");
-    paragraph("Training samples of each class at each learner, split " + split.spec() + ".");
+    paragraph(split.caption() + ".");
     if (split.learners() > SPLIT_ROWS_MAX || split.classes().size() > SPLIT_CLASSES_MAX) {
       figure("split", Size.WIDE);
     } else {

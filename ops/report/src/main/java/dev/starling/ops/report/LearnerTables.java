@@ -24,11 +24,12 @@ final class LearnerTables {
   /** Adds the sample counts by learner and class, shaded by count. */
   static void split(Markup page, SplitTable split, List<String> clients) {
     page.open("table", "class", "split").open("thead").open("tr").element("th", "learner");
-    split.classes().forEach(name -> name(page, name, "label"));
+    List<String> classes = split.isByClass() ? split.classes() : List.of();
+    classes.forEach(name -> name(page, name, "label"));
     page.element("th", "all", "class", "all").close("tr").close("thead").open("tbody").line();
     for (int learner = 0; learner < split.learners(); learner++) {
       page.open("tr").element("th", LearnerNames.of(learner, clients));
-      for (int label = 0; label < split.classes().size(); label++) {
+      for (int label = 0; label < classes.size(); label++) {
         heatCell(page, split.samples(learner, label), split.largest());
       }
       page.element("td", NumberFormats.count(split.total(learner)), "class", "all")

@@ -48,8 +48,7 @@ final class SplitMap {
     return Optional.of(
         new Plot(
             "split",
-            "Training samples of each class at each learner, split "
-                + split.spec()
+            split.caption()
                 + (shown < split.learners()
                     ? "; the first %d of %s learners"
                         .formatted(shown, NumberFormats.count(split.learners()))

@@ -253,6 +253,28 @@ class HtmlReportTest {
   }
 
   @Test
+  void shouldCountTheSamplesOfARegressionOnceAndWithoutClasses() {
+    ReportInput sample = SampleRun.input();
+    ReportInput input =
+        new ReportInput(
+            sample.summary(),
+            sample.metrics(),
+            List.of(),
+            new SplitTable("iid", List.of("all"), new int[][] {{525}, {524}}),
+            List.of(),
+            "",
+            "",
+            null,
+            null,
+            List.of());
+
+    assertThat(render(input))
+        .contains("Training samples at each learner, split iid.")
+        .containsOnlyOnce(">all</th>")
+        .containsOnlyOnce(">525</td>");
+  }
+
+  @Test
   void shouldWarnOfAMeasurementThatIsTooShort() {
     RunSummary sample = SampleSummary.whole();
     MeasuredStaleness few =

@@ -153,12 +153,19 @@ final class WarmStart {
     DataSplit data = assembly.data();
     return fresh(data.test(), testShare).stream()
         .map(rows -> new EvaluationSet(rows, data.schema().target()))
-        .map(rows -> rows.evaluate(assembly.model(), saved))
-        .map(
-            score ->
-                "; on %s other test rows, the saved model has %s"
-                    .formatted(NumberFormats.count(score.samples()), score.describe()))
+        .map(rows -> compareOn(rows, saved))
         .findFirst()
         .orElse("");
+  }
+
+  private String compareOn(EvaluationSet rows, float[] saved) {
+    var score = rows.evaluate(assembly.model(), saved);
+    return "; on %s other test rows, the saved model has %s%s"
+        .formatted(
+            NumberFormats.count(score.samples()),
+            score.describe(),
+            Arrays.equals(saved, theta)
+                ? ""
+                : ", and the start model " + rows.evaluate(assembly.model(), theta).describe());
   }
 }

@@ -54,7 +54,8 @@ final class QualityText {
           "best model",
           "%s",
           validation.bestUpdates() == 0
-              ? "the initial model was kept: training did not lower its held-out loss"
+              ? "the %s model was kept: training did not lower its held-out loss"
+                  .formatted(summary.start() == null ? "initial" : "start")
               : "after " + NumberFormats.count(validation.bestUpdates()) + " updates per learner");
     }
     if (summary.notes() != null) {
