@@ -18,7 +18,7 @@ import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
 import dev.starling.cluster.joining.JoinProbe;
-import dev.starling.cluster.joining.NodeIdentity;
+import dev.starling.cluster.membership.NodeIdentity;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.LinksRead;

@@ -16,7 +16,6 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Down;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.joining.NodeIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

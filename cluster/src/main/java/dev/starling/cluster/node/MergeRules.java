@@ -1,8 +1,8 @@
 package dev.starling.cluster.node;
 
 import dev.starling.cluster.HostPort;
-import dev.starling.cluster.joining.NodeIdentity;
 import dev.starling.cluster.joining.SeedList;
+import dev.starling.cluster.membership.NodeIdentity;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import java.util.Collection;

@@ -10,7 +10,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.joining.NodeIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;

@@ -6,8 +6,8 @@ import static dev.starling.cluster.node.MergeRules.Verdict.YIELD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.HostPort;
-import dev.starling.cluster.joining.NodeIdentity;
 import dev.starling.cluster.joining.SeedList;
+import dev.starling.cluster.membership.NodeIdentity;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.RunEnd;

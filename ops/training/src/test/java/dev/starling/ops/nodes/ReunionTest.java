@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.joining.NodeIdentity;
+import dev.starling.cluster.membership.NodeIdentity;
 import dev.starling.cluster.membership.PortAnswer;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.node.ClusterNode;

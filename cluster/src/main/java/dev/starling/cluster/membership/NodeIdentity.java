@@ -1,4 +1,4 @@
-package dev.starling.cluster.joining;
+package dev.starling.cluster.membership;
 
 import akka.actor.AbstractActor;
 import akka.actor.ExtendedActorSystem;
@@ -21,7 +21,7 @@ import java.util.stream.StreamSupport;
 /**
  * A node's account of itself. An address alone identifies no node, because a process may have
  * restarted there, for this cluster or for another one. Travels as a string, like the messages of
- * {@link BuildGreeter}.
+ * {@code BuildGreeter}.
  *
  * @param incarnation the UID of the node's actor system, which is new after each start
  * @param oldest the oldest member of the node's cluster; empty while the node looks for a cluster
