@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/** An operating system, and the calls that differ on it. See docs/platforms.md. */
+/** An operating system, and the calls that differ on it. See docs/install.md#platforms. */
 public enum Platform {
   LINUX("Linux"),
   MACOS("macOS"),

@@ -23,7 +23,9 @@ import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnPath;
 
 /**
- * Refuses the footers, row groups and cells of a Parquet file that the heap cannot hold. Stateless.
+ * Refuses the footers, row groups and cells of a Parquet file that the heap cannot hold. A footer
+ * may take three quarters of the heap, at about 1.2 kB per column and row group, and a cell about a
+ * ninth. Stateless.
  */
 final class ParquetLimits {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();

@@ -9,7 +9,9 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.TimeLogicalTypeAnnotation
 import org.apache.parquet.schema.PrimitiveType;
 
 /**
- * Parquet's type TIME is meant for times of day, but fastparquet stores durations in it. Stateless.
+ * Parquet's type TIME is meant for times of day, but fastparquet stores durations in it. Such a
+ * column is read as durations if pandas' metadata or the model says so, or if the file's statistics
+ * show a value outside 00:00 to 24:00. Stateless.
  */
 final class TimeColumns {
   private TimeColumns() {}

@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 
 /**
  * Keeps decoded blocks for later passes: the first on the heap, and the rest in a temporary file.
- * Used by one thread.
+ * There, a repeated value takes 2 bytes, and any other number 10. A text, or a CSV number of over
+ * 15 characters, takes 16 bytes plus its length. Used by one thread.
  */
 public final class BlockStore implements AutoCloseable {
   private final List<byte[]> onHeap = new ArrayList<>();

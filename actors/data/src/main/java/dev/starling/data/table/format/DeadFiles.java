@@ -33,6 +33,20 @@ import java.util.stream.Stream;
 /**
  * Looks for files that are no longer, or never were, part of their table. The JSON logs of the
  * table formats serve as evidence, and never to select files. Stateless.
+ *
+ * <p>Files are refused on the following evidence, and otherwise get a warning:
+ *
+ * <ul>
+ *   <li>Delta Lake: a file was removed, or has a deletion vector. There is no warning if the JSON
+ *       commits list all files.
+ *   <li>Iceberg: there are more files than the current snapshot has.
+ *   <li>Hudi: a file has two versions.
+ *   <li>DuckLake, known by names such as {@code ducklake-UUID.parquet}: a delete file lies beside
+ *       them.
+ *   <li>The {@code _spark_metadata} of a stream: a file is not listed. There is never a warning.
+ *   <li>Databricks' {@code _committed_*}: a file was removed, or never committed. There is no
+ *       warning if all files are listed.
+ * </ul>
  */
 public final class DeadFiles {
   static final String ADVICE =

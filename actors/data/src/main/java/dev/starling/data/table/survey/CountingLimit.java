@@ -15,6 +15,9 @@ import java.util.function.ToDoubleFunction;
  * therefore also refused if a low estimate of its final counts is past the limit. That estimate is
  * made once: a sorted table looks like a random one for a while when its values begin to repeat.
  * Used by one thread.
+ *
+ * <p>A value takes about 110 bytes plus its length. A numeric column counts up to 101 values, and a
+ * text column up to 200,000.
  */
 public final class CountingLimit {
   private final String file;
