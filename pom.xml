@@ -52,18 +52,24 @@
 
     <scala.binary>2.13</scala.binary>
     <akka.version>2.8.5</akka.version>
+    <!-- Frames are written into Aeron's logs and read from them in place. -->
     <aeron.version>1.51.0</aeron.version>
     <agrona.version>2.4.1</agrona.version>
     <slf4j.version>2.0.17</slf4j.version>
     <typesafe.config.version>1.4.2</typesafe.config.version>
+    <!-- ND4J brings OpenBLAS, and arrays over a vector's memory for users' DL4J networks. -->
     <nd4j.version>1.0.0-M2.1</nd4j.version>
+    <!-- Kryo is compact, and reads only registered classes, under fixed ids. -->
     <kryo.version>5.6.2</kryo.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.1</progressbar.version>
     <xchart.version>3.8.8</xchart.version>
     <jmdns.version>3.6.5</jmdns.version>
+    <!-- The JDK has no public API that writes certificates. -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <!-- parquet-java is the reference reader. parquet-floor supplies stubs of the Hadoop classes that it links to,
+         and Aircompressor supplies the codecs, without native code. -->
     <parquet.version>1.18.1</parquet.version>
     <parquet-floor.version>2.3</parquet-floor.version>
     <aircompressor.version>2.0.3</aircompressor.version>
@@ -77,9 +83,13 @@
     <commons-codec.version>1.19.0</commons-codec.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
+    <!-- Compressed with Zstandard's long window, ND4J's native library takes less than half the space in the
+         archive. -->
     <zstd.version>1.5.7-6</zstd.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
+    <!-- The RDP accountant is built on Commons Math, because Google's privacy library has no accountant in Java.
+         -->
     <commons-math3.version>3.5</commons-math3.version>
     <commons-net.version>3.13.0</commons-net.version>
     <junit.version>5.13.4</junit.version>

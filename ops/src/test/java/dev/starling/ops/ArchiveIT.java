@@ -87,6 +87,7 @@ class ArchiveIT {
             "CHANGELOG.md",
             "docs/train.md",
             "docs/accuracy.svg",
+            "ops/bench/README.md",
             "experiments/staleness-law.conf",
             "python/pyproject.toml",
             "python/backend/starling_build.py",

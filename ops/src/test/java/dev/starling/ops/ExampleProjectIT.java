@@ -38,7 +38,7 @@ class ExampleProjectIT {
   }
 
   private void assertTrainsAndPredicts(String artifact) throws IOException, InterruptedException {
-    ManualPage page = ManualPage.named("embed");
+    ManualPage page = ManualPage.named("extending").section("In a Java program");
     Path project = Files.createDirectories(folder.resolve("sums"));
     Path source = Files.createDirectories(project.resolve("src/main/java"));
     Files.writeString(

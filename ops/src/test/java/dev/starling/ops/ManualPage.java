@@ -26,11 +26,12 @@ record ManualPage(Path file, String text) {
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("^#+ +(.+)$", Pattern.MULTILINE);
 
-  /** README, changelog, and all that lies under docs. */
+  /** README, changelog, the benchmarks' methods, and all that lies under docs. */
   static List<ManualPage> all() {
     try (Stream<Path> docs = Files.list(Path.of("../docs"))) {
       return Stream.concat(
-              Stream.of(Path.of("../README.md"), Path.of("../CHANGELOG.md")),
+              Stream.of(
+                  Path.of("../README.md"), Path.of("../CHANGELOG.md"), Path.of("bench/README.md")),
               docs.filter(file -> file.toString().endsWith(".md")).sorted())
           .map(ManualPage::read)
           .toList();
@@ -50,6 +51,16 @@ record ManualPage(Path file, String text) {
     } catch (IOException fault) {
       throw new UncheckedIOException(fault);
     }
+  }
+
+  /** Returns the text from this second-level heading to the next. */
+  ManualPage section(String heading) {
+    int start = text.indexOf("\n## " + heading + "\n");
+    if (start < 0) {
+      throw new IllegalArgumentException(file + " has no section '" + heading + "'");
+    }
+    int end = text.indexOf("\n## ", start + 1);
+    return new ManualPage(file, text.substring(start, end < 0 ? text.length() : end));
   }
 
   /** Returns the code blocks in this language; "" selects those without a language. */

@@ -88,7 +88,7 @@ class ManualWordsTest {
   @Test
   void shouldNamePackagesAndClassesThatExist() {
     List<String> unknown =
-        Stream.of("design", "runtime", "contributing")
+        Stream.of("design", "contributing")
             .flatMap(page -> ManualPage.named(page).spans().stream())
             .map(CLASS::matcher)
             .filter(Matcher::matches)

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs users' algorithms as docs/own-algorithm.md describes them. */
+/** Runs users' algorithms as docs/extending.md describes them. */
 @Tag("system")
 @Tag("concurrent")
 class OwnAlgorithmTest {
@@ -30,7 +30,7 @@ class OwnAlgorithmTest {
 
   @Test
   void shouldCompileTheExampleAndRunItsExperiment() throws Exception {
-    ManualPage page = ManualPage.named("own-algorithm");
+    ManualPage page = ManualPage.named("extending").section("Your own algorithm");
     Path source = Files.writeString(folder.resolve("RandomPush.java"), page.blocks("java").get(0));
     Path file = Files.writeString(folder.resolve("random-push.conf"), page.blocks("hocon").get(0));
     String classPath = System.getProperty("java.class.path");

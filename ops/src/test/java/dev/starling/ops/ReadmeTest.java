@@ -79,7 +79,7 @@ class ReadmeTest {
   @Test
   void shouldShowTheExampleThatTheTestsTrain() throws IOException {
     String example = Files.readString(EXAMPLE);
-    assertThat(ManualPage.named("own-model").blocks("java")).contains(example);
+    assertThat(ManualPage.named("extending").blocks("java")).contains(example);
   }
 
   @Test

@@ -11,6 +11,24 @@ import java.util.stream.Collectors;
  * name, through {@link Behaviour#has} or {@code ReadingVersion.has}. The latest versions, the
  * migration of stored runs and experiments, and the values that sites ignore all follow from this
  * table.
+ *
+ * <p>An entry has a version, one sentence, and its former defaults. To add one:
+ *
+ * <ol>
+ *   <li>Add the entry under the first version that is not released: {@code Since.READING_n} if it
+ *       changes how data are read, and otherwise {@code Since.BEHAVIOUR_n}. The latest versions
+ *       follow from the entries.
+ *   <li>If a fixed value of a key gives the old behaviour, list that value and change the default
+ *       in {@code Keys}. Older experiments, stored runs that lack the key, and runs among sites
+ *       then get the former default.
+ *   <li>Otherwise keep the old code behind a question: {@code in.has(change)} in a {@code Rule},
+ *       {@code reading.has(change)} in a reader, and {@code run.behaviour().has(change)} elsewhere.
+ *       {@code ArchitectureTest} keeps the version numbers from all other code.
+ *   <li>Test a stored run of the last release, and add a line to the changelog.
+ * </ol>
+ *
+ * <p>Runs among sites stay at behaviour version 6, or 8 with {@code tabular}, because the site
+ * protocol carries no version.
  */
 public enum Change {
   // Reading: these changes follow data.reading.

@@ -20,5 +20,45 @@
  *     ModelAge          how advanced the model is
  *     MemberGauges      what the trainer reads about its group
  * </pre>
+ *
+ * <h2>Exchanges</h2>
+ *
+ * <p>The model is cut into up to four fragments. The fragments take turns, and each has its own
+ * peers.
+ *
+ * <p>The controller that sets the rate of exchanges in a run also sets it here, with the trainer's
+ * steps as its clock. With n members and the staleness target S, a member begins H(n−1)/(2·S)
+ * exchanges of the whole model per step, where H is the harmonic number. The controller corrects
+ * that rate by the measured staleness. A member sends no requests while exchanges have taken more
+ * than a tenth of its time.
+ *
+ * <p>Each fragment has one request open at a time, so a slow link lowers the rate and queues
+ * nothing. Sender and receiver both check the values, and a diverged member exchanges nothing.
+ *
+ * <h2>Joining and catching up</h2>
+ *
+ * <p>The <em>age</em> of a model is a Lamport clock of optimizer steps. Averaging with a model of
+ * much lower age would undo half of what the other has learned. In these cases, a member therefore
+ * copies the model of the highest age instead:
+ *
+ * <ul>
+ *   <li>The member is new.
+ *   <li>Its model descends from another checkpoint.
+ *   <li>Its model is more than 32 steps behind, at a first meeting or after an absence such as a
+ *       long evaluation.
+ * </ul>
+ *
+ * <p>If members start together with equal ages, the first member's model is taken. A member that
+ * copies a model keeps its optimizer state. A new member counts its steps from the group's
+ * progress. If the network was split and both parts of the group have trained meanwhile, their
+ * models are averaged.
+ *
+ * <h2>Final consensus</h2>
+ *
+ * <p>Once all live members have finished, one of them averages their models in full precision, and
+ * the others copy the result. No member returns from {@code finish} before all have the result.
+ * Each member can pass the result on, so the member that computed it may die. A diverged model is
+ * left out of the mean, and so is a member that has given up waiting. Each part of a split group
+ * reaches its own consensus.
  */
 package dev.starling.group;

@@ -6,6 +6,11 @@
  * DutyCycle} its event loop, {@code LaneRun} its state for one run, and {@code LearnerSlot} the
  * host of one learner. A run's resources are freed on the lane that owns them.
  *
+ * <p>{@code LaneExecutor} runs each learner's mailbox on its lane, one mini-batch at a time. On a
+ * node with several lanes, the last is the <em>extra lane</em>, which shares its core with the
+ * transport. Learners on that lane get staler models, so only {@code primal-gossip} uses it. A lane
+ * that has had no learner in a run sleeps until it gets a task; only the first lane stays awake.
+ *
  * <h2>State that threads share</h2>
  *
  * <p>ARM reorders memory accesses that x86 keeps in order, so all sharing must be correct by Java's

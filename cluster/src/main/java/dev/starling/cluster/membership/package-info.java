@@ -6,5 +6,8 @@
  * partition. {@code SplitHealer} merges the parts afterwards, and {@code FrozenNodeCheck} makes a
  * node rejoin that was removed while paused. {@link dev.starling.cluster.membership.Membership}
  * records joins and departures.
+ *
+ * <p>Akka's failure detector marks a silent node unreachable after about 4 s, and the split brain
+ * resolver decides at least 7 s later.
  */
 package dev.starling.cluster.membership;

@@ -3,5 +3,8 @@
  *
  * <p>{@link dev.starling.cluster.reporter.NodeReporter} is the actor. {@code NodeProtocol} makes
  * the decisions, and {@code LaneHost} carries them out.
+ *
+ * <p>Further actors of a node watch the membership, survey sharded tables and serve files, and
+ * commands such as {@code status} contact its {@code NodeGate}.
  */
 package dev.starling.cluster.reporter;

@@ -7,5 +7,16 @@
  *
  * <p>Every connection is mutual TLS, unless all parties are on loopback. A site sends on the
  * connection that it has opened to a peer, and answers a command on the command's connection.
+ *
+ * <p>A site reopens a connection when it fails. A connection on which nothing has arrived for 10 s
+ * is replaced. TCP would back off for as long as the outage has lasted, whereas a new connection
+ * works at once.
+ *
+ * <p>Messages are dropped while a link has no connection, and the protocol tolerates the loss of
+ * any message between sites. A command may repeat any question. Models travel as pushes or, with
+ * {@code tabular}, as exchanges, in slices so small that a heartbeat never waits long behind one.
+ *
+ * <p>The protocol runs on one thread, with two worker threads for slow tasks such as reading a
+ * table.
  */
 package dev.starling.cluster.site;

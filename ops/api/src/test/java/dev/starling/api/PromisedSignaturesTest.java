@@ -48,7 +48,7 @@ class PromisedSignaturesTest {
           ParameterView.class,
           RandomStream.class);
 
-  /** Prefetch helpers of the simulator, which docs/own-model.md excludes from the promise. */
+  /** Prefetch helpers of the simulator, which docs/extending.md excludes from the promise. */
   private static final Set<String> NOT_PROMISED = Set.of("prefetch", "likelyInt");
 
   @Test

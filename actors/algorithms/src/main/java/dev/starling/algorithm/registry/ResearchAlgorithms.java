@@ -63,6 +63,8 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 PairAveraging::new)
             .alsoKnownAs("adpsgd")
             .from("Lian et al. 2018, as in facebookresearch/stochastic_gradient_push")
+            .deviates(
+                "There are no locks and no bipartite graph. Cumulative sums repair message loss.")
             .sends("2", YES)
             .needs(GraphRequirement.BOUNDED_DEGREE),
         asynchronous(
@@ -71,6 +73,8 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 PushSum::new)
             .alsoKnownAs("sgp")
             .from("Assran et al. 2019, as in facebookresearch/stochastic_gradient_push")
+            .deviates(
+                "There is no lockstep. A learner keeps a weight of at least 1/4, and sends cumulative sums.")
             .sends("fanout", YES)
             .needs(GraphRequirement.BOUNDED_DEGREE)
             .withSettings(AsyncAlgorithm.FANOUT_FRACTION),
@@ -101,6 +105,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "averages its model with those received since the last update",
                 WaitFreeEpidemic::new)
             .from("Epidemic Learning, arXiv 2310.01972, without its rounds")
+            .deviates("There are no rounds.")
             .sends("fanout", ON_AVERAGE)
             .with(COMPRESSION)
             .withSettings(AsyncAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
@@ -108,7 +113,8 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "age-aware",
                 "epidemic learning with weights that decay with a model's age",
                 AgeAware::new)
-            .from("arXiv 2606.10774")
+            .from("DFL-AA, arXiv 2606.10774")
+            .deviates("Age is in updates, not seconds. Models arrive whole or not at all.")
             .sends("fanout", ON_AVERAGE)
             .with(COMPRESSION)
             .withSettings(AgeAware.AGE_SCALE, AsyncAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
@@ -133,6 +139,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "mixes periodically with the newest models that neighbours have sent",
                 Swift::new)
             .from("SWIFT, as in umd-huang-lab/SWIFT")
+            .deviates("The graph defines the weights. A received model is used once.")
             .sends("fanout", ON_AVERAGE)
             .needs(GraphRequirement.BOUNDED_SYMMETRIC)
             .with(COMPRESSION, ROBUST_MIXING)
@@ -141,6 +148,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
         asynchronous(
                 "divshare", "sends the model in fragments, each to other neighbours", DivShare::new)
             .from("DivShare, arXiv 2410.12918")
+            .deviates("A fragment is a contiguous range.")
             .sends("fanout", ON_AVERAGE)
             .withSettings(DivShare.FRAGMENTS, AsyncAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
         asynchronous(
@@ -148,6 +156,8 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "periodic outer step with momentum towards the mean of two learners",
                 NoLoCo::new)
             .from("NoLoCo, as in gensyn-ai/noloco")
+            .deviates(
+                "Slow weights are not sent. Steps that are made during an outer step are kept.")
             .sends("1 / H", NO)
             .needs(GraphRequirement.COMPLETE)
             .withSettings(NoLoCo.SYNC_PERIOD, NoLoCo.OUTER_LR, NoLoCo.OUTER_MOMENTUM)
@@ -167,15 +177,18 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
         synchronous("psgd", "averages all models after each update", LocalSgd::parallel)
             .alsoKnownAs("all-reduce")
             .from("parallel SGD")
+            .deviates("Models are averaged, not gradients.")
             .sends("log n", YES),
         synchronous("local-sgd", "averages all models periodically", LocalSgd::of)
             .alsoKnownAs("fedavg")
             .from("Stich 2019; the overlap is that of arXiv 2605.20866")
+            .deviates("There is no client sampling.")
             .sends("log n / H", YES)
             .withSettings(LocalSgd.SYNC_PERIOD, LocalSgd.OVERLAP)
             .checkedBy(values -> LocalSgd.overlap(values, values.getInt(LocalSgd.SYNC_PERIOD))),
         synchronous("vrl-sgd", "local-sgd with a correction of each learner's drift", VrlSgd::new)
             .from("Liang et al. 2019")
+            .deviates("The correction bypasses the optimizer, and a membership change resets it.")
             .sends("log n / H", YES)
             .withSettings(LocalSgd.SYNC_PERIOD),
         synchronous(
@@ -183,14 +196,17 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "averages one fragment of all models after each update",
                 SparseAveraging::new)
             .from("SPARTA, as in exo-explore/gym")
+            .deviates("A fragment is a contiguous range.")
             .sends("log n / fragments", YES)
             .withSettings(SparseAveraging.FRAGMENTS),
         synchronous("savic", "local-sgd with adaptive, preconditioned steps", ScaledLocalSgd::new)
             .from("SAVIC, arXiv 2406.00846")
+            .deviates("The preconditioner's floor is 0.1, because the paper's diverged.")
             .sends("2 log n / H", YES)
             .withSettings(LocalSgd.SYNC_PERIOD),
         synchronous("dsgd", "steps, then mixes with the neighbours (adapt then combine)", Dsgd::new)
             .from("Lian et al. 2017, with step and mixing swapped")
+            .deviates("Communication does not overlap with computation.")
             .sends("degree", YES)
             .needs(GraphRequirement.DOUBLY_STOCHASTIC)
             .with(ROBUST_MIXING),
@@ -200,6 +216,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 CombineThenAdapt::new)
             .alsoKnownAs("d-psgd")
             .from("Lian et al. 2017")
+            .deviates("Communication does not overlap with computation.")
             .sends("degree", YES)
             .needs(GraphRequirement.DOUBLY_STOCHASTIC),
         synchronous("dmsgd", "dsgd with local momentum", Dsgd::new)
@@ -221,6 +238,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "steps along an estimate of the mean gradient, which is mixed too",
                 GradientTracking::new)
             .from("as in epfml/quasi-global-momentum")
+            .deviates("Local steps accumulate gradients.")
             .sends("2 · degree", YES)
             .needs(GraphRequirement.DOUBLY_STOCHASTIC),
         synchronous(
@@ -233,11 +251,13 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "exact-diffusion with full mixing weights, faster on graphs that allow it",
                 ExactDiffusion::dSquared)
             .from("Tang et al. 2018, as in epfml/quasi-global-momentum")
+            .deviates("The eigenvalues of the mixing weights must all exceed -1/3.")
             .sends("degree", YES)
             .needs(GraphRequirement.NO_LOW_EIGENVALUE),
         synchronous("choco", "dsgd that sends compressed differences", ChocoSgd::new)
             .alsoKnownAs("choco-sgd")
             .from("Koloskova, Stich and Jaggi 2019")
+            .deviates("The consensus step is limited to what the compressor tolerates.")
             .sends("degree", YES)
             .needs(GraphRequirement.SYMMETRIC)
             .with(COMPRESSION)
@@ -248,6 +268,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "choco with an adaptive consensus step for each parameter",
                 AdaGossip::new)
             .from("AdaGossip, arXiv 2404.05919")
+            .deviates("The consensus step is limited to what the compressor tolerates.")
             .sends("degree", NO)
             .needs(GraphRequirement.SYMMETRIC)
             .with(COMPRESSION)
@@ -263,6 +284,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "gossip-pga whose period grows from sync-period as the loss falls",
                 AdaptivePga::new)
             .from("Chen et al., arXiv 2105.09080")
+            .deviates("The adaptive period grows at most 16-fold.")
             .sends("degree + log n / H", YES)
             .needs(GraphRequirement.DOUBLY_STOCHASTIC)
             .withSettings(LocalSgd.SYNC_PERIOD),
@@ -271,6 +293,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "periodic outer step with Nesterov momentum along the mean update",
                 DiLoCo::whole)
             .from("DiLoCo, as in PrimeIntellect-ai/OpenDiloco")
+            .deviates("A membership change resets the outer momentum.")
             .sends("log n / H", NO)
             .withSettings(
                 LocalSgd.SYNC_PERIOD.withDefault(50),
@@ -284,6 +307,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "diloco on one fragment of the model at a time",
                 DiLoCo::streaming)
             .from("Streaming DiLoCo, as in pytorch/torchft")
+            .deviates("A membership change resets the outer momentum.")
             .sends("log n / H", NO)
             .withSettings(
                 LocalSgd.SYNC_PERIOD.withDefault(50),
@@ -298,6 +322,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "averages a random subset of the learners in each round",
                 ImplicitGossip::new)
             .from("FedPBC, as in mingxiang12/FedPBC")
+            .deviates("There is no server.")
             .sends("participation² · n", YES)
             .withSettings(ImplicitGossip.PARTICIPATION, ImplicitGossip.MIN_PARTICIPATION),
         synchronous(
@@ -305,6 +330,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "trains few models, which move to other learners in each round",
                 Teleportation::new)
             .from("Teleportation, arXiv 2501.15259, as in DASKLearn")
+            .deviates("A round has one hop, not two. Momentum stays with the learner.")
             .sends("3 · active-fraction", ON_AVERAGE)
             .withSettings(Teleportation.ACTIVE_FRACTION),
         synchronous(
@@ -312,6 +338,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 "teleportation that first searches for the best number of models",
                 TeleportationSearch::new)
             .from("a talk on Teleportation, arXiv 2501.15259")
+            .deviates("A round has one hop, not two. Momentum stays with the learner.")
             .sends("3 · models / n", ON_AVERAGE)
             .withSettings(TeleportationSearch.SEARCH_ROUNDS),
         synchronous(
@@ -320,6 +347,7 @@ public final class ResearchAlgorithms implements AlgorithmFamily {
                 EpidemicLearning::new)
             .alsoKnownAs("epidemic-learning")
             .from("Epidemic Learning, arXiv 2310.01972, as in decentralizepy")
+            .deviates("All learners derive the graph from the seed.")
             .sends("fanout", ON_AVERAGE)
             .with(ROBUST_MIXING)
             .withSettings(EpidemicLearning.FANOUT_FRACTION)

@@ -51,6 +51,7 @@ public final class AlgorithmSpec {
   private final String summary;
   private List<String> aliases = List.of();
   private String source = "";
+  private String deviations = "";
   private boolean isOwnRule;
   private String traffic = "unknown";
   private MeanPreservation meanPreservation = MeanPreservation.UNKNOWN;
@@ -105,6 +106,12 @@ public final class AlgorithmSpec {
   /** Names the paper or the code that the implementation follows. */
   AlgorithmSpec from(String reference) {
     source = reference;
+    return this;
+  }
+
+  /** Says in whole sentences where the implementation differs from its source. */
+  AlgorithmSpec deviates(String sentences) {
+    deviations = sentences;
     return this;
   }
 
@@ -188,6 +195,11 @@ public final class AlgorithmSpec {
   /** Returns the paper or code behind the algorithm; empty for a user's class. */
   public String source() {
     return source;
+  }
+
+  /** Returns the sentences that say where the implementation differs from its source, if any. */
+  public String deviations() {
+    return deviations;
   }
 
   /** Returns whether the update rule is Starling's own, so that it is no evidence on the source. */

@@ -42,6 +42,8 @@ final class GossipAlgorithms implements AlgorithmFamily {
             .withSettings(PrimalAveraging.HORIZON),
         gossip("exchange", "two random learners average their models")
             .from("randomized pairwise gossip, Boyd et al. 2006")
+            .deviates(
+                "Single learners make exchanges. Both sides apply a move instead of taking the mean, so training continues meanwhile.")
             .sends("3 log n", YES)
             .with(PAIRWISE_EXCHANGE));
   }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "Shows for each algorithm when learners mix their models, what a learner sends"
-          + " per update, the requirements on the topology, the paper, and the settings with"
+          + " per update, the requirements on the topology, the paper, the deviations from it, and the settings with"
           + " their defaults. Select one with 'starling train --algorithm NAME'. draco,"
           + " fresh-gradient, stardust and buffered are Starling's own algorithms, not"
           + " implementations of papers.",

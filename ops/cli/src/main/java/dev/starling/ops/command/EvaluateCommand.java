@@ -126,8 +126,10 @@ public final class EvaluateCommand implements Callable<Integer> {
       names = "--step-size",
       paramLabel = "SIZE",
       description =
-          "Also reports the curvature of the loss, and how many learners can usefully"
-              + " add steps with this learning rate to one model.")
+          "Also reports the largest curvature L of the loss, and how many learners can usefully"
+              + " add their full steps to one model with this learning rate, as under draco. Up to"
+              + " 1/(e*SIZE*L) learners speed such training up, and more than pi/(2*SIZE*L) make it"
+              + " diverge. Algorithms that average their models have no such limit.")
   private Double stepSize;
 
   @Option(

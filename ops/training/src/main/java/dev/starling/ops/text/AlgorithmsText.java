@@ -30,7 +30,7 @@ public final class AlgorithmsText {
       %s
       gossip takes only rotated, half, or adaptive: as much as its link requires, and then learners are slowed.
 
-      --algorithm class:NAME runs a class of your own (experimental): see docs/own-algorithm.md.
+      --algorithm class:NAME runs a class of your own (experimental): see docs/extending.md.
       """;
 
   private AlgorithmsText() {}
@@ -86,6 +86,9 @@ public final class AlgorithmsText {
       lines.add("Starling's own variant, based on " + spec.source() + ".");
     } else if (!spec.source().isEmpty()) {
       lines.add("Source: " + spec.source() + ".");
+    }
+    if (!spec.deviations().isEmpty()) {
+      lines.add("Deviations: " + spec.deviations());
     }
     if (!spec.aliases().isEmpty()) {
       lines.add("Also known as " + String.join(", ", spec.aliases()) + ".");
