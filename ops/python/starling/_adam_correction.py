@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from typing import Any, Sequence
 
-from ._step_scaling import RAMP_STEPS, Factors, is_adam, is_adamw
+from ._step_scaling import RAMP_STEPS, Factors, has_adam_settings, is_adam, is_adamw
 
 
 def gain(size: int, progress: float) -> float:
@@ -19,7 +19,7 @@ def gain(size: int, progress: float) -> float:
 def require_adam(optimizers: Sequence[Any]) -> None:
     if not optimizers:
         raise ValueError("adam_correction needs an optimizer such as Adam or AdamW, but join was given none")
-    if not any(is_adam(optimizer, group) for optimizer in optimizers for group in optimizer.param_groups):
+    if not any(has_adam_settings(optimizer, group) for optimizer in optimizers for group in optimizer.param_groups):
         given = " and ".join(type(optimizer).__name__ for optimizer in optimizers)
         raise ValueError("adam_correction needs Muon or an optimizer with lr and betas, such as Adam or AdamW, but "
                          f"join was given {given}: leave adam_correction out")

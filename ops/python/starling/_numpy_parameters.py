@@ -58,15 +58,16 @@ class NumpyParameters:
 
     def read(self, offset: int, values: memoryview) -> None:
         np.frombuffer(values, np.float32).fill(0)
-        for box, part in self._parts(offset, values):
+        for _, box, part in self._parts(offset, values):
             part[...] = box
 
     def add(self, offset: int, values: memoryview) -> None:
-        for box, part in self._parts(offset, values):
-            box += part
+        """A move was computed from earlier values, and could exceed a running variance, which so loses at most half."""
+        for name, box, part in self._parts(offset, values):
+            box += np.maximum(part, -box / 2) if name.endswith("running_var") else part
 
     def assign(self, offset: int, values: memoryview) -> None:
-        for box, part in self._parts(offset, values):
+        for _, box, part in self._parts(offset, values):
             box[...] = part
 
     def complete_join(self) -> None:
@@ -75,15 +76,15 @@ class NumpyParameters:
     def sample(self) -> Sample:
         return Sample(self._views)
 
-    def _parts(self, offset: int, values: memoryview) -> Iterator[tuple[Any, Any]]:
-        """Yields views of the arrays in a fragment, each with its part of `values`."""
+    def _parts(self, offset: int, values: memoryview) -> Iterator[tuple[str, Any, Any]]:
+        """Yields views of the arrays in a fragment, each with its array's name and its part of `values`."""
         floats = np.frombuffer(values, np.float32)
         end = offset + len(floats)
         for index in overlapping(self._bounds, offset, end):
             view, first = self._views[index], self._bounds[index]
             position = max(first - offset, 0)
             for box in boxes(view, max(offset - first, 0), min(end - first, view.size)):
-                yield box, floats[position:position + box.size].reshape(box.shape)
+                yield self._named[index][0], box, floats[position:position + box.size].reshape(box.shape)
                 position += box.size
 
 

@@ -24,7 +24,11 @@ def is_sgd(optimizer: Any) -> bool:
 
 def is_adam(optimizer: Any, group: dict[str, Any]) -> bool:
     """Includes the relatives of Adam, and Muon."""
-    return group.get("lr") is not None and not is_sgd(optimizer) and ("betas" in group or is_named(optimizer, "Muon"))
+    return has_adam_settings(optimizer, group) and not is_sgd(optimizer)
+
+
+def has_adam_settings(optimizer: Any, group: dict[str, Any]) -> bool:
+    return group.get("lr") is not None and ("betas" in group or is_named(optimizer, "Muon"))
 
 
 def is_adamw(optimizer: Any, group: dict[str, Any]) -> bool:

@@ -56,7 +56,7 @@ class OuterGain:
         """
         if self._sums_before_load is None:
             self._edits.compare()
-            self._sums_before_load, self._may_round = _sums(self._trained), True
+            self._sums_before_load, self._may_round = _sums(self._trained).tolist(), True
         self._may_round &= may_round
 
     def follow(self, size: int, progress: float) -> None:
@@ -70,10 +70,10 @@ class OuterGain:
                 self._restart(self._bounds[index], self._bounds[index + 1])
         self._gain, self._sums_before_load = new_gain, None
 
-    def end_step(self) -> None:
+    def end_step(self, is_step: bool = True) -> None:
         """Notes the weights, whose changes from now until the next `follow` are edits."""
         if self._gain > 1 and self._sums_before_load is None:
-            self._edits.watch()
+            self._edits.watch(is_step)
 
     def begin_finish(self) -> None:
         self._is_finishing = True
@@ -83,7 +83,7 @@ class OuterGain:
         self._is_finishing = False
         if was_reset and self._gain > 1:
             self._restart(0, len(self._average))
-        self.end_step()
+        self.end_step(is_step=False)
 
     def extrapolate(self, offset: int, values: memoryview) -> None:
         """Turns a fragment of x into one of y, unless z may belong to the weights before a load."""
@@ -150,19 +150,19 @@ class Edits:
 
     def __init__(self, trained: Sequence[Entry]) -> None:
         self._trained = trained
-        self._sums: list[float] | None = None
+        self._sums: Tensor | None = None
         self._found: set[int] | None = None
         self._previous: set[int] = set()
         self._edited_at: dict[int, float] = {}
-        self._has_warned = False
+        self._has_warned = self._follows_step = False
 
-    def watch(self) -> None:
-        self._sums = _sums(self._trained)
+    def watch(self, follows_step: bool) -> None:
+        self._sums, self._follows_step = _sums(self._trained), follows_step
 
     def compare(self) -> None:
-        """Ends the watch. Diverged weights have no sum to compare."""
+        """Ends the watch, with one wait for the device. Diverged weights have no sum to compare."""
         if self._sums is not None:
-            pairs = enumerate(zip(self._sums, _sums(self._trained)))
+            pairs = enumerate(torch.stack([self._sums, _sums(self._trained)], dim=1).tolist())
             self._found = {index for index, (before, now) in pairs if now != before and math.isfinite(before)
                            and not _has_sum(self._trained[index].memory, before, may_round=True)}
             self._sums = None
@@ -173,7 +173,8 @@ class Edits:
         if self._found is None:
             return []
         found, previous = sorted(self._found), self._previous
-        self._previous, self._found = self._found, None
+        # No constraint runs after `finish`, which does not mean that the constraint has ended.
+        self._previous, self._found = self._found if self._follows_step else previous, None
         repeated = [self._trained[index].name for index in found
                     if progress - self._edited_at.get(index, -math.inf) < HORIZON_STEPS]
         self._edited_at.update(dict.fromkeys(found, progress))
@@ -206,10 +207,11 @@ def _sum(weights: Tensor) -> float:
     return float(weights.detach().sum(dtype=torch.float32))
 
 
-def _sums(entries: Sequence[Entry]) -> list[float]:
-    """Waits for a device only once all sums have been queued."""
+def _sums(entries: Sequence[Entry]) -> Tensor:
+    """Returns the sum of each tensor on the first one's device, and so does not wait for a GPU."""
     with torch.no_grad():
-        return [float(total) for total in [entry.memory.sum(dtype=torch.float32) for entry in entries]]
+        sums = [entry.memory.sum(dtype=torch.float32) for entry in entries]
+        return torch.stack([total.to(sums[0].device) for total in sums]) if sums else _floats(0)
 
 
 def _has_sum(weights: Tensor, expected: float, may_round: bool) -> bool:

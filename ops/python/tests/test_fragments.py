@@ -152,6 +152,14 @@ def test_a_running_variance_loses_at_most_half_in_a_move_also_after_its_buffer_w
     assert (model.running_mean.tolist(), model.running_var.tolist()) == ([-2, -2], [0.5, 0.5])
 
 
+def test_a_running_variance_in_a_numpy_array_loses_at_most_half_in_a_move(fake):
+    arrays = {"norm.running_mean": np.ones(2), "norm.running_var": np.array([1.0, 8.0])}
+    member, node = fake(arrays)
+    node.add(0, np.full(node.mixed_length, -2))
+    node.read(member)
+    assert [array.tolist() for array in arrays.values()] == [[-1, -1], [0.5, 6]]
+
+
 @pytest.mark.parametrize("dtype", [torch.float32, torch.bfloat16])
 @pytest.mark.parametrize("write", ["add", "assign"])
 def test_autograd_notices_a_write_between_a_forward_and_its_backward_pass(fake, dtype, write):

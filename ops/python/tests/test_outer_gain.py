@@ -155,6 +155,31 @@ def test_a_constraint_after_every_step_counts_as_a_part_of_it_with_one_warning(g
     assert warnings_in(caplog).count("keeps changing '0' outside the steps") == 1
 
 
+def test_a_constrained_tensor_keeps_its_momentum_across_finish(gained, monkeypatch):
+    model = nn.ParameterList([torch.zeros(16)])
+    member, node = gained(model)
+    for limit in range(1, 5):
+        shift(member, model, 2)
+        model[0].data.clamp_(max=limit)
+        finish(member, node, limit, monkeypatch)
+    assert node.read(member).tolist() == [1 + 4 * 3] * 16
+
+
+def test_the_search_for_edits_fetches_values_from_the_device_once_per_step(gained, monkeypatch):
+    model, fetches = nn.ParameterList([torch.zeros(16) for _ in range(8)]), []
+    member, _ = gained(model)
+    shift(member, model, 1)
+    for name in ("__float__", "item", "tolist", "cpu"):
+        def fetch(tensor, original=getattr(torch.Tensor, name)):
+            fetches.append(original)
+            return original(tensor)
+
+        monkeypatch.setattr(torch.Tensor, name, fetch)
+    for _ in range(3):
+        shift(member, model, 1)
+    assert len(fetches) == 3
+
+
 def test_the_weight_decay_takes_few_values_during_the_ramp(gained):
     model, seen = nn.Linear(2, 2), []
     optimizer = torch.optim.AdamW(model.parameters(), weight_decay=1)
@@ -189,6 +214,15 @@ class Lion(torch.optim.Optimizer):
 
 class SGD8bit(Lion):
     """Has Adam's settings, as in bitsandbytes."""
+
+
+def test_adam_correction_still_accepts_an_sgd_with_the_settings_of_adam_and_keeps_its_rate(fake):
+    model, seen = nn.Linear(2, 2), []
+    optimizer = SGD8bit(model.parameters(), lr=1)
+    _, node = fake(model, optimizer, adam_correction=True)
+    node.words[header.RANK_SIZE], node.doubles[header.PROGRESS] = 4, 600
+    optimizer.step(lambda: seen.append(optimizer.param_groups[0]["lr"]))
+    assert seen == [1]
 
 
 @pytest.mark.parametrize("kind, rate, decay", [
