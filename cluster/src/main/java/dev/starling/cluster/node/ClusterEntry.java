@@ -38,9 +38,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Brings a node that has started into its cluster. Without a seed list the node forms a cluster.
- * With a list of other nodes it joins theirs, also through a member that remembers this node. A
- * node that is in its own list probes the list in rounds, until it finds a cluster or {@link
- * ClusterBootstrap} lets it form one. Used by one thread, once.
+ * With a list of other nodes it joins theirs. A node that is in its own list probes the list in
+ * rounds, until it finds a cluster or {@link ClusterBootstrap} lets it form one. Either node also
+ * joins through a member that remembers it. Used by one thread, once.
  */
 final class ClusterEntry {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
@@ -123,7 +123,7 @@ final class ClusterEntry {
     boolean wasAbsent = false;
     while (!up.isDone()) {
       List<HostPort> contacts =
-          Stream.concat(settings.joins().stream(), reported.get().stream()).distinct().toList();
+          Stream.concat(settings.joins().stream(), unlistedGreeters()).distinct().toList();
       List<HostPort> answering =
           seedProbe.call(contacts).stream().flatMap(Optional::stream).toList();
       if (!answering.isEmpty()) {
@@ -142,6 +142,11 @@ final class ClusterEntry {
       log(fault.getMessage());
       pause(PROBE_INTERVAL_SECONDS);
     }
+  }
+
+  private Stream<HostPort> unlistedGreeters() {
+    return reported.get().stream()
+        .filter(node -> !node.equals(self) && !settings.joins().contains(node));
   }
 
   /** Returns false for a fault that waiting does not cure, such as another build. */
@@ -173,7 +178,9 @@ final class ClusterEntry {
         throw new NodeException("found no cluster to join: " + reason, null);
       }
       log(reason);
-      List<HostPort> contacts = round.contacts();
+      // A member that is not listed may be all that is left of the cluster.
+      List<HostPort> contacts =
+          Stream.concat(round.contacts().stream(), unlistedGreeters()).distinct().toList();
       joinBy(contacts);
       pause(contacts.isEmpty() ? PROBE_INTERVAL_SECONDS : JOIN_INTERVAL_SECONDS);
     }

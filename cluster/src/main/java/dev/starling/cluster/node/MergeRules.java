@@ -47,10 +47,11 @@ final class MergeRules {
 
   /**
    * Compares two disjoint parts by what yielding would lose: a run in progress, or results that
-   * nobody has fetched. The two parts never both yield.
+   * nobody has fetched. The two parts never both yield, and a part with a run yields only to a part
+   * that continues the same run.
    */
   static Verdict byWork(ClusterStatus here, ClusterStatus there) {
-    if (isRunning(here) && !isRunning(there)) {
+    if (isRunning(here) && !here.runId().equals(there.runId())) {
       return Verdict.STAY;
     }
     if (hasWork(here) == hasWork(there)) {

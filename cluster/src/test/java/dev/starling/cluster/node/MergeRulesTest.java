@@ -44,6 +44,16 @@ class MergeRulesTest {
   }
 
   @Test
+  void shouldKeepPartsWithDifferentRunsApartUntilOneRunHasEnded() {
+    ClusterStatus older = part("survivor", "older", false, "restarted");
+    ClusterStatus newer = part("restarted", "newer", false);
+
+    assertThat(MergeRules.byWork(older, newer)).isEqualTo(STAY);
+    assertThat(MergeRules.byWork(newer, older)).isEqualTo(STAY);
+    assertThat(MergeRules.byWork(part("restarted", "", false), older)).isEqualTo(YIELD);
+  }
+
+  @Test
   void shouldNotJoinTheRemainderOfARunThatHasEndedHere() {
     ClusterStatus afterSplit = part("idle", "", false, "running", "finished");
     assertThat(MergeRules.byWork(afterSplit, RUNNING)).isEqualTo(STAY);

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that start and restart as their machines do, and end in one cluster. */
 @Tag("system")
@@ -97,13 +99,13 @@ class ReunionTest {
     nodes.await(list.get(0), "n1", "n2");
   }
 
-  @Test
-  void shouldJoinThroughAMemberThatGreetsItWhileItsSeedIsDown() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldJoinThroughAMemberThatGreetsItWhileItsSeedIsDown(boolean isListed) throws Exception {
     List<HostPort> list = freePorts();
+    List<HostPort> seeds = isListed ? list : List.of(list.get(0));
     try (ClusterNode member = nodes.start("n3", List.of())) {
-      Running second =
-          start(
-              nodes.settings("n2", list.get(1).port(), List.of(list.get(0))).withAwaitsSeeds(true));
+      Running second = start(nodes.settings("n2", list.get(1).port(), seeds).withAwaitsSeeds(true));
       while (PortAnswer.of(list.get(1)) != PortAnswer.ACCEPTS) {
         assertThat(second.ended()).isNotDone();
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
@@ -111,7 +113,7 @@ class ReunionTest {
       try (ClusterClient client = nodes.connect(list.get(1))) {
         assertThat(client.identity())
             .extracting(NodeIdentity::name, NodeIdentity::oldest, NodeIdentity::seeds)
-            .containsExactly("n2", Optional.empty(), List.of(list.get(0)));
+            .containsExactly("n2", Optional.empty(), seeds);
         client.greet(NodesHere.addressOf(member));
         second.awaitThere();
         assertThat(client.identity().oldest()).contains(NodesHere.addressOf(member));
