@@ -87,12 +87,12 @@ class TabularAmongSitesTest {
                 "--format",
                 "json"));
     Path further = folder.resolve("further");
-    JsonNode continued =
-        Federation.json(
-            train(
-                further, "--from", model.toString(), "--only-sites", OPTED_IN, "--format", "json"));
+    Capture warmStart =
+        train(further, "--from", model.toString(), "--only-sites", OPTED_IN, "--format", "json");
+    JsonNode continued = Federation.json(warmStart);
 
     assertThat(scores.at("/all/together")).isEqualTo(results.at("/all/together"));
+    assertThat(warmStart.err()).contains("the schema is that of the start model");
     assertThat(continued.at("/sites/0/start")).isEqualTo(results.at("/sites/0/together"));
     assertThat(further.resolve("model.json")).hasSameBinaryContentAs(model.resolve("model.json"));
     assertThat(sites.releases("a", continued.get("run").asText()))
@@ -127,6 +127,7 @@ class TabularAmongSitesTest {
             Federation.json(own.resolve("report.json")).at("/personal/scores/loss").asDouble(),
             within(1e-6));
     assertThat(own.resolve("personal/model.onnx")).isNotEmptyFile();
+    assertThat(own.resolve("model.onnx")).isNotEmptyFile();
     assertThat(results.findValues("verdict")).isEmpty();
   }
 }

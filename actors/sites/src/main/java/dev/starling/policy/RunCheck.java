@@ -80,7 +80,7 @@ public final class RunCheck {
               + ", and this site allows "
               + policy.models()
               + (ModelTraits.of(model).embedsColumns()
-                  ? "; that model releases more than the others, so the site's owner must add tabular to models in site.conf"
+                  ? "; that model releases more than the others, so the site's owner must add tabular to models in site.conf, and restart the site"
                   : ""));
     }
   }
@@ -91,7 +91,7 @@ public final class RunCheck {
       throw new RefusedException(
           Rule.RELEASE_EVALUATION,
           "this site scores no model of a submitter, because such a model can reveal rows; its"
-              + " owner can set release.evaluation = true");
+              + " owner can set release.evaluation = true in site.conf, and restart the site");
     }
     if (!policy.releasesScores()) {
       throw new RefusedException(Rule.RELEASE_SCORES, "this site releases no scores");

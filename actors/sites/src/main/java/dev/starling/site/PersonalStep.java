@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives a site its personal model, after a run has ended. The submitter has its results by then,
- * and the site is free for the next run. The step reads the tables anew and without the protections
- * of a run, because its model never leaves the site. A site that stops during the step repeats it
- * at its next start. Stateless.
+ * Gives a site its personal model and exports the shared one, after a run has ended. The submitter
+ * has its results by then, and the site is free for the next run. The step reads the tables anew
+ * and without the protections of a run, because its model never leaves the site. A site that stops
+ * during the step repeats it at its next start. Stateless.
  */
 final class PersonalStep {
   private PersonalStep() {}
@@ -65,6 +65,7 @@ final class PersonalStep {
     SavedRun last = saved.withReport(saved.report().withBenefit(List.of(benefit)));
     // The state comes last, so a crash repeats all; whoever waits for the model finds its report.
     files.writeReport(header, last);
+    files.exportShared(training.model(), saved.result());
     files.writePersonal(training.model(), personal.theta());
     files.save(last);
     if (!known.verdict().isPresent()) {

@@ -21,6 +21,10 @@ final class ReportPageStep {
             .state()
             .filter(saved -> saved.end() != SavedRun.End.NONE)
             .ifPresent(saved -> files.writePage(results(site, files, saved, localOnly)));
+        if (files.hasPage()) {
+          site.log()
+              .info("run {}: the report is runs/{}/report.html", files.runId(), files.runId());
+        }
       }
     } catch (RuntimeException | Error fault) {
       site.log().warn("run {}: no report.html: {}", files.runId(), fault.toString());

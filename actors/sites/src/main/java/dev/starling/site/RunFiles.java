@@ -129,6 +129,13 @@ final class RunFiles {
     writeReport(header, state);
   }
 
+  /** Adds the shared model's formats for other programs, unless {@code model.npy} is damaged. */
+  void exportShared(ModelDescription model, FinalMix result) {
+    if (matchesModelFile(result)) {
+      disk.exportModel("runs/" + runId, model);
+    }
+  }
+
   /** Writes the directory of the personal model. */
   void writePersonal(ModelDescription model, float[] theta) {
     disk.writeModelDirectory(path(PERSONAL), model, theta);

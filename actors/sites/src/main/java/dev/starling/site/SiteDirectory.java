@@ -147,6 +147,11 @@ public final class SiteDirectory implements SiteDisk {
   }
 
   @Override
+  public void exportModel(String name, ModelDescription model) {
+    exports.exportModel(RunDirectory.at(directory.resolve(name)), model);
+  }
+
+  @Override
   public void writePage(String file, SiteResults results) {
     exports.page(results).ifPresent(html -> write(file, html.getBytes(StandardCharsets.UTF_8)));
   }

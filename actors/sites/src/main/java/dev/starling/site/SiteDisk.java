@@ -43,6 +43,9 @@ public interface SiteDisk {
    */
   void writeModelDirectory(String directory, ModelDescription model, float[] theta);
 
+  /** Adds the formats for other programs to a directory that holds a model. */
+  void exportModel(String directory, ModelDescription model);
+
   /** Writes a run's results as an HTML page, like {@link #write}, if this program has reports. */
   void writePage(String file, SiteResults results);
 

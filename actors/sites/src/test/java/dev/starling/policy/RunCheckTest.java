@@ -160,6 +160,14 @@ class RunCheckTest {
     assertRefused(Rule.RUN_KEYS, () -> RunCheck.requireRunId(id));
   }
 
+  @Test
+  void shouldSayThatAChangedPolicyNeedsARestart() {
+    String remedy = "in site.conf, and restart the site";
+
+    assertRefused(Rule.MODELS, () -> DEFAULT.requireModel("tabular")).endsWith(remedy);
+    assertRefused(Rule.RELEASE_EVALUATION, DEFAULT::requireEvaluation).endsWith(remedy);
+  }
+
   private static RunCheck check(String policy) {
     return new RunCheck(SitePolicy.parse(policy));
   }

@@ -204,6 +204,11 @@ final class MemoryDisk implements SiteDisk {
   }
 
   @Override
+  public void exportModel(String directory, ModelDescription model) {
+    // The formats for other programs belong to higher modules.
+  }
+
+  @Override
   public void writePage(String file, SiteResults results) {
     if (cannotDraw) {
       throw new InternalError("no fonts");

@@ -156,7 +156,7 @@ final class SitePage {
     add(scores, "start model", benefit.start(), models.start());
     first.constant().ifPresent(scores::add);
     ModelReport model =
-        ModelReport.of(scoredTarget(first.score()), "the site's test rows", scores)
+        ModelReport.of(scoredTarget(first.score()), "the site's test set", scores)
             .withCurve(
                 results
                     .curve()

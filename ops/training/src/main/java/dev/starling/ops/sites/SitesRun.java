@@ -133,6 +133,13 @@ public final class SitesRun {
     return RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), asked.config().seed());
   }
 
+  private static String schemaOrigin(SiteRequest request) {
+    if (request.start().length > 0) {
+      return "that of the start model";
+    }
+    return request.isSchemaDeclared() ? "declared" : "merged from their statistics";
+  }
+
   private void announce(SitesAgreement agreed) {
     SiteRequest request = agreed.request();
     RunDescription run = agreed.run();
@@ -145,7 +152,7 @@ public final class SitesRun {
                 run.model(),
                 schema.target().name(),
                 schema.columns().size(),
-                request.isSchemaDeclared() ? "declared" : "merged from their statistics"));
+                schemaOrigin(request)));
     output.say(
         "run %s goes on while %d sites can exchange models".formatted(run.id(), request.quorum()));
     if (run.privacy().isEnabled()) {
