@@ -73,7 +73,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
             True warns once if a copy changes a buffer, and "all" does not. "statistics" mixes the running statistics
             and keeps the other buffers local. False keeps all buffers local.
         process_group: the ranks of this machine, which train the model with DDP or FSDP2 and act as one member. All of
-            them must call `join`. [Several GPUs per machine](several-gpus.md) explains it.
+            them must call `join`. [Frameworks](frameworks.md#several-gpus-per-machine) explains it.
         counted_optimizer: the optimizer whose steps are the member's steps, or its index in the list. Gossip is paced
             by these steps. By default and with "any", a step is a round of the optimizers.
         staleness_target: steps of a peer that this model may lack on average, 1 or more; by default 2, or 16 with

@@ -9,7 +9,8 @@ with s = min(1/G, δ / min(256, 1 + t/2)). The terms in d leave y as it is. So a
 in the long run, by when gossip has averaged its noise. The bound 1/G keeps z from passing x when moves are rare.
 
 The momentum is x − z. The final mean shifts z with x, which keeps the momentum and the members' mean of y. Any other
-change that is no step, such as a load or an edit, begins z anew at x.
+change that is no step, such as a load, an edit or the copy of a peer's model, begins z anew at x. The model always
+holds x, which is also what a newcomer copies and what `finish` averages.
 """
 from __future__ import annotations
 

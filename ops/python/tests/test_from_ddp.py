@@ -136,7 +136,7 @@ def test_the_staleness_just_after_a_join_raises_no_alarm(caplog):
 
 
 def test_the_loop_of_the_manual_logs_and_saves_at_its_intervals_and_at_the_end(fake, capsys):
-    page = (Path(__file__).resolve().parents[3] / "docs" / "from-ddp.md").read_text(encoding="utf-8")
+    page = (Path(__file__).resolve().parents[3] / "docs" / "pytorch.md").read_text(encoding="utf-8")
     model, saved = torch.nn.Linear(1, 1), []
 
     def join(*arguments, **keywords):

@@ -266,7 +266,9 @@ class SiteOperationTest {
 
       Capture site = Capture.of(words.toArray(String[]::new));
 
-      assertThat(site.err()).contains("cannot be reached from outside", advertised, "docs/vpn.md");
+      assertThat(site.err())
+          .contains(
+              "cannot be reached from outside", advertised, "docs/sites.md#sites-behind-firewalls");
       assertThat(site.exit()).isEqualTo(ExitCode.ENVIRONMENT);
     }
   }

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the commands of docs/tutorial-sites.md and docs/vpn.md into a shell. */
+/**
+ * Types the commands of docs/tutorial-sites.md and the VPN recipe of docs/sites.md into a shell.
+ */
 @Tag("system")
 @Tag("concurrent")
 class SitesTutorialTest {
@@ -54,7 +56,7 @@ class SitesTutorialTest {
 
   @Test
   void shouldTrainThroughAnOpenVpnHubThatIsCutOffInMidRun() throws Exception {
-    ManualPage page = ManualPage.named("vpn");
+    ManualPage page = ManualPage.named("sites").section("Sites behind firewalls");
     Path hub = Files.createDirectory(folder.resolve("hub"));
     Files.writeString(hub.resolve("hub.conf"), page.blocks("conf").get(0));
     Files.writeString(hub.resolve("start"), page.blocks("sh").get(0));
@@ -70,7 +72,8 @@ class SitesTutorialTest {
 
     assertThat(folder.resolve("unreachable.txt"))
         .content()
-        .contains("this site cannot be reached from outside", "docs/vpn.md");
+        .contains(
+            "this site cannot be reached from outside", "docs/sites.md#sites-behind-firewalls");
     for (JsonNode site : requireOneModel("together", "alice").path("sites")) {
       // The cut lasts 8 s, and a site notices it after 2 s.
       assertThat(site.path("waitedSeconds").asDouble()).as("%s", site).isGreaterThan(3);

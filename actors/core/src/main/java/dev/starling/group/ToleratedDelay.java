@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides how long a member's node and media driver may sleep between two polls. Waking up is most
  * of their cost, and a member that exchanges rarely gains nothing from prompt polls. At the default
- * gossip rate no delay is tolerated. Used by one thread.
+ * gossip rate no delay is tolerated, nor with {@code max_lead} or {@code equal_weight}, and little
+ * for a large model with short steps. Used by one thread.
  */
 final class ToleratedDelay {
   /** Well below the intervals of the heartbeats, which are 100 ms for Aeron and for the trainer. */

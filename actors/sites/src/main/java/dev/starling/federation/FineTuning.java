@@ -15,9 +15,9 @@ import dev.starling.saved.ModelDescription;
 import java.util.stream.IntStream;
 
 /**
- * Adapts a model to one site's rows: a few steps of Adam at a low learning rate, without dropout or
- * weight decay. The result is the moving average of the parameters at the step where that average
- * has the lowest validation loss. Stateless.
+ * Adapts a model to one site's rows: at most 300 steps or ten epochs of Adam at a fifth of the
+ * learning rate, without dropout or weight decay. The result is the moving average of the
+ * parameters at the step where that average has the lowest validation loss. Stateless.
  */
 final class FineTuning {
   private static final int MAX_STEPS = 300;

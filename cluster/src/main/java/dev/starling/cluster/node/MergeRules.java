@@ -47,8 +47,9 @@ final class MergeRules {
 
   /**
    * Compares two disjoint parts by what yielding would lose: a run in progress, or results that
-   * nobody has fetched. The two parts never both yield, and a part with a run yields only to a part
-   * that continues the same run.
+   * nobody has fetched. A part with neither yields to one with either, and a part with a run yields
+   * only to a part that continues the same run. Otherwise the smaller part yields. The two parts
+   * never both yield.
    */
   static Verdict byWork(ClusterStatus here, ClusterStatus there) {
     if (isRunning(here) && !here.runId().equals(there.runId())) {

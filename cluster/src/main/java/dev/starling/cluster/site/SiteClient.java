@@ -21,8 +21,8 @@ import org.agrona.CloseHelper;
  * that lets it out. Thread-safe.
  */
 public final class SiteClient implements AutoCloseable {
-  /** The page of the manual for parties that cannot be reached from outside. */
-  public static final String VPN_PAGE = "docs/vpn.md";
+  /** The section of the manual for parties that cannot be reached from outside. */
+  public static final String VPN_PAGE = "docs/sites.md#sites-behind-firewalls";
 
   // A site that hangs on its disk still keeps its connections alive, so each answer has a deadline.
   private static final long SHORT_SECONDS = 30;

@@ -5,7 +5,8 @@ import java.security.Security;
 /**
  * Shortens the JVM's DNS cache, which Akka follows too. By default the JVM keeps an address for 30
  * s and a failed lookup for 10 s, and a node would miss a pod that returns under its name for that
- * long.
+ * long. {@code -Dsun.net.inetaddr.ttl} overrides the limit for successful lookups, and {@code
+ * -Dsun.net.inetaddr.negative.ttl} for failed ones.
  */
 public final class DnsCache {
   private static final String TTL = "networkaddress.cache.ttl";

@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Decides whether silent links explain why the final models of a run differ. Models also differ by
- * configuration, as on a sparse graph, so a silence that healed in time explains nothing.
+ * configuration, as on a sparse graph, so a silence that healed in time explains nothing. A link
+ * has healed once it has worked again for as long as it was silent, or for 20 pushes per learner.
  * Stateless.
  */
 public final class SilentLinkDiagnosis {

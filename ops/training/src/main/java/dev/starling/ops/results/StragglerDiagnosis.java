@@ -10,6 +10,10 @@ import java.util.Optional;
 /**
  * Diagnoses a model that grew worse while stragglers completed a fixed number of updates. Finished
  * learners only mix, so on non-IID partitions the model then forgets their data.
+ *
+ * <p>The slowest learner must have had more than half of its updates left. The last two evaluations
+ * must show a validation loss more than a tenth higher than just before or just after the first
+ * learner finished.
  */
 final class StragglerDiagnosis {
   /** A straggler has made less than this share of its updates when the first learner finishes. */

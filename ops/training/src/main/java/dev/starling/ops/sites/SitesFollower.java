@@ -28,6 +28,9 @@ import org.agrona.concurrent.SystemNanoClock;
 /**
  * Follows a run by asking each of its sites for the results, until no site that works is left to
  * wait for. A site that is away delays no other. Blocks. Not thread-safe.
+ *
+ * <p>A run seems to be over once a model is confirmed, once the run is stopped, or once a model has
+ * arrived and only one site is still working.
  */
 final class SitesFollower {
   private static final long POLL_MS = 200;
