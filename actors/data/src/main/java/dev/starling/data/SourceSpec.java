@@ -175,7 +175,7 @@ public record SourceSpec(
 
   /** Returns whether both sources name the same data, ignoring their options. */
   public boolean namesSameData(SourceSpec other) {
-    return kind.namesFiles() && other.kind.namesFiles()
+    return (kind.namesFiles() && other.kind.namesFiles())
         ? path().toAbsolutePath().normalize().equals(other.path().toAbsolutePath().normalize())
         : kind == other.kind && argument.equals(other.argument);
   }

@@ -152,7 +152,7 @@ class SliceEncoderTest {
 
   /** Draws from 10⁻⁶ to 10⁶, uniformly in the logarithm. */
   private static float magnitude(RandomStream random) {
-    return (float) Math.pow(10, 6 * signed(random));
+    return (float) StrictMath.pow(10, 6 * signed(random));
   }
 
   private static float signed(RandomStream random) {

@@ -179,7 +179,7 @@ class DriftCheckTest {
       Object[] row = {
         18.0 + random.nextInt(60),
         Math.rint(40 + 6 * random.nextGaussian()),
-        random.nextInt(5) > 0 ? 0 : Math.exp(7 + random.nextGaussian()),
+        random.nextInt(5) > 0 ? 0 : StrictMath.exp(7 + random.nextGaussian()),
         500 * random.nextGaussian(),
         random.nextBoolean() ? "north" : "south",
         LocalDate.of(2024, 1, 1).plusDays(random.nextInt(700)),
