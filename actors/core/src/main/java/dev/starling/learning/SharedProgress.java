@@ -38,6 +38,9 @@ final class SharedProgress {
 
   private boolean isReached;
 
+  /** The highest mean that the host has told. Not saved, since the host tells it again. */
+  private long floor;
+
   SharedProgress(UpdateSettings settings, VersionVector versions, UpdateRateEstimator rates) {
     this.settings = settings;
     hasOldVersions = settings.firstIncarnation() > 0;
@@ -54,14 +57,18 @@ final class SharedProgress {
     long counted = rates.advances() + updatesBefore + Version.count(versions.own());
     if (hasOldVersions || heard != versions.heard()) {
       recount(updatesBefore, counted);
+      offset = Math.max(offset, floor * heard - counted);
     }
-    return (double) (offset + counted) / heard;
+    return Math.max(floor, (double) (offset + counted) / heard);
   }
 
-  /** Raises the mean to {@code known}, if it is lower; the count goes on from there. */
-  void raiseTo(long known, long updatesBefore) {
-    double lag = known - mean(updatesBefore);
-    offset += lag > 0 ? (long) Math.ceil(lag * heard) : 0;
+  /**
+   * Keeps the mean at {@code known} or above. The count goes on from there only when the origins
+   * change. At other times {@code known} is ahead by updates that the version vector will learn of
+   * soon, and that would then count twice.
+   */
+  void raiseTo(long known) {
+    floor = Math.max(floor, known);
   }
 
   /** Compares the mean with the limit, at the end of an update. */

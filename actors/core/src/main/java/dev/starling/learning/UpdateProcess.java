@@ -138,7 +138,7 @@ final class UpdateProcess implements AutoCloseable {
   /** See {@link Learner#raiseMeanUpdates}. */
   void raiseMeanUpdates(long known) {
     if (shared != null) {
-      shared.raiseTo(Math.min(known, limit), updatesBefore);
+      shared.raiseTo(Math.min(known, limit));
     }
   }
 

@@ -88,6 +88,28 @@ class SharedProgressTest {
     assertThat(resumed.mean(saved)).isEqualTo(54);
   }
 
+  @Test
+  void shouldCountUpdatesOnceIfTheHostTellsOfThemFirst() {
+    mix(0, 40, 40, 40);
+    assertThat(progress.mean(0)).isEqualTo(30);
+
+    progress.raiseTo(45);
+    assertThat(progress.mean(0)).isEqualTo(45);
+    mix(0, 60, 60, 64);
+    assertThat(progress.mean(0)).isEqualTo(46);
+  }
+
+  @Test
+  void shouldCountOnFromTheToldMeanWhenALateOriginIsHeard() {
+    mix(0, 60, 60, 0);
+    progress.raiseTo((long) progress.mean(0));
+
+    mix(0, 60, 60, 1);
+    assertThat(progress.mean(0)).isEqualTo(40);
+    mix(0, 62, 61, 2);
+    assertThat(progress.mean(0)).isEqualTo(41);
+  }
+
   private void mix(long... received) {
     versions.raise(received);
     rates.onMixed(versions);

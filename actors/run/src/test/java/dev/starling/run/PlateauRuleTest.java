@@ -57,7 +57,7 @@ class PlateauRuleTest {
     for (int seed = 0; seed < 20; seed++) {
       RandomStream noise = RandomStream.named(seed, "noise", 0);
       LongToDoubleFunction loss =
-          updates -> Math.pow(updates + 1.0, -0.07) * (1 + 0.03 * noise.nextGaussian());
+          updates -> StrictMath.pow(updates + 1.0, -0.07) * (1 + 0.03 * noise.nextGaussian());
       assertThat(firstAnneal(10, 1, loss).fromUpdates())
           .as("seed %d", seed)
           .isBetween(2000L, 10_000L);

@@ -24,12 +24,6 @@ final class FaultSchedule {
           message -> message instanceof RunMessage.Mean,
           message -> message instanceof RunMessage.Heartbeat beat && beat.state().hasMean());
 
-  /** The moment at which the anneal spreads. */
-  private static final Predicate<RunMessage> ANNEALING =
-      message ->
-          message instanceof RunMessage.Heartbeat beat
-              && beat.state().marks().stream().anyMatch(marks -> marks.anneal().isPresent());
-
   private final VirtualFederation federation;
   private final Random random;
   private final boolean healsInTime;
@@ -125,7 +119,7 @@ final class FaultSchedule {
       aimAt(pick(MOMENTS));
     }
     if (federation.submitter.isTabular() && chance(0.5)) {
-      aimAt(ANNEALING);
+      aimAt(FaultSchedule::spreadsAnneal);
     }
     if (chance(0.1)) {
       clock.after(
@@ -189,5 +183,10 @@ final class FaultSchedule {
 
   private <T> T pick(List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
+  }
+
+  private static boolean spreadsAnneal(RunMessage message) {
+    return message instanceof RunMessage.Heartbeat beat
+        && beat.state().marks().stream().anyMatch(marks -> marks.anneal().isPresent());
   }
 }
