@@ -132,7 +132,7 @@ class TrustedScoresTest {
     StringBuilder single = new StringBuilder("x,click\n");
     for (int row = 0; row < 200; row++) {
       double x = random.nextGaussian();
-      int clicks = 1 + (int) (9 / (1 + Math.exp(-2 * x)));
+      int clicks = 1 + (int) (9 / (1 + StrictMath.exp(-2 * x)));
       counted.append(x + "," + clicks + ",1\n" + x + "," + (10 - clicks) + ",0\n");
       single.append((x + ",1\n").repeat(clicks)).append((x + ",0\n").repeat(10 - clicks));
     }
