@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * would not read. Not thread-safe; an instance serves one query.
  */
 final class IdleKeys {
-  /** What has the effect of a real-time key in a simulation. */
+  /** The simulator's counterpart of each real-time key. */
   private static final Map<String, String> SIMULATED_BY =
       Map.of(
           "faults.delay", "network.latency",
@@ -37,7 +37,7 @@ final class IdleKeys {
           "checkpoint.interval", "churn.checkpoint",
           "cluster.lanes", "machines.cores");
 
-  /** What has the effect of a simulation's key in real time. */
+  /** The real-time counterpart of each simulator key. */
   private static final Map<String, String> IN_REAL_TIME =
       Map.ofEntries(
           Map.entry("network.loss", "faults.loss"),

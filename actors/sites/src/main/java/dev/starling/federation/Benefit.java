@@ -5,7 +5,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
- * What a run has brought a site. All of it stays at the site, unless its policy says otherwise.
+ * A site's verdicts and personal results. They stay at the site, unless its policy says otherwise.
  *
  * @param start the start model on the test rows; {@link TestScore#NONE} without one
  * @param verdict on the shared model

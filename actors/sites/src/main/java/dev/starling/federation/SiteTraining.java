@@ -32,7 +32,7 @@ public final class SiteTraining {
   /** One row in so many is held out for early stopping. */
   private static final int VALIDATION_EVERY = 5;
 
-  /** The same for a run that chooses its length and its model by the pooled validation loss. */
+  /** One row in so many is held out if the pooled validation loss chooses length and model. */
   public static final int POOLED_VALIDATION_EVERY = 10;
 
   private final RunDescription run;

@@ -33,20 +33,20 @@ public final class PooledValidation {
   private static final int NO_MARK = -1;
 
   /**
-   * What a site tells its peers.
+   * A site's losses and decisions, as sent to its peers.
    *
    * @param rows behind each loss; 0 if the site releases none
    * @param losses by mark: 0 if the site releases none, and NaN if it had no model at that mark
-   * @param judgedMarks the number of marks that a leader has pooled
+   * @param pooledMarks the number of marks that a leader has pooled
    * @param bestMark the best of those; −1 before the first
    */
   @SuppressWarnings("ArrayRecordComponent") // Equal only with the same array, which suffices.
-  public record State(int rows, float[] losses, int judgedMarks, int bestMark, Anneal anneal) {
+  public record State(int rows, float[] losses, int pooledMarks, int bestMark, Anneal anneal) {
     static final State INITIAL = new State(0, new float[0], 0, NO_MARK, Anneal.NONE);
 
     public State {
-      if (bestMark < NO_MARK || bestMark >= judgedMarks) {
-        throw new IllegalArgumentException("the best mark must be one that has been judged");
+      if (bestMark < NO_MARK || bestMark >= pooledMarks) {
+        throw new IllegalArgumentException("the best mark must be one that has been pooled");
       }
     }
 
@@ -118,14 +118,14 @@ public final class PooledValidation {
       for (int mark = 0; mark < blank.length; mark++) {
         blank[mark] = own.hasModelAt(mark) ? 0 : Float.NaN;
       }
-      own = new State(0, blank, own.judgedMarks, own.bestMark, own.anneal);
+      own = new State(0, blank, own.pooledMarks, own.bestMark, own.anneal);
     }
     return own;
   }
 
-  /** Returns whether the site has passed a mark that no leader has judged. */
+  /** Returns whether the site has passed a mark that no leader has pooled. */
   boolean hasOpenMarks() {
-    return own.judgedMarks < own.losses.length;
+    return own.pooledMarks < own.losses.length;
   }
 
   List<Snapshot> snapshots() {
@@ -159,7 +159,7 @@ public final class PooledValidation {
       snapshots.add(new Snapshot(marks - 1, measured.get().theta()));
     }
     int rows = measured.map(Measurement::rows).orElse(own.rows);
-    own = new State(rows, losses, own.judgedMarks, own.bestMark, own.anneal);
+    own = new State(rows, losses, own.pooledMarks, own.bestMark, own.anneal);
     dropSnapshots();
     return true;
   }
@@ -167,16 +167,16 @@ public final class PooledValidation {
   /** Takes over a peer's decisions: the later choice of the best mark, and the earlier anneal. */
   void adopt(State peer) {
     boolean isLater =
-        peer.judgedMarks > own.judgedMarks
-            || (peer.judgedMarks == own.judgedMarks && peer.bestMark > own.bestMark);
+        peer.pooledMarks > own.pooledMarks
+            || (peer.pooledMarks == own.pooledMarks && peer.bestMark > own.bestMark);
     boolean endsSooner =
         peer.anneal.isPresent()
             && (!own.anneal.isPresent() || peer.anneal.untilUpdates() < own.anneal.untilUpdates());
     if (isLater) {
-      decide(peer.judgedMarks, peer.bestMark, own.anneal);
+      decide(peer.pooledMarks, peer.bestMark, own.anneal);
     }
     if (endsSooner && run.endsOnPlateau()) {
-      decide(own.judgedMarks, own.bestMark, peer.anneal);
+      decide(own.pooledMarks, own.bestMark, peer.anneal);
     }
   }
 
@@ -187,9 +187,9 @@ public final class PooledValidation {
    * @param peers the latest states of all peers, also of absent ones
    * @param awaited those of them that train, and so will reach the next mark
    */
-  void judge(List<State> peers, List<State> awaited, long meanUpdates) {
+  void pool(List<State> peers, List<State> awaited, long meanUpdates) {
     while (hasOpenMarks()) {
-      int mark = own.judgedMarks;
+      int mark = own.pooledMarks;
       if (own.losses.length - mark <= MAX_OPEN_MARKS
           && awaited.stream().anyMatch(peer -> peer.losses.length <= mark)) {
         return;
@@ -233,7 +233,7 @@ public final class PooledValidation {
 
   /** Returns the pooled curve; empty if no site has released a loss. */
   Optional<LearningCurve> curve(List<State> peers) {
-    int marks = Math.min(own.judgedMarks, own.losses.length);
+    int marks = Math.min(own.pooledMarks, own.losses.length);
     List<ValidationPoint> points = points(with(peers), marks);
     long bestUpdates = hasBestMark() && own.bestMark < marks ? updatesAt(own.bestMark) : 0;
     return points.isEmpty()
@@ -250,7 +250,7 @@ public final class PooledValidation {
   public static double latestLoss(List<State> sites, List<State> training) {
     int marks =
         training.stream()
-            .mapToInt(site -> Math.min(site.judgedMarks, site.losses.length))
+            .mapToInt(site -> Math.min(site.pooledMarks, site.losses.length))
             .min()
             .orElse(0);
     boolean isOnCurve =
@@ -288,13 +288,13 @@ public final class PooledValidation {
     return sum / rows;
   }
 
-  private void decide(int judgedMarks, int bestMark, Anneal anneal) {
-    own = new State(own.rows, own.losses, judgedMarks, bestMark, anneal);
+  private void decide(int pooledMarks, int bestMark, Anneal anneal) {
+    own = new State(own.rows, own.losses, pooledMarks, bestMark, anneal);
     dropSnapshots();
   }
 
   private void dropSnapshots() {
-    int oldestOpen = Math.max(own.judgedMarks, own.losses.length - MAX_SNAPSHOTS);
+    int oldestOpen = Math.max(own.pooledMarks, own.losses.length - MAX_SNAPSHOTS);
     snapshots.removeIf(snapshot -> snapshot.mark != own.bestMark && snapshot.mark < oldestOpen);
   }
 

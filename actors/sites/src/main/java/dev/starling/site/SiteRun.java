@@ -338,7 +338,7 @@ final class SiteRun implements AutoCloseable {
           peers.linked().stream()
               .filter(peer -> peer.state().phase() == SiteState.Phase.TRAINING)
               .toList();
-      pooled.judge(marksOf(peers.all()), marksOf(training), learner.meanUpdates());
+      pooled.pool(marksOf(peers.all()), marksOf(training), learner.meanUpdates());
     }
     Anneal anneal = pooled.state().anneal();
     if (anneal.isPresent() && !wasAnnealing) {

@@ -234,7 +234,7 @@ class TabularSitesTest {
           }
           PooledValidation.State altered =
               new PooledValidation.State(
-                  marks.rows(), losses, marks.judgedMarks(), marks.bestMark(), marks.anneal());
+                  marks.rows(), losses, marks.pooledMarks(), marks.bestMark(), marks.anneal());
           return List.of(beat.withState(beat.state().withMarks(List.of(altered))));
         };
   }

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Decides whether two sets of nodes are parts of one cluster, and which part yields. Pure. */
 final class MergeRules {
-  /** What the local part does about another one. */
+  /** The local part's response to another part. */
   enum Verdict {
     STAY,
     YIELD,

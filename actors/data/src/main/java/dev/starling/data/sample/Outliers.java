@@ -29,7 +29,7 @@ public record Outliers(String column, String extreme, BitSet rows) {
   /** The share of the sum of squares from which outliers distort a held-out loss. */
   public static final double OF_HELD_OUT = 0.05;
 
-  /** The same for training, where the largest of many rows is expected to stand out more. */
+  /** The threshold for training rows, where the largest of many is expected to stand out more. */
   public static final double OF_TRAINING = 0.5;
 
   private static final int MIN_REFERENCE_ROWS = 50;

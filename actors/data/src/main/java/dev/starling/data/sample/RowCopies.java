@@ -22,7 +22,7 @@ public final class RowCopies {
   /** Copies matter from this share of the distinct rows on. */
   private static final double COMMON_SHARE = 0.125;
 
-  /** The same within one class, which oversampling copies nearly whole. */
+  /** The threshold within one class, which oversampling copies nearly whole. */
   private static final double COMMON_SHARE_OF_CLASS = 0.6;
 
   private static final int MIN_COPIED_ROWS = 20;

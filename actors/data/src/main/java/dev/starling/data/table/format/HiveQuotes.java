@@ -6,7 +6,7 @@ import java.io.Reader;
 /**
  * Converts text that is delimited by Ctrl-A to RFC 4180. Hive quotes nothing, but CSV writers with
  * that delimiter do. So quotes that enclose a whole cell stay, and all others become characters of
- * their cell. Each cell is judged alone, so it means the same in every file. Used by one thread.
+ * their cell. Each cell is parsed alone, so it means the same in every file. Used by one thread.
  */
 final class HiveQuotes extends Reader {
   private static final char MARK = Separator.HIVE.mark();

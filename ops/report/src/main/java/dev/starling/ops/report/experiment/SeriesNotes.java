@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a legend must say about a series beside its name, because a plot is read without its report.
+ * The remarks that a legend adds to the name of a series, because a plot is read without its
+ * report.
  *
  * @param ignored for each point, the swept keys that have no effect on it
  */
