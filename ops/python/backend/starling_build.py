@@ -1,7 +1,12 @@
 """The build backend (PEP 517): setuptools builds the thin wheel, to which this module adds the node.
 
 STARLING_WHEEL is `full` to require the node, `thin` to leave it out, or `auto`, which adds it where it can be built.
-STARLING_JMODS names the `jmods` folder of a JDK for another architecture, to build that architecture's wheel.
+STARLING_JMODS names the `jmods` folder of a JDK for another architecture, to build that architecture's wheel. That
+JDK must have the same Java version, and such a wheel is untested.
+JAVA_HOME names the JDK for the runtime; the wheel's name gives the glibc that it needs.
+
+`pip install ops/python` builds and installs the package in one step, and so does a git URL that ends in
+`#subdirectory=ops/python`. On a machine without a package index, add `--no-build-isolation`.
 """
 from __future__ import annotations
 

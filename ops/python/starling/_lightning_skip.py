@@ -8,7 +8,10 @@ from ._fit import Fit, quiet_schedulers, warn_of_schedule
 
 
 class PendingSkip:
-    """Skips once it is known how many steps a batch makes. Under manual optimization, only training shows that."""
+    """Skips once it is known how many steps a batch makes. Under manual optimization, only training shows that.
+
+    The member then first trains up to its first step, and assumes that all batches make as many steps.
+    """
 
     def __init__(self, trainer: Any, fit: Fit) -> None:
         self._fit, self._first_global_step, self._batches = fit, trainer.global_step, 0

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the archive for linux-arm64 under qemu, as {@code .ci/run --long} prepares it. */
+/**
+ * Runs the archive for linux-arm64 under qemu, as {@code .ci/run --long} prepares it. {@code
+ * ARM64_JAVA_HOME} must name a Java that runs under qemu, which {@code .ci/arm64-java DIR} makes.
+ */
 @Tag("long")
 class ArmArchiveIT {
   private static final String JAVA_VARIABLE = "ARM64_JAVA_HOME";

@@ -10,6 +10,10 @@ import java.util.Optional;
  * and waits for its peers' vectors before the next update. A subclass defines how a gradient moves
  * θ ({@link #move}) and what is mixed after each update ({@link #mixings}). By default, steps go to
  * the learner's optimizer and models are mixed with neighbours. Used by one thread.
+ *
+ * <p>A global average takes about log₂ n gossip steps among n learners, and no server. After a
+ * learner is lost, the others continue on the graph {@code base-graph}, or on {@code exponential}
+ * if the mixing is robust. A learner that returns without its model copies another's.
  */
 public abstract class RoundAlgorithm extends LocalAlgorithm {
   private static final List<RoundMixing> MODELS_WITH_NEIGHBOURS =

@@ -14,6 +14,10 @@ import org.slf4j.LoggerFactory;
  * has diverged if it holds values that are not finite or huge, or if the {@link JumpDetector} has
  * seen it jump. A jump counts only while some peer has a model to offer instead. Used by one
  * thread.
+ *
+ * <p>A slow change is never taken for a jump. A member also detects no jump while its node is down,
+ * or before it knows how fast its weights normally change. It learns that from 32 consecutive steps
+ * in which the script neither loads weights nor calls {@code finish}.
  */
 final class ModelHealth {
   private static final Logger LOG = LoggerFactory.getLogger(ModelHealth.class);

@@ -17,6 +17,10 @@ import dev.starling.learning.settings.Objective;
  * model toward their data: two groups at rates 0.5 and 1.5 with optima −1 and +1 settle at 0.5
  * instead of 0 (our derivation, simulated). A learner that hears from no peer and is given no m̄
  * has a scale of exactly 1. Used by one thread.
+ *
+ * <p>The cap is 8, so very slow learners count a little less than they should. Anchored gossip
+ * raises it to at most 40, because it spreads a long step over time. Primal gossip does not scale
+ * its steps, because IID partitions share one objective.
  */
 public final class ObjectiveScale {
   private final boolean pooled;

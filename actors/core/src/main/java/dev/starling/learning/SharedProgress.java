@@ -21,6 +21,10 @@ import dev.starling.version.VersionVector;
  * <p>The learners write their checkpoints in turn, so their saved sums differ. After a run is
  * resumed, every learner therefore counts on from the same {@link UpdateSettings#resumedUpdates()}.
  * Used by one thread.
+ *
+ * <p>Updates from before a restart or a resumption still count. The learners hear of each other's
+ * counts by gossip, so each makes about 2 updates too many, and more on slow links. With more than
+ * 1,024 learners, the count of all updates is an estimate.
  */
 final class SharedProgress {
   private final UpdateSettings settings;

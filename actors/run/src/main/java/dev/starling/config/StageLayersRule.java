@@ -22,6 +22,12 @@ import java.util.stream.Stream;
 /**
  * Chooses where a model is cut into pipeline stages, in the two steps of {@link LearnerRules}. The
  * run directory stores the choice, so that a resumed run still fits its checkpoints.
+ *
+ * <p>The cut is fitted if the heaps differ by a fifth or more and balanced stages would take over
+ * half of the smallest, or if one node is at least twice as fast as another. It is not fitted if
+ * {@code run.stage-layers} or {@code run.stage-nodes} is set. {@code --dry-run} shows the fitted
+ * layers, but not the memory or the node of a stage. It shows {@code balanced} for a cut that is
+ * not fitted, also when it cannot reach the nodes.
  */
 final class StageLayersRule {
   private static final String BALANCED = "balanced";

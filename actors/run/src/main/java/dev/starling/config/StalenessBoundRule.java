@@ -23,6 +23,12 @@ import dev.starling.config.Rule.Choice;
  * The default of {@code gossip.max-staleness}. At equal time, waiting for the link usually costs
  * more than staleness does. Machines with non-IID data therefore wait only where more steps cannot
  * make up for it.
+ *
+ * <p>Two kinds of non-IID runs have a bound. In a run of automatic length, fast learners would
+ * finish before their models have mixed. Under Adam, the machines drift apart sooner than under
+ * SGD. If both apply, the smaller bound holds, and it is at least twice the staleness target. If no
+ * model arrives at all, as behind a firewall, the run still ends: with a bound of B steps, a
+ * learner makes about B steps per second.
  */
 final class StalenessBoundRule {
   static final Rule<Double> RULE =

@@ -10,6 +10,9 @@ import dev.starling.run.RunDescription;
  * The settings that the nodes' controllers chose for the gossip between machines, or under primal
  * gossip also within one. Means are weighted by SGD steps.
  *
+ * <p>The cores count as the bottleneck if the lanes have waited for a core for a third of their
+ * time. The summary cannot tell then whether the link was full as well.
+ *
  * @param bits mean bits per parameter of a push to another machine
  * @param stepsPerUpdate mean SGD steps per update
  * @param slowedShare share of the steps made while the learners were slowed down, 0 to 1

@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
  * #BROKEN_NS} without progress if a ping has failed, and after {@link #UNEXPLAINED_NS} in any case.
  * It is <em>silent</em> if it is broken and a lane has wanted to send meanwhile. Pure; used under
  * the data plane's lock.
+ *
+ * <p>The limits are 3 s after a failed ping, and 15 s if the peer may only be busy.
  */
 final class LinkMonitor {
   /** Several status messages are overdue by then. */

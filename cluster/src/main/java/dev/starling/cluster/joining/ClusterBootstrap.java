@@ -17,6 +17,9 @@ import java.util.concurrent.TimeUnit;
  * the list or on who is reachable lose time but do not deadlock.
  *
  * <p>Time is an argument. Not thread-safe.
+ *
+ * <p>If a majority is up but some nodes are still missing, the majority waits 10 s more before it
+ * forms the cluster.
  */
 public final class ClusterBootstrap {
   /** Time for which a node waits for missing nodes, which may be starting too. */

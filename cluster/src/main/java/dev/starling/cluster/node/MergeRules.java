@@ -8,7 +8,13 @@ import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import java.util.Collection;
 import java.util.List;
 
-/** Decides whether two sets of nodes are parts of one cluster, and which part yields. Pure. */
+/**
+ * Decides whether two sets of nodes are parts of one cluster, and which part yields. Pure.
+ *
+ * <p>A former member is taken back only if it has the same name and cluster name, and has not
+ * joined another cluster. If its seeds are down, it joins through the node that finds it. No run is
+ * ended for the sake of another in such a merge.
+ */
 final class MergeRules {
   /** The local part's response to another part. */
   enum Verdict {

@@ -7,6 +7,10 @@ import java.util.List;
  * Selects the straggler nodes that a run is faster without. Learners with natural clocks advance at
  * the pace of the slowest, and a node that steps slowly also mixes slowly, so even one learner on
  * it delays all others. Pure.
+ *
+ * <p>Nodes on different machines are benchmarked before a run. The run still waits for an excluded
+ * node to load the data. No node is excluded in a run with node-local data or paced clocks, nor
+ * with {@code clock.lead = 0} under algorithms other than {@code primal-gossip}.
  */
 public final class SlowNodes {
   /** Far above the noise of a 0.2 s benchmark between identical machines. */

@@ -19,6 +19,10 @@ import org.slf4j.Logger;
 /**
  * Serves a node's results of earlier runs that nobody has fetched. Never blocks. Used by the
  * reporter's thread.
+ *
+ * <p>When the next run starts, the learners' models move to a {@link ResultFile}, and the node logs
+ * a warning if they do not fit. Runs whose results have been fetched do not displace those that
+ * wait.
  */
 final class KeptResults {
   private final Map<RunPart, CompletionStage<ResultFile>> files = new HashMap<>();

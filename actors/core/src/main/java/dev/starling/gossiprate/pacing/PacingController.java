@@ -34,6 +34,11 @@ import java.util.function.IntToDoubleFunction;
  * link rate and the mean δ that they have heard lately. Only the bits are a node's own choice.
  *
  * <p>Used by one thread at a time.
+ *
+ * <p>An update has 1 to 4 steps. With IID partitions it has up to 64, but at most a fiftieth of the
+ * run's updates. With a stated {@code clock.lead}, it has at most a quarter of that value. The
+ * measures are reversed when the network recovers. The link rate in the summary is an estimate from
+ * back-pressure, which overloaded cores can cause too.
  */
 public final class PacingController implements NodeController {
   /**

@@ -36,6 +36,9 @@ import dev.starling.version.VersionVector;
  * has room again, and at {@link #deadlineNs}. Memory: {@link ExchangedModel#maxWindow} values for
  * each request in progress, at most eight. In the steady state nothing is allocated. Used by the
  * thread of its model.
+ *
+ * <p>The lower w keeps two machines that exchange the same slice with each other from swapping
+ * their values.
  */
 public final class MachineExchange implements AutoCloseable {
   /** Most values in a frame; the largest packet holds fewer. */

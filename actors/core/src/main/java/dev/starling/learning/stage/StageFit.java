@@ -15,6 +15,10 @@ import java.util.function.ToDoubleFunction;
  *
  * <p>The idea is from Ravnest, which cuts each replica for its own nodes. Here one cut serves all
  * replicas, so that their stages can gossip.
+ *
+ * <p>A run is refused if the parameters of a stage exceed {@value #SAVED_SHARE} of its node's heap;
+ * under a balanced cut, the mean stage counts. A run warns if a lost stage has to move to such a
+ * node.
  */
 public final class StageFit {
   /** Leaves room for what {@link StageLoad} omits, such as an optimizer's state. */

@@ -2,7 +2,11 @@ package dev.starling.learning.stage;
 
 import dev.starling.params.ParameterVector;
 
-/** The source of mini-batches for the first stage of a replica. */
+/**
+ * The source of mini-batches for the first stage of a replica.
+ *
+ * <p>They are sampled from the data of all the replica's learners.
+ */
 @FunctionalInterface
 public interface StageSamples {
   /**

@@ -21,6 +21,9 @@ import org.nd4j.linalg.schedule.ScheduleType;
  * The centralized baseline for learners with LeNet: DL4J's own {@code fit} on all of Fashion-MNIST,
  * with momentum and a step size that falls as theirs does. Its convolutions are {@link
  * QuickConvolution}s, which give the same steps.
+ *
+ * <p>The argument is the number of steps of 32 samples. The JVM needs the flags of a program that
+ * embeds Starling.
  */
 public final class CentralLeNet {
   private static final long SEED = 7;

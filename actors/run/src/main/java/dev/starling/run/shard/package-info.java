@@ -21,5 +21,18 @@
  *
  * <p>A whole table counts as fitting a heap if its rows and 48 MB take at most three quarters of
  * it.
+ *
+ * <p>The submitter's <em>sample</em> has at most about 10,000 training, 20,000 validation and
+ * 10,000 test rows. It serves for validation, for medians, and for the detection of heavy tails.
+ * The categories come from all training rows. The survey is divided by part files or by Parquet's
+ * row groups, so a single text file is surveyed by one node.
+ *
+ * <p>{@code holdout-by} assigns a group by its hash, without stratifying, and cuts a time at the
+ * quantiles of about 100,000 rows. If the number of test rows times the number of classes exceeds
+ * about 5 million, the scores per class and the AUC use an evenly spaced subset of the test rows.
+ *
+ * <p>When a node is lost, its learners load their rows on the other nodes, which go on training.
+ * After a join, learners change their nodes only to balance the load. If such a learner's rows do
+ * not fit on the new node, the learner stays where it is, and the run says so.
  */
 package dev.starling.run.shard;

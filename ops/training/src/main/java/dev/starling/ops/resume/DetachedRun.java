@@ -16,6 +16,10 @@ import java.util.Optional;
 /**
  * Finds a run on a long-running cluster whose submitter exited before writing the results.
  * Stateless.
+ *
+ * <p>When training starts, the submitter prints the run's id and the command that reattaches. A
+ * submitter that loses its terminal after reading the data stays until then, because the nodes may
+ * need its files.
  */
 public final class DetachedRun {
   private DetachedRun() {}
