@@ -18,6 +18,12 @@ import java.util.stream.IntStream;
 /**
  * Fits the constants of the embeddings: the quantiles of each number, and the rows of each
  * category. The result depends only on the data, so all nodes of a run agree on it. Stateless.
+ *
+ * <p>A number becomes up to 4 values. It has one bin per {@value #ROWS_PER_BIN} rows, and at most
+ * {@value #MAX_BINS}, before wide bins are split. Its spread is the interquartile range over
+ * {@value #NORMAL_IQR}. A category becomes up to {@value #MAX_CATEGORICAL_WIDTH} values, and no
+ * more than the column has categories, or rows per category. Values outside the kept categories
+ * share the vector of the unknown category.
  */
 public final class EmbeddingFit {
   private static final int MAX_BINS = 512;

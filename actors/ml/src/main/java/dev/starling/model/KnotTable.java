@@ -18,6 +18,9 @@ import java.util.Arrays;
  *
  * <p>The arrays have {@value #STRIDE} values per entry, whatever the width. The loops are unrolled
  * over these, because a single running sum would wait for each addition. Immutable.
+ *
+ * <p>p₀ starts as (1, 0, …) and the increments at 0, so the model begins as an MLP on robustly
+ * scaled numbers.
  */
 final class KnotTable {
   static final int STRIDE = ColumnEmbedding.Numeric.MAX_WIDTH;

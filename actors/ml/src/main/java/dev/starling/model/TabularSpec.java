@@ -5,7 +5,15 @@ import java.util.List;
 
 /**
  * The model {@code tabular}: a learnt embedding per column, and then an MLP with dropout. {@code
- * docs/tabular.md} has the whole recipe.
+ * docs/tabular.md} gives an overview.
+ *
+ * <p>{@link EmbeddingFit} chooses the knots and widths. {@link KnotTable} has the formula and the
+ * sources for a number, and {@link CategoryLookup} the rules for a category. A date counts as the
+ * numbers of its time and its Fourier terms.
+ *
+ * <p>The hidden layers have He initialization and the activation {@link Activation#ALGEBRAIC_SILU},
+ * which needs no exponential. The output layer starts at 0. {@link RegularizationScale} lowers the
+ * dropout and the weight decay of a regression with little noise.
  */
 final class TabularSpec implements ModelSpec {
   private static final String DEFAULT_WIDTHS = "128,128,128";

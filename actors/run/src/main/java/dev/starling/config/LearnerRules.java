@@ -22,6 +22,15 @@ import java.util.Optional;
  * Chooses the number of learners, in two steps. {@link #RULE} knows no hardware, so that a
  * simulation is the same on every host. Once a real run knows its nodes, {@link #on} replaces that
  * number if more learners make the run faster.
+ *
+ * <p>The second step gives one learner per lane, in {@code train}, {@code local}, the Java API and
+ * on a cluster. Each learner needs {@value #MIN_ROWS_PER_LEARNER} training rows. The models and
+ * buffers may take half of a node's memory, by an estimate without activations. The lanes are those
+ * whose transport buffers fit the shared memory.
+ *
+ * <p>A run keeps the first number if a setting refers to learners by number, as {@code
+ * churn.events}, {@code churn.trace}, {@code faults.links} and {@code --record} do. A resumed run
+ * keeps the number that it had.
  */
 final class LearnerRules {
   static final Rule<Integer> RULE =

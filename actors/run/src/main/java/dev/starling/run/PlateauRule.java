@@ -12,6 +12,11 @@ import java.util.List;
  * to the window's cost, so one rule suits runs of any length. The rule ignores the number of
  * learners, who lower the loss further in the same steps.
  *
+ * <p>There is a plateau if the last third of the updates has lowered the best loss by less than 0.3
+ * % per epoch, plus 0.00005, and the trend of the losses agrees. An epoch is the steps that one
+ * learner would need for all training rows, and at least 200. The decision needs 200 steps, and
+ * three validations in that third.
+ *
  * @param stepsPerEpoch the steps that one learner would need for the whole training set
  */
 public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate, Behaviour behaviour) {

@@ -6,6 +6,8 @@ import dev.starling.measure.AchievedGossip;
 /**
  * Back-pressure on gossip from links and lanes.
  *
+ * <p>The predicted staleness is the harmonic mean of the learners' predictions, averaged over time.
+ *
  * @param share fraction of learners and of time under back-pressure, 0 to 1
  * @param carriedRate achieved gossip rate λ, in pushes per second and learner
  * @param predictedStaleness mean staleness that the learners predict for that rate, in updates;

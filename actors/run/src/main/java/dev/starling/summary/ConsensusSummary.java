@@ -3,6 +3,10 @@ package dev.starling.summary;
 /**
  * The consensus distance of the final models.
  *
+ * <p>The distance covers the learners of all nodes, without diverged ones. In real time it is
+ * estimated from 1,024 parameters, drawn by the seed, if the model has more. With stages it is the
+ * exact distance of the whole replicas.
+ *
  * @param rms root mean square, over learners and parameters, of the distance to the mean model;
  *     null if it is not finite
  */

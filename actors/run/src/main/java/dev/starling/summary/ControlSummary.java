@@ -13,6 +13,10 @@ import dev.starling.run.RunDescription;
  * <p>The cores count as the bottleneck if the lanes have waited for a core for a third of their
  * time. The summary cannot tell then whether the link was full as well.
  *
+ * <p>A quantized reply counts with 4 bits. The bottleneck {@code cores} means that lanes waited for
+ * a core, which is known only in real time on Linux. {@code peers} means that a node was lost, but
+ * not yet known to be.
+ *
  * @param bits mean bits per parameter of a push to another machine
  * @param stepsPerUpdate mean SGD steps per update
  * @param slowedShare share of the steps made while the learners were slowed down, 0 to 1

@@ -14,6 +14,12 @@ import java.util.TreeMap;
 /**
  * Gossip traffic. Rates are λ, in pushes per second and learner.
  *
+ * <p>The counts leave out control messages. A model that an asynchronous algorithm replaces with a
+ * newer one is neither mixed nor lost, except that a resumed run counts those before the stop as
+ * lost. Between machines, a request and its reply count as one push each. With the algorithm {@code
+ * exchange}, {@code sent} counts the initiator and {@code mixed} both partners, and {@code lost}
+ * counts the exchanges that got no answer. {@code busy} includes back-pressure from the peer.
+ *
  * @param rate achieved rate, counting fully mixed pushes
  * @param configuredRate null if a controller chooses the rate
  * @param required the rate that the staleness target requires at the achieved update rate; null

@@ -13,6 +13,9 @@ import java.util.Set;
  * number of learners, and whose speed decides what a short run can measure. Counts are 0, and
  * undefined values are null. The {@link RunSummary} itself lacks the placeholders, so that texts
  * and plots omit them.
+ *
+ * <p>In a run with one learner, {@code links.csv} and {@code staleness.csv} likewise have only a
+ * header. Such a run draws no plots of gossip, staleness or consensus.
  */
 final class PlaceholderKeys {
   /** Keys whose presence reports an event or an option. */

@@ -8,6 +8,9 @@ import java.util.List;
 /**
  * The links between the nodes of a run. Each direction is a link; closed links are not counted.
  *
+ * <p>A link is closed after a node has left. Of a link, {@code silentSeconds} is the total length
+ * of its {@code silences}, and {@code silentUntilSeconds} the run time at which it was last silent.
+ *
  * @param links at most {@value #MAX_LISTED}: first those that have been silent, the longest first,
  *     then those over UDP
  */

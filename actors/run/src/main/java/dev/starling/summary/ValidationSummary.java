@@ -7,6 +7,9 @@ import java.util.Optional;
 /**
  * The decisions of the validation loss. Updates are means per learner.
  *
+ * <p>The text of the summary gives the end of an anneal as the stop reason {@code validation loss
+ * plateau}.
+ *
  * @param bestLearner the learner whose model was saved; null without {@code run.keep-best}
  * @param bestUpdates the updates in that model; 0 if it is the initial model
  * @param bestLoss the validation loss of that model, with the weights of the training loss

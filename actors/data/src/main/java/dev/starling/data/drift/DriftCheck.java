@@ -12,6 +12,11 @@ import java.util.stream.IntStream;
 /**
  * Compares a sample of new rows with what a model recorded of its training rows, column by column.
  * Used by one thread.
+ *
+ * <p>A changed unit shows as many more numbers or regression targets outside the training range, or
+ * nearer to 0. A model without a profile reports only unknown categories, and numbers far from
+ * their scale or median; {@code tabular} also has the share of each category. A run with {@code
+ * run.from} records the profile of the new rows, and under DP-SGD compares only categories.
  */
 public final class DriftCheck {
   private static final int MAX_LINES = 20;

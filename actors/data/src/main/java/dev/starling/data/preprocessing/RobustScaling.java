@@ -19,6 +19,8 @@ import org.apache.commons.math3.stat.regression.SimpleRegression;
  *
  * <p>The spread is 1.4826 times the median absolute deviation, which is σ for normal data. Values
  * equal to the median are left out of it, so that a column of mostly zeros has a spread too.
+ *
+ * <p>A column counts as heavy-tailed if its standard deviation exceeds five times that spread.
  */
 public final class RobustScaling {
   private static final double SPREAD_PER_MAD = 1.4826;

@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 /**
  * A stream that refuses a line that is too long to parse, before any reader has stored it. Used by
  * one thread.
+ *
+ * <p>A line may take a 24th of the heap, up to 128 MB.
  */
 final class LineLimit extends InputStream {
   /** The longest line with any heap. */

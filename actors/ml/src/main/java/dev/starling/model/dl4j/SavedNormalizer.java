@@ -20,6 +20,10 @@ import org.nd4j.linalg.dataset.api.preprocessor.serializer.NormalizerType;
  * The {@code normalizer.bin} of a DL4J zip, translated to {@link Scale}s. The bytes are decoded on
  * demand, so a run that does not use the normalizer is never refused for it.
  *
+ * <p>The normalizer is applied to the raw values, such as pixels from 0 to 255, or from 0 to 16 for
+ * {@code digits}. A regression target is scaled only with {@code fitLabel(true)}. Without a
+ * normalizer, the data are scaled as for any other model.
+ *
  * @param file name of the zip, for messages
  */
 record SavedNormalizer(String file, byte[] bytes) {

@@ -6,5 +6,9 @@
  * and clipping; the learner's optimizer takes the step. θ is DL4J's flat parameter vector. {@link
  * dev.starling.model.dl4j.NetworkFamily} is the entry point for model names, and the only class
  * here that can be loaded without DL4J.
+ *
+ * <p>Starling computes the plain convolutions of any network itself. The exported {@code
+ * model.dl4j.zip} has the normalizer of the user's zip, if that file is still in place, and
+ * otherwise an equivalent of Starling's scaling.
  */
 package dev.starling.model.dl4j;

@@ -170,5 +170,8 @@
  * </pre>
  *
  * <p>A weight of 1 must copy the block, so that it also replaces a NaN.
+ *
+ * <p>Words that a later release has added to the header are 0 for a client that does not know them,
+ * and such a client works as before.
  */
 package dev.starling.ops.member;

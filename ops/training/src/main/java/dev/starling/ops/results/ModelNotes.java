@@ -20,6 +20,10 @@ import java.util.Optional;
 /**
  * Collects the {@code notes} of a summary: limits of a model that are no failure. Used by one
  * thread.
+ *
+ * <p>A note says, for example, that most ReLU units of a hidden layer are dead, that {@code --lr}
+ * has selected SGD, that a continued model cannot use new columns or categories, or that a table of
+ * 10,000 rows or more suits the model {@code tabular}.
  */
 final class ModelNotes {
   private static final long LARGE_TABLE_ROWS = 10_000;

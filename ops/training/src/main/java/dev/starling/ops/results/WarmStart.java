@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 /**
  * The model that a run with {@code run.from} continues. Finds the held-out rows on which that model
  * was trained, and compares it with the run's model on the others. Immutable.
+ *
+ * <p>The run's model is clearly worse if its loss is higher by two standard errors on the
+ * validation and test rows together, and it is not clearly better on the validation rows alone.
  */
 final class WarmStart {
   private static final String ADVICE = "give --validation and --test files of new rows";

@@ -9,7 +9,13 @@ import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Settling;
 
-/** Formats the staleness section of a run summary. Not thread-safe. */
+/**
+ * Formats the staleness section of a run summary. Not thread-safe.
+ *
+ * <p>Where a controller counts several steps as one update, the line gives the staleness in steps,
+ * then in those gossip periods, and then their mean length. The length varies during a run, so the
+ * last two multiply only roughly to the first.
+ */
 final class StalenessText {
   private final SummaryLines lines;
 

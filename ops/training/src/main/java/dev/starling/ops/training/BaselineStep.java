@@ -24,6 +24,12 @@ import org.agrona.concurrent.SystemNanoClock;
  * and shows progress. Skipped if the data stay on their nodes or are sharded, since no process has
  * them all, or if the model is split into stages, since it may not fit one machine. The user can
  * cancel with Ctrl-C or on the live page. Not thread-safe.
+ *
+ * <p>Unless {@code run.updates} is a number, the baselines are cut as {@code bounds.enabled}
+ * describes. Under the plateau schedule, they get a fifth of the run's updates divided by the
+ * number of learners, and at least {@value #MIN_PLATEAU_LIMIT_IN_ALL} updates in all. With clients,
+ * only that schedule cuts them; the summary then has the clients' baseline scores, but shows no
+ * gain. Under {@code run.from}, a baseline may keep the start model as the run does.
  */
 final class BaselineStep {
   private static final String WHAT = "training the centralised and local-only baselines";

@@ -74,7 +74,7 @@ public final class FrequentCategories {
 
   /**
    * Returns whether a quarter of the counted rows have a category that is frequent enough to be
-   * learnt.
+   * learnt, which takes three rows. A text column of many values is otherwise dropped.
    */
   static boolean repeat(CategoryIndex counted) {
     long[] counts = IntStream.range(0, counted.size()).mapToLong(counted::count).toArray();

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  * Makes a value mean the same in all files of a table. A column that the files store in different
  * types gets one {@link Spelling}. Durations get the unit of the model, or else the finest of the
  * files. Other columns stay as they are. Stateless.
+ *
+ * <p>The types of a text file are inferred from its first {@value #SAMPLED_ROWS} rows.
  */
 public final class CommonTypes {
   /** The storage of a list or map; see {@link ParquetFile#storageOf} for others. */

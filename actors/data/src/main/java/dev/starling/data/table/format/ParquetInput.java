@@ -26,7 +26,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A Parquet file as a table. Decides which of its vectors become columns. */
+/**
+ * A Parquet file as a table. Decides which of its vectors become columns.
+ *
+ * <p>A list or vector gives features if {@code keep=} names it, or if the table has no other
+ * columns than the target, those in {@code --without}, a row index such as {@code id}, and those of
+ * {@code key=value} folders.
+ */
 final class ParquetInput extends TableInput {
   private final ParquetFile plain;
   private ParquetFile file;
