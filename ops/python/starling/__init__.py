@@ -7,7 +7,7 @@
 The package starts a Starling node beside the training process, and passes it parts of the model through memory.
 The network protocol and the algorithm are in the node. The manual is docs/pytorch.md.
 
-`train`, `simulate` and `experiment` run the commands of these names for a script; see docs/scripts.md.
+`train`, `simulate` and `experiment` run the commands of these names for a script; see docs/extending.md.
 """
 import importlib
 from types import ModuleType

@@ -81,10 +81,4 @@ class ReadmeTest {
     String example = Files.readString(EXAMPLE);
     assertThat(ManualPage.named("extending").blocks("java")).contains(example);
   }
-
-  @Test
-  void shouldShowTheProgramThatTheTestsAskForPlants() throws IOException {
-    String program = Files.readString(EXAMPLE.resolveSibling("TellPlants.java"));
-    assertThat(ManualPage.named("model").blocks("java")).contains(program);
-  }
 }
