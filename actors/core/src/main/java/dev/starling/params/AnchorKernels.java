@@ -1,5 +1,6 @@
 package dev.starling.params;
 
+import org.agrona.UnsafeApi;
 import org.bytedeco.openblas.global.openblas;
 
 /**
@@ -9,8 +10,11 @@ import org.bytedeco.openblas.global.openblas;
  * nothing; stateless.
  */
 public final class AnchorKernels {
-  /** Parameters per block: 16 KiB of each operand. */
-  private static final int BLOCK = 4096;
+  /**
+   * Parameters per block: 8 KiB of each of four operands fit in the L1 cache. Results are the same
+   * for any multiple of the BLAS kernels' stride.
+   */
+  private static final int BLOCK = 2048;
 
   private AnchorKernels() {}
 
@@ -94,7 +98,7 @@ public final class AnchorKernels {
         release(count, q, p.cursorAt(from, count), y.cursorAt(from, count));
       }
       FloatCursor point = x.cursorAt(from, count);
-      openblas.cblas_scopy(count, z.cursorAt(from, count), 1, point, 1);
+      copy(count, z.cursorAt(from, count), point);
       blend(count, nu, y.cursorAt(from, count), point);
       openblas.cblas_saxpy(count, 1, point, 1, p.cursorAt(from, count), 1);
     }
@@ -107,7 +111,7 @@ public final class AnchorKernels {
     for (int from = 0; from < length; from += BLOCK) {
       int count = Math.min(BLOCK, length - from);
       FloatCursor drift = x.cursorAt(from, count);
-      openblas.cblas_scopy(count, p.cursorAt(from, count), 1, drift, 1);
+      copy(count, p.cursorAt(from, count), drift);
       openblas.cblas_saxpy(count, nu - 1, y.cursorAt(from, count), 1, drift, 1);
       openblas.cblas_saxpy(count, 1 - nu, z.cursorAt(from, count), 1, drift, 1);
     }
@@ -180,12 +184,12 @@ public final class AnchorKernels {
       openblas.cblas_saxpy(count, -1, start, 1, point, 1);
       openblas.cblas_saxpy(count, gain, point, 1, pushed, 1);
       // Working on y − z leaves a parameter that is never trained exactly as it is.
-      openblas.cblas_scopy(count, pushed, 1, start, 1);
+      copy(count, pushed, start);
       openblas.cblas_saxpy(count, -1, average, 1, start, 1);
       openblas.cblas_saxpy(count, a, start, 1, average, 1);
-      openblas.cblas_scopy(count, average, 1, point, 1);
+      copy(count, average, point);
       openblas.cblas_saxpy(count, nu * (1 - a), start, 1, point, 1);
-      openblas.cblas_scopy(count, point, 1, start, 1);
+      copy(count, point, start);
     }
   }
 
@@ -198,14 +202,19 @@ public final class AnchorKernels {
     return Math.sqrt(openblas.cblas_sdot(x.length(), values, 1, values, 1));
   }
 
+  /** Faster than {@code scopy}, which on x86-64 uses only SSE. */
+  private static void copy(int count, FloatCursor source, FloatCursor target) {
+    UnsafeApi.copyMemory(source.address(), target.address(), (long) count * Float.BYTES);
+  }
+
   /** target ← (1−weight)·target + weight·source. */
   private static void blend(int count, float weight, FloatCursor source, FloatCursor target) {
-    openblas.cblas_sscal(count, 1 - weight, target, 1);
+    Kernels.scale(count, 1 - weight, target);
     openblas.cblas_saxpy(count, weight, source, 1, target, 1);
   }
 
   private static void release(int count, float q, FloatCursor pending, FloatCursor pushed) {
     openblas.cblas_saxpy(count, -q, pending, 1, pushed, 1);
-    openblas.cblas_sscal(count, 1 - q, pending, 1);
+    Kernels.scale(count, 1 - q, pending);
   }
 }

@@ -18,7 +18,7 @@ import org.agrona.UnsafeApi;
  */
 public final class FloatWindow {
   /** A mask of low bits. The compiler needs the proof that a byte offset fits in an int. */
-  private static final int MAX_LENGTH = (1 << 28) - 1;
+  static final int MAX_LENGTH = (1 << 28) - 1;
 
   /**
    * The compiler packs two accesses together only if their constant offsets agree, so a window
@@ -59,6 +59,14 @@ public final class FloatWindow {
   public void multiplyBy(float[] factors) {
     for (int i = 0, n = length(); i < n; i++) {
       set(i, get(i) * factors[i]);
+    }
+  }
+
+  /** Multiplies {@code count} values at {@code address}, both checked by the caller. */
+  static void scale(float factor, long address, int count) {
+    for (int i = 0, n = count & MAX_LENGTH; i < n; i++) {
+      long at = at(address - HEADER_BYTES, i, n);
+      UnsafeApi.putFloat(at, factor * UnsafeApi.getFloat(at));
     }
   }
 

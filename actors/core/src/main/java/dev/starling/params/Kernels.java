@@ -42,7 +42,7 @@ public final class Kernels {
     for (int from = 0; from < received.length(); from += MIX_BLOCK) {
       int count = Math.min(MIX_BLOCK, received.length() - from);
       FloatCursor target = theta.cursorAt(offset + from, count);
-      openblas.cblas_sscal(count, 1 - weight, target, 1);
+      scale(count, 1 - weight, target);
       openblas.cblas_saxpy(count, weight, received.cursorAt(from), 1, target, 1);
     }
   }
@@ -93,12 +93,24 @@ public final class Kernels {
 
   /** x ← a·x. */
   public static void scale(float a, ParameterVector x) {
-    openblas.cblas_sscal(x.length(), a, x.cursorAt(0, x.length()), 1);
+    scale(a, x, 0, x.length());
   }
 
   /** x[offset…] ← a·x[offset…], over {@code length} values. */
   public static void scale(float a, ParameterVector x, int offset, int length) {
-    openblas.cblas_sscal(length, a, x.cursorAt(offset, length), 1);
+    scale(length, a, x.cursorAt(offset, length));
+  }
+
+  /**
+   * x ← a·x, with the bits of {@code sscal}. On x86-64 that kernel uses only SSE, and is slower
+   * than a Java loop. For a = 0 it writes zeros instead of multiplying.
+   */
+  static void scale(int count, float a, FloatCursor x) {
+    if (a == 0 || count > FloatWindow.MAX_LENGTH) {
+      openblas.cblas_sscal(count, a, x, 1);
+    } else if (a != 1) {
+      FloatWindow.scale(a, x.address(), count);
+    }
   }
 
   /** x·y. */

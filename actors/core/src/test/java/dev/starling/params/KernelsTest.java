@@ -64,6 +64,27 @@ final class KernelsTest {
   }
 
   @Test
+  void shouldScaleASliceToTheBitAsBlasWould() {
+    RandomStream random = RandomStream.named(SEED, "scale", 0);
+    for (float factor : new float[] {0, 1, 0.3f, -2, 0x1p-130f}) {
+      for (int length : new int[] {0, 1, 2, 1000}) {
+        float[] values = new float[length + 2];
+        for (int i = 0; i < values.length; i++) {
+          values[i] = i == 2 ? Float.NaN : (float) random.nextGaussian();
+        }
+        try (ParameterVector scaled = vector(values);
+            ParameterVector expected = vector(values)) {
+          Kernels.scale(factor, scaled, 1, length);
+          openblas.cblas_sscal(length, factor, expected.cursorAt(1, length), 1);
+          assertThat(scaled.toArray())
+              .as("seed %d, factor %s, length %d", SEED, factor, length)
+              .isEqualTo(expected.toArray());
+        }
+      }
+    }
+  }
+
+  @Test
   void shouldTellFiniteValuesWithinTheBoundFromOthers() {
     assertSane(true, 1, -2, 3);
     assertSane(false, 50, -51);

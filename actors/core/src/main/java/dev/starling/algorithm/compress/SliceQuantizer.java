@@ -36,6 +36,9 @@ public final class SliceQuantizer {
 
   private static final int MAX_DIFFERENCE_CODE = (1 << (DIFFERENCE_BITS - 1)) - 1;
 
+  /** The signed value of each 4-bit code; a look-up is faster than the conversion. */
+  private static final float[] NIBBLES = {0, 1, 2, 3, 4, 5, 6, 7, -8, -7, -6, -5, -4, -3, -2, -1};
+
   static final int BLOCK = 128;
 
   /** Stands for the bits per value of a slice whose parts each have their own. */
@@ -221,12 +224,11 @@ public final class SliceQuantizer {
 
   /** Returns the largest magnitude among the first {@code length} values. */
   static float largest(float[] values, int length) {
-    // The magnitudes of finite floats are ordered like their bits.
-    int largest = 0;
+    float largest = 0;
     for (int i = 0; i < length; i++) {
-      largest = Math.max(largest, Float.floatToRawIntBits(values[i]) & Integer.MAX_VALUE);
+      largest = Math.max(largest, Math.abs(values[i]));
     }
-    return Float.intBitsToFloat(largest);
+    return largest;
   }
 
   /** Returns the spacing at which the block's largest magnitude has the code {@code maxCode}. */
@@ -259,8 +261,8 @@ public final class SliceQuantizer {
     int half = (length + 1) / 2;
     for (int i = 0; i < half; i++) {
       byte pair = UnsafeApi.getByte(codes + i);
-      values[i] = ((byte) (pair << DIFFERENCE_BITS) >> DIFFERENCE_BITS) * spacing;
-      values[half + i] = (pair >> DIFFERENCE_BITS) * spacing;
+      values[i] = NIBBLES[pair & 0xf] * spacing;
+      values[half + i] = NIBBLES[(pair >> DIFFERENCE_BITS) & 0xf] * spacing;
     }
   }
 
