@@ -1,4 +1,4 @@
-"""Takes the measurements, and writes docs/figures.md and the rows of README.md that link to it.
+"""Takes the measurements, and writes docs/figures.md and the rows of docs/performance.md that link to it.
 
 Build with `mvn -P bench -DskipTests package` first. STARLING_PYTHON selects the Python that has PyTorch. The
 measurements `links` and `lan-*`, and the machines of `scaling`, need root. The results are saved to
@@ -28,7 +28,7 @@ ROOT = Path(__file__).resolve().parents[3]
 LAUNCHER = ROOT / "ops/bin/starling"
 RESULTS = ROOT / "ops/bench/figures/results.json"
 PAGE = ROOT / "docs/figures.md"
-README = ROOT / "README.md"
+PERFORMANCE = ROOT / "docs/performance.md"
 PREPARATION_SECONDS = 900
 LEAST_USEFUL_SECONDS = 15
 # A check of the commands need not wait for a quiet machine.
@@ -88,7 +88,7 @@ def take(measurement: Measurement, session: Session, quick: bool) -> dict[str, A
 def save(results: Results, elsewhere: Path | None) -> None:
     """Writes the results and the pages, in place or into another directory."""
     texts = {RESULTS: json.dumps(results, indent=1, ensure_ascii=False) + "\n", PAGE: tables.page(results),
-             README: headline.with_rows(README.read_text(encoding="utf-8"), results)}
+             PERFORMANCE: headline.with_rows(PERFORMANCE.read_text(encoding="utf-8"), results)}
     for file, text in texts.items():
         target = elsewhere / file.name if elsewhere else file
         draft = target.with_name(target.name + ".new")

@@ -1,4 +1,4 @@
-"""Builds the measured rows of the README's table: task, measure, Starling, the rival, and Starling's outcome."""
+"""Builds the measured rows of docs/performance.md: task, measure, Starling, the rival, and Starling's outcome."""
 from __future__ import annotations
 
 import re
@@ -13,7 +13,7 @@ Range = tuple[Figure, Figure]
 ONE: Range = (Figure(1), Figure(1))
 UNKNOWN = "unknown"
 # A comment would end a Markdown table, so the rows are recognized by the link in their first cell.
-GENERATED_ROWS = re.compile(r"(?:^\| [^|\n]*\(docs/figures\.md#.*\n)+", re.MULTILINE)
+GENERATED_ROWS = re.compile(r"(?:^\| [^|\n]*\(figures\.md#.*\n)+", re.MULTILINE)
 
 
 def range_of(it: Measured, least: str, most: str) -> Range:
@@ -30,7 +30,7 @@ def outcome(higher_if_won: Range, lower_if_won: Range) -> str:
 
 
 def link(title: str, section: str) -> str:
-    return f"[{title}](docs/figures.md#{section})"
+    return f"[{title}](figures.md#{section})"
 
 
 def scaling(results: Results) -> Table:
@@ -93,9 +93,9 @@ def rows(results: Results) -> str:
     return "".join(markdown_row(row) + "\n" for row in one_row_per_task(table))
 
 
-def with_rows(readme: str, results: Results) -> str:
-    """Replaces the rows that link to docs/figures.md, and keeps the hand-written ones."""
-    text, found = GENERATED_ROWS.subn(lambda _: rows(results), readme)
+def with_rows(page: str, results: Results) -> str:
+    """Replaces the rows that link to figures.md, and keeps the hand-written ones."""
+    text, found = GENERATED_ROWS.subn(lambda _: rows(results), page)
     if found != 1:
-        raise ValueError(f"the README must have one block of rows that link to docs/figures.md, but has {found}")
+        raise ValueError(f"docs/performance.md must have one block of rows that link to figures.md, but has {found}")
     return text

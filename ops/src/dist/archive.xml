@@ -64,6 +64,10 @@
     <fileSet>
       <directory>../sim/experiments</directory>
       <outputDirectory>experiments</outputDirectory>
+      <excludes>
+        <!-- It keeps its path, so that the links from and to the manual hold. -->
+        <exclude>README.md</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
@@ -77,6 +81,7 @@
         <include>CHANGELOG.md</include>
         <include>docs/**</include>
         <include>ops/bench/README.md</include>
+        <include>sim/experiments/README.md</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

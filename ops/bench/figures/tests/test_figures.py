@@ -16,8 +16,8 @@ import tables  # noqa: E402
 from processes import Failure, Session  # noqa: E402
 
 MACHINE = {"processor": "2 cores", "system": "Linux", "java": "17", "torch": "2.10.0", "commit": "abc"}
-OLD_ROW = "| [old](docs/figures.md#throughput) | 1 |\n"
-README = f"[Text](docs/figures.md#machine)\n\n| [by hand](docs/tabular.md) | 2 |\n{2 * OLD_ROW}| by hand | 3 |\n"
+OLD_ROW = "| [old](figures.md#throughput) | 1 |\n"
+PERFORMANCE = f"[Text](figures.md#machine)\n\n| [by hand](tabular.md) | 2 |\n{2 * OLD_ROW}| by hand | 3 |\n"
 
 
 def result(*records, **machine):
@@ -43,8 +43,9 @@ def lan_result(folder, notes, min_median_max="1.5,2,2.5"):
 
 def test_the_pages_show_the_saved_results():
     results = json.loads((FIGURES / "results.json").read_text(encoding="utf-8"))
-    readme, page = ((ROOT / file).read_text(encoding="utf-8") for file in ("README.md", "docs/figures.md"))
-    assert readme == headline.with_rows(readme, results), "run: python3 ops/bench/figures --tables"
+    performance = (ROOT / "docs/performance.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs/figures.md").read_text(encoding="utf-8")
+    assert performance == headline.with_rows(performance, results), "run: python3 ops/bench/figures --tables"
     assert page == tables.page(results), "run: python3 ops/bench/figures --tables"
 
 
@@ -56,15 +57,15 @@ def test_the_page_is_marked_as_generated_and_has_a_figure_of_each_measurement():
 
 
 def test_only_the_rows_that_link_to_the_figures_change():
-    once = headline.with_rows(README, {})
-    assert once == README.replace(2 * OLD_ROW, headline.rows({}))
+    once = headline.with_rows(PERFORMANCE, {})
+    assert once == PERFORMANCE.replace(2 * OLD_ROW, headline.rows({}))
     assert headline.with_rows(once, {}) == once
 
 
 @pytest.mark.parametrize("blocks", [0, 2])
-def test_a_readme_needs_one_block_of_generated_rows(blocks):
+def test_the_page_on_performance_needs_one_block_of_generated_rows(blocks):
     with pytest.raises(ValueError, match=f"but has {blocks}"):
-        headline.with_rows(blocks * README, {})
+        headline.with_rows(blocks * PERFORMANCE, {})
 
 
 @pytest.mark.parametrize("least, most, expected", [
@@ -162,7 +163,7 @@ def test_the_cost_of_a_straggler_has_its_range(tmp_path):
     assert "| Starling | 2.00 (1.50 to 2.50) |" in text("straggler", {"lan-straggler": lan_result(tmp_path, notes)})
 
 
-def test_each_task_has_one_row_in_the_readme():
+def test_each_task_has_one_row_in_the_performance():
     tasks = [row.split("|")[1] for row in headline.rows({}).splitlines()]
     assert len(tasks) == len(set(tasks))
 

@@ -88,6 +88,7 @@ class ArchiveIT {
             "docs/train.md",
             "docs/accuracy.svg",
             "ops/bench/README.md",
+            "sim/experiments/README.md",
             "experiments/staleness-law.conf",
             "python/pyproject.toml",
             "python/backend/starling_build.py",

@@ -26,12 +26,15 @@ record ManualPage(Path file, String text) {
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("^#+ +(.+)$", Pattern.MULTILINE);
 
-  /** README, changelog, the benchmarks' methods, and all that lies under docs. */
+  /** README, changelog, the pages on benchmarks and experiments, and all that lies under docs. */
   static List<ManualPage> all() {
     try (Stream<Path> docs = Files.list(Path.of("../docs"))) {
       return Stream.concat(
               Stream.of(
-                  Path.of("../README.md"), Path.of("../CHANGELOG.md"), Path.of("bench/README.md")),
+                  Path.of("../README.md"),
+                  Path.of("../CHANGELOG.md"),
+                  Path.of("bench/README.md"),
+                  Path.of("../sim/experiments/README.md")),
               docs.filter(file -> file.toString().endsWith(".md")).sorted())
           .map(ManualPage::read)
           .toList();

@@ -19,6 +19,7 @@ class ReadmeTest {
 
   private static final int FIRST_SCREEN_LINES = 24;
 
+  private static final int README_BYTES_MAX = 8_500;
   private static final int NEWCOMER_BYTES_MAX = 30_000;
 
   static List<ManualPage> pages() {
@@ -62,6 +63,7 @@ class ReadmeTest {
 
   @Test
   void shouldKeepTheReadmeAndTheTutorialsShort() {
+    assertThat(bytes(Stream.of(ManualPage.read(README)))).isLessThanOrEqualTo(README_BYTES_MAX);
     Stream<ManualPage> tutorials =
         Stream.of("tutorial-table", "tutorial-pytorch", "tutorial-sites").map(ManualPage::named);
     assertThat(bytes(Stream.concat(Stream.of(ManualPage.read(README)), tutorials)))

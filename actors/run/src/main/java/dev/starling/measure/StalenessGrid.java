@@ -14,6 +14,11 @@ import java.util.List;
  * The error is the offset between the nodes' grids, which {@link #catchUp} keeps small, times the
  * update rate.
  *
+ * <p>The staleness is the mean over all ordered pairs, after a burn-in of five predicted ages. A
+ * restarted learner counts once it has a model. Nodes align their grids, so their wall clocks need
+ * not agree. An offset of about the one-way delay remains, which makes the staleness of a pair too
+ * high in one direction and too low in the other.
+ *
  * <p>In a cluster, each node joins the pairs whose holders it hosts. Nodes exchange the own
  * versions of their tracked learners, several rows at a time ({@link #takeOwn}, {@link
  * #recordOwn}), and a row waits for those as it does for a late local learner. The nodes' {@link

@@ -19,6 +19,20 @@ import java.util.function.Predicate;
  * budget, the term length is halved, down to Aeron's minimum of 64 KiB. Only logs of that minimum
  * may exceed the budget, up to the available space.
  *
+ * <p>By default, machines exchange models through one log in each direction. Runs that push between
+ * machines, synchronous algorithms and pipeline stages need a log for each lane of each other node,
+ * and so do nodes on one machine. If those logs do not fit, the run uses fewer lanes and says so.
+ * If they still do not fit, as on a small node among much larger ones, all streams between two
+ * nodes share one log. That is slow, and the nodes log a warning. The most lanes by default are:
+ *
+ * <pre>
+ *  free space   one machine   pushes among 4 machines   among 16 machines
+ *  64 MiB       3             3                         2
+ *  256 MiB      34            34                        15
+ *  1 GiB        162           162                       79
+ *  4 GiB        256           256                       256
+ * </pre>
+ *
  * <p>The term length does not limit the size of a model, which travels in as many frames as it
  * needs. It limits how far a sender can be ahead of its receiver: half a term.
  *

@@ -99,9 +99,9 @@ class TransportBudgetTest {
     }
   }
 
-  /** The figures of docs/install.md. */
+  /** The figures in the Javadoc of {@link TransportBudget}. */
   @Test
-  void shouldGiveTheLanesThatTheManualStates() {
+  void shouldGiveTheLanesThatTheJavadocStates() {
     assertThat(lanesByDefaultAndAmongMachines(64 * MIB)).containsExactly(3, 3, 2);
     assertThat(lanesByDefaultAndAmongMachines(256 * MIB)).containsExactly(34, 34, 15);
     assertThat(lanesByDefaultAndAmongMachines(GIB)).containsExactly(162, 162, 79);

@@ -26,7 +26,8 @@ import dev.starling.gossiprate.StalenessLaw;
  *
  * <p>T is {@link StalenessLaw#mean(double, int, double, double)} at r = 1. The formula is exact for
  * N = 1 and for m = 1, where it equals r·H(n−1)/λ. Otherwise it ignores paths that leave a machine
- * and return, so it needs local pushes to be the more frequent ones.
+ * and return, so it needs local pushes to be the more frequent ones. It overestimates the staleness
+ * if there are many machines and each mixes a push into only a few learners.
  *
  * @param machines N
  * @param size m
