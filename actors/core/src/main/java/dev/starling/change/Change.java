@@ -160,6 +160,8 @@ public enum Change {
       Since.BEHAVIOUR_8, "The model tabular has less dropout and decay in a clean regression."),
   PLATEAU_NEEDS_FLAT_TREND(
       Since.BEHAVIOUR_8, "A plateau also needs a flat trend of the validation loss."),
+  ANNEALED_OVER_LUCKY(
+      Since.BEHAVIOUR_8, "The annealed model is saved rather than one with a lucky validation."),
   QUANTIZED_BY_TENSOR(
       Since.BEHAVIOUR_8,
       "A DL4J network is quantized tensor by tensor, and its running statistics not at all."),

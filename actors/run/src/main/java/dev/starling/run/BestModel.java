@@ -5,9 +5,7 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
-/**
- * A copy of the model with which one learner had its lowest validation loss. Used by one thread.
- */
+/** A copy of one learner's best model by the validation loss. Used by one thread. */
 public final class BestModel {
 
   private ValidationPoint point = ValidationPoint.NONE;
@@ -21,9 +19,14 @@ public final class BestModel {
   /** Copies {@code model} if its loss is the lowest so far; ignores NaN. */
   void offer(ValidationPoint candidate, ParameterVector model) {
     if (candidate.loss() < point.loss()) {
-      point = candidate;
-      theta = model.toArray();
+      replace(candidate, model);
     }
+  }
+
+  /** Copies {@code model}, whatever its loss. */
+  void replace(ValidationPoint candidate, ParameterVector model) {
+    point = candidate;
+    theta = model.toArray();
   }
 
   ValidationPoint point() {

@@ -46,7 +46,9 @@ final class LearnerValidation implements AutoCloseable {
 
   /** Makes the initial model a candidate; call before the learner starts. */
   void begin(Learner learner) {
-    validateWhole(learner, 0);
+    if (run.limits().keepsBest()) {
+      validateWhole(learner, 0);
+    }
   }
 
   /** Returns whether the host should call {@link #advance}; ask after each step. */
@@ -98,7 +100,12 @@ final class LearnerValidation implements AutoCloseable {
     if (pass != null) {
       completePass();
     }
-    validateWhole(learner, updatesOf(learner));
+    if (run.limits().keepsBest()) {
+      ValidationPoint last = validateWhole(learner, updatesOf(learner));
+      if (plateau.prefersLast(curve, best.point(), last, learner.anneal())) {
+        best.replace(last, learner.model());
+      }
+    }
     best.copyTo(learner.model());
   }
 
@@ -140,14 +147,12 @@ final class LearnerValidation implements AutoCloseable {
     }
   }
 
-  private void validateWhole(Learner learner, long updates) {
-    if (run.limits().keepsBest()) {
-      pass = new ValidationPass(workspace, rows, learner.model(), updates);
-      completePass();
-    }
+  private ValidationPoint validateWhole(Learner learner, long updates) {
+    pass = new ValidationPass(workspace, rows, learner.model(), updates);
+    return completePass();
   }
 
-  private void completePass() {
+  private ValidationPoint completePass() {
     ValidationPoint point = pass.complete();
     if (point.isPresent()) {
       curve.add(point);
@@ -156,6 +161,7 @@ final class LearnerValidation implements AutoCloseable {
       best.offer(point, pass.snapshot());
     }
     close();
+    return point;
   }
 
   private long stepsOf(Learner learner) {

@@ -43,6 +43,9 @@ public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate, Behaviour be
   /** On separable classes the loss falls by a constant share forever. In the unit of the loss. */
   private static final double MIN_ABSOLUTE_GAIN = 5e-5;
 
+  /** The validations on each side of the best one that show the level of the loss there. */
+  private static final int NEIGHBOURS = 2;
+
   /** The length of the anneal, divided by the updates before it. */
   private static final double ANNEAL_SHARE = 0.5;
 
@@ -67,6 +70,34 @@ public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate, Behaviour be
       return Anneal.NONE;
     }
     return new Anneal(nowUpdates, nowUpdates + (long) Math.ceil(ANNEAL_SHARE * updates));
+  }
+
+  /**
+   * Returns whether the last model should replace the one with the lowest validation loss. At the
+   * full learning rate the loss scatters, so the lowest of many is partly luck that fresh rows do
+   * not repeat. The annealed model therefore has to reach only the running median at that point.
+   *
+   * @param curve oldest first; contains {@code lowest}, unless that is absent
+   * @param anneal the one that the learner has followed, if any
+   */
+  boolean prefersLast(
+      List<ValidationPoint> curve, ValidationPoint lowest, ValidationPoint last, Anneal anneal) {
+    // The loss of the initial model owes nothing to noisy steps.
+    if (!behaviour.has(Change.ANNEALED_OVER_LUCKY)
+        || !anneal.isPresent()
+        || lowest.updates() == 0
+        || lowest.updates() > anneal.fromUpdates()) {
+      return false;
+    }
+    int at = curve.indexOf(lowest);
+    double[] near =
+        curve
+            .subList(Math.max(0, at - NEIGHBOURS), Math.min(curve.size(), at + NEIGHBOURS + 1))
+            .stream()
+            .mapToDouble(ValidationPoint::loss)
+            .sorted()
+            .toArray();
+    return last.loss() <= near[(near.length - 1) / 2];
   }
 
   /**

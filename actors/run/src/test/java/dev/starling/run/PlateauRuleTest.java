@@ -7,8 +7,11 @@ import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ValidationPoint;
 import dev.starling.random.RandomStream;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongToDoubleFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PlateauRuleTest {
@@ -62,6 +65,42 @@ class PlateauRuleTest {
           .as("seed %d", seed)
           .isBetween(2000L, 10_000L);
     }
+  }
+
+  /** Takes a loss per 100 updates from 0 on. The anneal begins at 600. */
+  private static boolean prefersLast(Behaviour behaviour, double... losses) {
+    List<ValidationPoint> curve =
+        IntStream.range(0, losses.length)
+            .mapToObj(i -> new ValidationPoint(100L * i, losses[i]))
+            .toList();
+    return new PlateauRule(100, 1, behaviour)
+        .prefersLast(
+            curve,
+            Collections.min(curve, Comparator.comparingDouble(ValidationPoint::loss)),
+            curve.get(curve.size() - 1),
+            new Anneal(600, 900));
+  }
+
+  @Test
+  void shouldPreferTheAnnealedModelToALuckyOne() {
+    double[] lucky = {30, 9, 8, 7.8, 6.8, 7.6, 8.1, 7.5, 7.4, 7.3};
+    assertThat(prefersLast(Behaviour.LATEST, lucky)).isTrue();
+    assertThat(prefersLast(new Behaviour(7), lucky)).isFalse();
+  }
+
+  @Test
+  void shouldKeepTheBestModelOfARunThatOverfitsHoweverSteeplyItFell() {
+    assertThat(prefersLast(Behaviour.LATEST, 30, 20, 5, 5.1, 5.2, 5.4, 5.6, 5.7, 5.8, 5.8))
+        .isFalse();
+    assertThat(prefersLast(Behaviour.LATEST, 30, 5, 5.1, 5.2, 5.4, 5.6, 5.7, 5.8, 5.8, 5.8))
+        .isFalse();
+  }
+
+  @Test
+  void shouldNotReplaceTheInitialModelOrOneOfTheAnnealNorChooseADivergedOne() {
+    assertThat(prefersLast(Behaviour.LATEST, 5, 9, 9, 8, 8, 8, 8, 7, 6, 6)).isFalse();
+    assertThat(prefersLast(Behaviour.LATEST, 30, 9, 9, 8, 8, 8, 8, 5, 7, 6)).isFalse();
+    assertThat(prefersLast(Behaviour.LATEST, 30, 9, 9, 5, 8, 8, 8, 7, 7, Double.NaN)).isFalse();
   }
 
   @Test

@@ -48,7 +48,7 @@ final class QualityText {
                 file,
                 summary.start() != null && summary.start().saved()
                     ? "the start model"
-                    : isBest ? "lowest validation loss" : "median learner"));
+                    : isBest ? "best by validation loss" : "median learner"));
     if (isBest) {
       lines.add(
           "best model",
