@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Spreads the reading of data over all cores. The calling thread takes part, so calls may be
- * nested. Results and errors arrive in the order of the tasks, whatever the number of threads.
- * Thread-safe.
+ * Spreads work, such as the reading of data, over all cores. The calling thread takes part, so
+ * calls may be nested. Results and errors arrive in the order of the tasks, whatever the number of
+ * threads. Thread-safe.
  */
 public final class Parallel {
   public static final int THREADS = Runtime.getRuntime().availableProcessors();

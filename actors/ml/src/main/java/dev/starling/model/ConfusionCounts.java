@@ -1,7 +1,5 @@
 package dev.starling.model;
 
-import dev.starling.data.DataSet;
-import dev.starling.params.ParameterVector;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -29,35 +27,39 @@ public record ConfusionCounts(int samples, int right, int answers) {
     return 2.0 * right / (samples + answers);
   }
 
-  /**
-   * Counts the predictions for all samples of {@code data}, batch by batch.
-   *
-   * @param batch scratch space, overwritten; a larger one is faster
-   * @param classes number of classes, greater than every label
-   * @return the counts, indexed by class
-   */
-  public static List<ConfusionCounts> of(
-      Model model, ParameterVector theta, DataSet data, Batch batch, int classes) {
-    int[] samples = new int[classes];
-    int[] right = new int[classes];
-    int[] answers = new int[classes];
-    float[] outputs = new float[Math.multiplyExact(batch.capacity(), model.outputs())];
-    for (int first = 0; first < data.size(); first += batch.rows()) {
-      batch.clear();
-      batch.addRange(data, first, Math.min(batch.capacity(), data.size() - first));
-      model.predict(theta, batch, outputs);
+  /** Counts the predictions of the batches that it receives. Used by one thread. */
+  public static final class Counter implements Evaluator.PredictedBatch {
+    private final int[] samples;
+    private final int[] right;
+    private final int[] answers;
+
+    /**
+     * @param classes number of classes, greater than every label
+     */
+    public Counter(int classes) {
+      samples = new int[classes];
+      right = new int[classes];
+      answers = new int[classes];
+    }
+
+    @Override
+    public void accept(Model model, Batch batch, float[] outputs, int firstRow) {
       for (int row = 0; row < batch.rows(); row++) {
         int label = batch.label(row);
         int answer = Evaluator.predictedClass(outputs, row, model.outputs());
         samples[label]++;
         right[label] += answer == label ? 1 : 0;
-        if (answer >= 0 && answer < classes) {
+        if (answer >= 0 && answer < answers.length) {
           answers[answer]++;
         }
       }
     }
-    return IntStream.range(0, classes)
-        .mapToObj(each -> new ConfusionCounts(samples[each], right[each], answers[each]))
-        .toList();
+
+    /** Returns the counts, indexed by class. */
+    public List<ConfusionCounts> counts() {
+      return IntStream.range(0, samples.length)
+          .mapToObj(each -> new ConfusionCounts(samples[each], right[each], answers[each]))
+          .toList();
+    }
   }
 }

@@ -20,6 +20,12 @@ public final class Evaluator {
    * @param batch scratch space, overwritten; a larger one is faster
    */
   public static Evaluation evaluate(Model model, ParameterVector theta, DataSet data, Batch batch) {
+    return evaluate(model, theta, data, batch, (any, rows, outputs, first) -> {});
+  }
+
+  /** Evaluates all samples, and passes each batch's predictions on, for further scores. */
+  public static Evaluation evaluate(
+      Model model, ParameterVector theta, DataSet data, Batch batch, PredictedBatch sink) {
     float[] outputs = new float[Math.multiplyExact(batch.capacity(), model.outputs())];
     double loss = 0;
     int correct = 0;
@@ -29,6 +35,7 @@ public final class Evaluator {
       model.predict(theta, batch, outputs);
       loss += lossOf(model, batch, outputs);
       correct += model.classifies() ? countCorrect(batch, outputs, model.outputs()) : 0;
+      sink.accept(model, batch, outputs, first);
     }
     double accuracy = model.classifies() ? (double) correct / data.size() : Double.NaN;
     return new Evaluation(loss / data.size(), accuracy, data.size());
@@ -66,7 +73,8 @@ public final class Evaluator {
     return all[0];
   }
 
-  private interface PredictedBatch {
+  /** Receives the predictions of a batch, which are valid only during the call. */
+  public interface PredictedBatch {
     void accept(Model model, Batch batch, float[] outputs, int firstRow);
   }
 

@@ -107,6 +107,16 @@ public record RankingScore(double rocAuc, double prAuc) {
       model.predict(theta, batch, outputs);
       System.arraycopy(outputs, 0, all, first * width, batch.rows() * width);
     }
+    return ofClasses(all, data, classes);
+  }
+
+  /**
+   * Scores each class against the rest, indexed by class.
+   *
+   * @param all the predictions for all samples, row by row
+   */
+  public static List<RankingScore> ofClasses(float[] all, DataSet data, int classes) {
+    int width = all.length / data.size();
     return IntStream.range(0, classes)
         .mapToObj(
             label ->

@@ -46,7 +46,9 @@ class ConfusionCountsTest {
     // Two batches, the last one not full.
     try (ParameterVector theta = ParameterVector.allocate(1);
         Batch batch = Batch.allocate(labels.length - 1, width)) {
-      return ConfusionCounts.of(model, theta, data, batch, classes);
+      ConfusionCounts.Counter counter = new ConfusionCounts.Counter(classes);
+      Evaluator.evaluate(model, theta, data, batch, counter);
+      return counter.counts();
     }
   }
 }

@@ -78,12 +78,24 @@ public final class RunAssembly {
   private final UnaryOperator<LocalTask> tasks;
 
   private RunAssembly(RunDescription description, NodeShare share, Optional<SavedModel> from) {
-    this(description, share, from, UnaryOperator.identity(), PartitionPlans.of(description, share));
+    this(description, share, share.screening(description), from);
+  }
+
+  private RunAssembly(
+      RunDescription description, NodeShare share, Screening screening, Optional<SavedModel> from) {
+    this(
+        description,
+        share,
+        screening,
+        from,
+        UnaryOperator.identity(),
+        PartitionPlans.of(description, share));
   }
 
   private RunAssembly(
       RunDescription description,
       NodeShare share,
+      Screening screening,
       Optional<SavedModel> from,
       UnaryOperator<LocalTask> tasks,
       Optional<PrivacyPlans> privacyPlans) {
@@ -96,7 +108,7 @@ public final class RunAssembly {
     this.description = description;
     this.share = share;
     this.from = from;
-    screening = share.screening(description);
+    this.screening = screening;
     data = share.data().withHeldOut(screening.validation(), share.data().test());
     curvePart = sampleOf(data.validation(), MAX_CURVE_SAMPLES);
     selectionPart =
@@ -174,12 +186,9 @@ public final class RunAssembly {
       Optional<PrivacyPlans> privacyPlans) {
     Partitions whole = Partitions.whole(data.train(), description.learners());
     double meanSamples = description.data().placement().meanSamples();
+    NodeShare share = new NodeShare(data, whole, meanSamples, embeddings);
     return new RunAssembly(
-        description,
-        new NodeShare(data, whole, meanSamples, embeddings),
-        from,
-        tasks,
-        privacyPlans);
+        description, share, share.screening(description), from, tasks, privacyPlans);
   }
 
   /** Like {@link #open(RunDescription)}, and checks that all learners fit this machine's memory. */
@@ -191,7 +200,8 @@ public final class RunAssembly {
     Optional<RunAssembly> opened = node.opened().filter(known -> known.hasDataOf(description));
     RunAssembly assembly =
         opened.isPresent()
-            ? new RunAssembly(description, opened.get().share, opened.get().from)
+            ? new RunAssembly(
+                description, opened.get().share, opened.get().screening, opened.get().from)
             : read(description, node);
     try (Workspace trial = RunInput.MODEL.open(description, assembly::newTrialWorkspace)) {
       long parametersOfLearner = assembly.parametersOfLearner(trial.model(), learnersHere);
@@ -272,6 +282,7 @@ public final class RunAssembly {
   private boolean hasDataOf(RunDescription run) {
     return run.seed() == description.seed()
         && run.learners() == description.learners()
+        && run.behaviour().equals(description.behaviour())
         && ModelTraits.of(run.model()) == ModelTraits.of(description.model())
         && run.privacy().equals(description.privacy())
         && run.from().equals(description.from())
@@ -392,6 +403,7 @@ public final class RunAssembly {
                 new RunDescription.Limits(
                     updates, 0, 0, 0, false, description.limits().keepsBest())),
         share,
+        screening,
         from,
         tasks,
         privacyPlans);

@@ -109,20 +109,33 @@ public final class EvaluationSet {
    * @param batch scratch space; a larger one is faster
    */
   public ModelScore evaluate(Model model, ParameterVector theta, Batch batch) {
-    Evaluation score = Evaluator.evaluate(model, theta, samples, batch);
-    if (!model.classifies() && target.isNumber()) {
-      return ModelScore.ofNumbers(score, rmse(score.loss()), r2(score.loss()));
-    }
     ClassesSummary classes = model.classifies() ? classes() : null;
     if (classes == null) {
-      return ModelScore.ofClasses(score, null, null);
+      Evaluation score = Evaluator.evaluate(model, theta, samples, batch);
+      return !model.classifies() && target.isNumber()
+          ? ModelScore.ofNumbers(score, rmse(score.loss()), r2(score.loss()))
+          : ModelScore.ofClasses(score, null, null);
     }
     List<String> names = names();
-    List<ConfusionCounts> counts = ConfusionCounts.of(model, theta, samples, batch, names.size());
+    int width = model.outputs();
+    boolean isRanked = (long) samples.size() * names.size() <= MAX_RANKED_OUTPUTS;
+    float[] all = new float[isRanked ? Math.multiplyExact(samples.size(), width) : 0];
+    ConfusionCounts.Counter counter = new ConfusionCounts.Counter(names.size());
+    Evaluation score =
+        Evaluator.evaluate(
+            model,
+            theta,
+            samples,
+            batch,
+            (any, rows, outputs, first) -> {
+              counter.accept(model, rows, outputs, first);
+              if (isRanked) {
+                System.arraycopy(outputs, 0, all, first * width, rows.rows() * width);
+              }
+            });
+    List<ConfusionCounts> counts = counter.counts();
     List<RankingScore> rankings =
-        (long) samples.size() * names.size() <= MAX_RANKED_OUTPUTS
-            ? RankingScore.ofClasses(model, theta, samples, batch, names.size())
-            : List.of();
+        isRanked ? RankingScore.ofClasses(all, samples, names.size()) : List.of();
     return ModelScore.ofClasses(
         score,
         classes.with(names, counts),

@@ -51,9 +51,9 @@ public final class HtmlReport {
   private final Markup page = new Markup();
   private final Optional<ModelSections> model;
 
-  private HtmlReport(ReportInput input, List<Plot> plots) {
+  private HtmlReport(ReportInput input, List<Plot> plots, Optional<ModelSections> model) {
     this.input = input;
-    model = Optional.ofNullable(input.model()).map(ModelSections::new);
+    this.model = model;
     this.plots = plots.stream().collect(Collectors.toMap(Plot::name, Function.identity()));
   }
 
@@ -63,7 +63,12 @@ public final class HtmlReport {
    * @param plots the result of {@link Plots#all}; missing plots are omitted
    */
   public static String render(ReportInput input, List<Plot> plots) {
-    return new HtmlReport(input, plots).render();
+    return render(input, plots, Optional.ofNullable(input.model()).map(ModelSections::new));
+  }
+
+  /** Renders the report with the sections that have been built from {@code input.model()}. */
+  static String render(ReportInput input, List<Plot> plots, Optional<ModelSections> model) {
+    return new HtmlReport(input, plots, model).render();
   }
 
   private String render() {

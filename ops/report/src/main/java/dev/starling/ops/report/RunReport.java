@@ -1,5 +1,6 @@
 package dev.starling.ops.report;
 
+import dev.starling.data.Parallel;
 import dev.starling.federation.SiteResults;
 import dev.starling.ops.results.ReleasedResults;
 import dev.starling.ops.results.ReportInput;
@@ -8,6 +9,7 @@ import dev.starling.rundir.RunDirectory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes the plots, as SVG and PNG, and the HTML report of a finished run. Stateless. */
 public final class RunReport implements ReportWriter {
@@ -17,17 +19,16 @@ public final class RunReport implements ReportWriter {
   @Override
   public void write(RunDirectory directory, ReportInput input) {
     List<Plot> plots = new ArrayList<>(Plots.all(input));
-    if (input.model() != null) {
-      plots.addAll(new ModelSections(input.model()).plots());
-    }
+    Optional<ModelSections> model = Optional.ofNullable(input.model()).map(ModelSections::new);
+    model.ifPresent(sections -> plots.addAll(sections.plots()));
     // The first plot is drawn alone: Java 2D can deadlock if two threads initialize its classes.
-    List<Rendered> rendered = new ArrayList<>(plots.stream().limit(1).map(Rendered::new).toList());
-    rendered.addAll(plots.parallelStream().skip(1).map(Rendered::new).toList());
-    for (Rendered plot : rendered) {
-      directory.write(directory.plot(plot.name, "svg"), plot.svg);
-      directory.write(directory.plot(plot.name, "png"), plot.png);
-    }
-    directory.write(directory.report(), HtmlReport.render(input, plots));
+    plots.stream().limit(1).forEach(plot -> new Rendered(plot).write(directory));
+    // Other plots are drawn while this thread waits for the disk.
+    Parallel.<Rendered>inOrder(
+        plots.size(),
+        tasks -> plots.stream().skip(1).forEach(plot -> tasks.accept(() -> new Rendered(plot))),
+        plot -> plot.write(directory));
+    directory.write(directory.report(), HtmlReport.render(input, plots, model));
   }
 
   @Override
@@ -53,6 +54,11 @@ public final class RunReport implements ReportWriter {
       name = plot.name();
       svg = plot.toSvg().getBytes(StandardCharsets.UTF_8);
       png = plot.toPng();
+    }
+
+    void write(RunDirectory directory) {
+      directory.write(directory.plot(name, "svg"), svg);
+      directory.write(directory.plot(name, "png"), png);
     }
   }
 }

@@ -3,13 +3,13 @@ package dev.starling.ops.predict;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.Parallel;
 import dev.starling.model.Batch;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -31,12 +31,15 @@ public final class PermutationImportance implements AutoCloseable {
   private static final int MAX_ROWS = 10_000;
   private static final int BATCH_ROWS = 256;
 
+  /** Each thread holds a copy of the rows and of the model. */
+  private static final int MAX_THREADS = 4;
+
   private final List<FeatureColumn> columns;
   private final DataSet samples;
   private final long seed;
-  private final Model model;
-  private final ParameterVector theta;
-  private final Batch batch;
+  private final ModelSpec kind;
+  private final float[] parameters;
+  private final Scorer own;
 
   /**
    * Prepares the measurement on {@code rows}, or on a random sample of {@value #MAX_ROWS} of them.
@@ -49,10 +52,9 @@ public final class PermutationImportance implements AutoCloseable {
     columns = schema.columns();
     int[] order = permutation(rows.size(), RandomStream.named(seed, "importance-rows", 0));
     samples = rows.size() <= MAX_ROWS ? rows : rows.subset(Arrays.copyOf(order, MAX_ROWS));
-    model = kind.create(rows.features(), rows.classes(), BATCH_ROWS);
-    theta = ParameterVector.allocate(parameters.length);
-    theta.copyFrom(parameters);
-    batch = Batch.allocate(BATCH_ROWS, rows.features());
+    this.kind = kind;
+    this.parameters = parameters;
+    own = new Scorer();
   }
 
   /** Returns the number of rows that each pass scores. */
@@ -68,45 +70,77 @@ public final class PermutationImportance implements AutoCloseable {
   /** Makes one pass with a shuffled column, and returns its duration. */
   public long timePassNs(NanoClock clock) {
     long startNs = clock.nanoTime();
-    shuffledLoss(0, columns.get(0).features(), RandomStream.named(seed, "importance", 0));
+    own.shuffledLoss(0, columns.get(0).features(), RandomStream.named(seed, "importance", 0));
     return clock.nanoTime() - startNs;
   }
 
+  /** Divides the columns among several threads, whose number does not affect the result. */
   public ColumnImportances measure() {
-    double loss = lossOn(samples);
-    List<ColumnImportances.Column> measured = new ArrayList<>();
-    int first = 0;
-    for (FeatureColumn column : columns) {
-      RandomStream random = RandomStream.named(seed, "importance", measured.size());
-      double[] increases = new double[REPEATS];
-      for (int repeat = 0; repeat < REPEATS; repeat++) {
-        increases[repeat] = shuffledLoss(first, first + column.features(), random) - loss;
-      }
-      double mean = Arrays.stream(increases).sum() / REPEATS;
-      double variance =
-          Arrays.stream(increases).map(each -> (each - mean) * (each - mean)).sum() / REPEATS;
-      measured.add(
-          new ColumnImportances.Column(
-              column.name(), finiteOrNull(mean), finiteOrNull(Math.sqrt(variance))));
-      first += column.features();
+    double loss = own.lossOn(samples);
+    int[] firstFeatures = new int[columns.size() + 1];
+    for (int i = 0; i < columns.size(); i++) {
+      firstFeatures[i + 1] = firstFeatures[i] + columns.get(i).features();
     }
-    measured.sort(
+    ColumnImportances.Column[] measured = new ColumnImportances.Column[columns.size()];
+    int threads = Math.min(Math.min(MAX_THREADS, Parallel.THREADS), columns.size());
+    Parallel.forEach(
+        threads,
+        thread -> {
+          try (Scorer scorer = new Scorer()) {
+            for (int i = thread; i < measured.length; i += threads) {
+              measured[i] = scorer.importance(i, firstFeatures[i], loss);
+            }
+          }
+        });
+    Arrays.sort(
+        measured,
         Comparator.comparing(
             ColumnImportances.Column::mean, Comparator.nullsLast(Comparator.reverseOrder())));
-    return new ColumnImportances(samples.size(), REPEATS, finiteOrNull(loss), measured);
+    return new ColumnImportances(samples.size(), REPEATS, finiteOrNull(loss), List.of(measured));
   }
 
   @Override
   public void close() {
-    CloseHelper.closeAll(batch, theta, model);
+    own.close();
   }
 
-  private double shuffledLoss(int first, int end, RandomStream random) {
-    return lossOn(ColumnShuffle.apply(samples, first, end, permutation(samples.size(), random)));
-  }
+  /** One thread's copy of the model. */
+  private final class Scorer implements AutoCloseable {
+    private final Model model = kind.create(samples.features(), samples.classes(), BATCH_ROWS);
+    private final ParameterVector theta = ParameterVector.allocate(parameters.length);
+    private final Batch batch = Batch.allocate(BATCH_ROWS, samples.features());
 
-  private double lossOn(DataSet rows) {
-    return Evaluator.evaluate(model, theta, rows, batch).loss();
+    Scorer() {
+      theta.copyFrom(parameters);
+    }
+
+    ColumnImportances.Column importance(int index, int firstFeature, double loss) {
+      FeatureColumn column = columns.get(index);
+      RandomStream random = RandomStream.named(seed, "importance", index);
+      double[] increases = new double[REPEATS];
+      for (int repeat = 0; repeat < REPEATS; repeat++) {
+        increases[repeat] =
+            shuffledLoss(firstFeature, firstFeature + column.features(), random) - loss;
+      }
+      double mean = Arrays.stream(increases).sum() / REPEATS;
+      double variance =
+          Arrays.stream(increases).map(each -> (each - mean) * (each - mean)).sum() / REPEATS;
+      return new ColumnImportances.Column(
+          column.name(), finiteOrNull(mean), finiteOrNull(Math.sqrt(variance)));
+    }
+
+    double shuffledLoss(int first, int end, RandomStream random) {
+      return lossOn(ColumnShuffle.apply(samples, first, end, permutation(samples.size(), random)));
+    }
+
+    double lossOn(DataSet rows) {
+      return Evaluator.evaluate(model, theta, rows, batch).loss();
+    }
+
+    @Override
+    public void close() {
+      CloseHelper.closeAll(batch, theta, model);
+    }
   }
 
   private static int[] permutation(int size, RandomStream random) {
