@@ -48,6 +48,20 @@ class Split:
 
 
 @dataclass(frozen=True)
+class Predictions:
+    """A model's answers for the test rows: a number per row, or a probability per row and class."""
+    truth: Any
+    values: Any
+    # None for regression.
+    classes: Sequence[object] | None
+
+    def loss(self, rows: Any = slice(None), unknown: float = MIN_PROBABILITY) -> float:
+        if self.classes is None:
+            return rmse(self.truth[rows], self.values[rows])
+        return log_loss(self.truth[rows], self.values[rows], self.classes, unknown)
+
+
+@dataclass(frozen=True)
 class Result:
     loss: float
     seconds: float
@@ -72,14 +86,19 @@ def parse_arguments(words: list[str]) -> argparse.Namespace:
         epilog="Example: %(prog)s houses.csv.gz --seeds 1 2 3 -- --model tabular --no-baselines")
     parser.add_argument("tables", nargs="+", type=Path, metavar="TABLE",
                         help="a comma-separated file with a header, also compressed, or a .parquet file or folder")
+    parser.add_argument("--seeds", nargs="+", type=int, default=[None], metavar="SEED",
+                        help="one run per seed, on the same split; default: one run with each program's default seed")
+    return parse_with_common_options(parser, words)
+
+
+def parse_with_common_options(parser: argparse.ArgumentParser, words: list[str]) -> argparse.Namespace:
+    """The words after -- become `train_options`."""
     parser.add_argument("--target", metavar="COLUMN", help="default: the last column")
     parser.add_argument("--task", choices=["classification", "regression"],
                         help="default: regression if the target is numeric and has more than two values")
-    parser.add_argument("--seeds", nargs="+", type=int, default=[None], metavar="SEED",
-                        help="one run per seed, on the same split; default: one run with each program's default seed")
     parser.add_argument("--train-percent", type=int, default=80, metavar="N", help="default: 80")
     parser.add_argument("--shuffle", action="store_true", help="shuffle the rows first, as a sorted table needs")
-    parser.add_argument("--json", type=Path, metavar="FILE", help="also write the figures of each run to FILE")
+    parser.add_argument("--json", type=Path, metavar="FILE", help="also write the figures to FILE")
     parser.add_argument("--starling", default=str(LAUNCHER), metavar="LAUNCHER", help="default: ops/bin/starling")
     end = [*words, "--"].index("--")
     arguments = parser.parse_args(words[:end])
@@ -97,24 +116,41 @@ def read(table: Path, **csv_options: Any) -> pd.DataFrame:
     return pd.read_parquet(table) if is_parquet(table) else pd.read_csv(table, low_memory=False, **csv_options)
 
 
-def write_split(table: Path, arguments: argparse.Namespace, folder: Path) -> Split:
-    """Leaves out the rows without a target. The cells of a CSV file keep their spelling."""
+def require_column(rows: pd.DataFrame, name: str) -> None:
+    if name not in rows:
+        raise Failure(f"no column is named {name}: choose one of {', '.join(rows.columns)}")
+
+
+def read_labelled(table: Path, arguments: argparse.Namespace) -> tuple[pd.DataFrame, bool]:
+    """Returns the rows that have a target, with the target as last column, and whether the task is regression.
+
+    The cells of a CSV file keep their spelling.
+    """
     rows = read(table, dtype=str, keep_default_na=False)
     target = arguments.target or rows.columns[-1]
-    if target not in rows:
-        raise Failure(f"no column is named {target}: choose one of {', '.join(rows.columns)}")
+    require_column(rows, target)
     values = (rows if is_parquet(table) else read(table, usecols=[target]))[target]
     rows = rows.loc[values.notna(), [*rows.columns.drop(target), target]]
     if arguments.shuffle:
         rows = rows.sample(frac=1, random_state=0)
+    is_quantity = pd.api.types.is_numeric_dtype(values) and values.nunique() > 2
+    return rows, arguments.task == "regression" if arguments.task else is_quantity
+
+
+def write_parts(train: pd.DataFrame, test: pd.DataFrame, is_regression: bool, table: Path, folder: Path) -> Split:
+    """Writes both parts in the format of `table`."""
+    files = [folder / (name + (".parquet" if is_parquet(table) else ".csv")) for name in ("train", "test")]
+    for file, part in zip(files, (train, test)):
+        (part.to_parquet if is_parquet(table) else part.to_csv)(file, index=False)
+    return Split(files[0], files[1], train.columns[-1], is_regression)
+
+
+def write_split(table: Path, arguments: argparse.Namespace, folder: Path) -> Split:
+    rows, is_regression = read_labelled(table, arguments)
     end = len(rows) * arguments.train_percent // 100
     if end == 0:
         raise Failure(f"too few rows have a target: {len(rows)}")
-    train, test = (folder / (name + (".parquet" if is_parquet(table) else ".csv")) for name in ("train", "test"))
-    for file, part in ((train, rows.iloc[:end]), (test, rows.iloc[end:])):
-        (part.to_parquet if is_parquet(table) else part.to_csv)(file, index=False)
-    is_quantity = pd.api.types.is_numeric_dtype(values) and values.nunique() > 2
-    return Split(train, test, target, arguments.task == "regression" if arguments.task else is_quantity)
+    return write_parts(rows.iloc[:end], rows.iloc[end:], is_regression, table, folder)
 
 
 def rmse(truth: Any, predicted: Any) -> float:
@@ -130,10 +166,10 @@ def class_key(label: object) -> object:
         return text.lower() if text.lower() in ("true", "false") else text
 
 
-def log_loss(truth: Any, probabilities: Any, classes: Sequence[object]) -> float:
-    """A class that the model does not know gets the least probability."""
+def log_loss(truth: Any, probabilities: Any, classes: Sequence[object], unknown: float = MIN_PROBABILITY) -> float:
+    """A class that the model does not know gets the probability `unknown`."""
     column = {class_key(label): index for index, label in enumerate(classes)}
-    return statistics.fmean(-math.log(max(row[column[key]] if key in column else 0, MIN_PROBABILITY))
+    return statistics.fmean(-math.log(max(row[column[key]] if key in column else unknown, MIN_PROBABILITY))
                             for key, row in zip(map(class_key, truth), np.asarray(probabilities)))
 
 
@@ -143,9 +179,22 @@ def run(*command: object) -> None:
         raise Failure(f"starling {command[1]} exited with code {done.returncode}: {done.stderr.strip()}")
 
 
+def predict_with_starling(launcher: object, model: Path, split: Split) -> Predictions:
+    with tempfile.TemporaryDirectory() as folder:
+        file = Path(folder, "predictions.csv")
+        run(launcher, "predict", model, split.test, "--out", file)
+        test = read(split.test)
+        answers = read(file).iloc[:, test.shape[1]:]
+    truth = test[split.target].to_numpy()
+    if split.is_regression:
+        return Predictions(truth, answers.iloc[:, 0].to_numpy(), None)
+    classes = [column.removeprefix(PROBABILITY_PREFIX) for column in answers.columns[1:]]
+    return Predictions(truth, answers.iloc[:, 1:].to_numpy(), classes)
+
+
 def measure_starling(split: Split, seed: int | None, arguments: argparse.Namespace) -> Result:
     with tempfile.TemporaryDirectory() as name:
-        out, predictions = Path(name, "run"), Path(name, "predictions.csv")
+        out = Path(name, "run")
         start = time.perf_counter()
         run(arguments.starling, "train", "--data", split.train, "--test", split.test, "--target", split.target,
             "--task", "regression" if split.is_regression else "classification", "--out", out, "--quiet",
@@ -153,14 +202,7 @@ def measure_starling(split: Split, seed: int | None, arguments: argparse.Namespa
             "--set", f"bounds.cache={json.dumps(name)}",
             *([] if seed is None else ["--seed", seed]), *arguments.train_options)
         seconds = time.perf_counter() - start
-        run(arguments.starling, "predict", out, split.test, "--out", predictions)
-        test = read(split.test)
-        answers = read(predictions).iloc[:, test.shape[1]:]
-        if split.is_regression:
-            loss = rmse(test[split.target], answers.iloc[:, 0])
-        else:
-            classes = [column.removeprefix(PROBABILITY_PREFIX) for column in answers.columns[1:]]
-            loss = log_loss(test[split.target], answers.iloc[:, 1:], classes)
+        loss = predict_with_starling(arguments.starling, out, split).loss()
         return Result(loss, seconds, json.loads((out / "summary.json").read_bytes())["run"]["seconds"])
 
 
@@ -179,28 +221,37 @@ def features_and_target(split: Split) -> tuple[pd.DataFrame, Any, int]:
     return pd.DataFrame({f"f{index}": encoded(rows[name]) for index, name in enumerate(rows)}), target, len(train)
 
 
-def train_lightgbm(split: Split, seed: int | None, launch_time: float) -> Result:
+def predict_with_lightgbm(split: Split, seed: int | None) -> tuple[Predictions, float, float]:
+    """Returns the better model's predictions, and the times at which reading began and the longer run ended."""
     import lightgbm
     warnings.simplefilter("ignore", FutureWarning)
     start = time.time()
     x, y, test = features_and_target(split)
     validation = test * 7 // 8
+    # LightGBM refuses a validation row whose class it has not trained on.
+    usable = np.full(test - validation, True) if split.is_regression else pd.Series(
+        y[validation:test]).isin(y[:validation]).to_numpy()
     estimator: Any = lightgbm.LGBMRegressor if split.is_regression else lightgbm.LGBMClassifier
     try:
         longer = estimator(random_state=seed, verbose=-1, **LONGER_RUN).fit(
-            x[:validation], y[:validation], eval_set=[(x[validation:test], y[validation:test])],
+            x[:validation], y[:validation], eval_set=[(x[validation:test][usable], y[validation:test][usable])],
             callbacks=[lightgbm.early_stopping(PATIENCE_ROUNDS, verbose=False)])
         end = time.time()
         default = estimator(random_state=seed, verbose=-1).fit(x[:test], y[:test])
     except (lightgbm.basic.LightGBMError, TypeError, ValueError) as error:
         raise Failure(f"LightGBM failed: {error}") from error
 
-    def loss(model: Any) -> float:
+    def predictions(model: Any) -> Predictions:
         if split.is_regression:
-            return rmse(y[test:], model.predict(x[test:]))
-        return log_loss(y[test:], model.predict_proba(x[test:]), model.classes_)
+            return Predictions(y[test:], model.predict(x[test:]), None)
+        return Predictions(y[test:], model.predict_proba(x[test:]), model.classes_)
 
-    return Result(min(loss(longer), loss(default)), end - launch_time, end - start)
+    return min(predictions(longer), predictions(default), key=Predictions.loss), start, end
+
+
+def train_lightgbm(split: Split, seed: int | None, launch_time: float) -> Result:
+    predictions, start, end = predict_with_lightgbm(split, seed)
+    return Result(predictions.loss(), end - launch_time, end - start)
 
 
 def measure_lightgbm(split: Split, seed: int | None) -> Result:
