@@ -27,31 +27,30 @@ class SitesTutorialTest {
 
   @TempDir private Path folder;
 
+  /** Generated tables stand in for the tutorial's download. */
   @Test
-  void shouldTrainWithoutAndWithCertificatesAsTheTutorialSays() throws Exception {
-    List<String> scripts = TUTORIAL.blocks("sh");
+  void shouldEndWithVerdictsReportsAndAPersonalModelAsTheTutorialSays() throws Exception {
     List<String> commands = TUTORIAL.blocks("");
-    assertThat(scripts).hasSize(2);
     assertThat(commands).hasSize(3);
-    String start = commands.get(0).replaceAll("(?m)^starling", "terminal $0") + "await_sites\n";
 
     String output =
         new ManualShell(folder)
             .runIsolated(
                 PRELUDE
-                    + scripts.get(0)
-                    + start
+                    + "write_tables late 400\n"
+                    + String.join("", TUTORIAL.blocks("sh"))
+                    + commands.get(0).replaceAll("(?m)^starling", "terminal $0")
+                    + "await_sites\n"
                     + commands.get(1)
-                    + "stop_sites\n"
-                    + scripts.get(1)
-                    + start
+                    + "await_reports\n"
                     + commands.get(2));
 
-    assertThat(output.lines().filter(line -> line.matches("\\d+,(none|dull|sharp),.*")))
-        .as(output)
-        .hasSize(80);
-    requireOneModel("together", "local");
-    requireOneModel("secured", "alice");
+    requireOneModel("together", "alice");
+    for (String site : SITES) {
+      assertThat(output).containsPattern(site + ": (gained|harmed|no clear difference): ");
+    }
+    assertThat(folder.resolve("together/report.html")).isNotEmptyFile();
+    assertThat(Files.readAllLines(folder.resolve("predictions.csv"))).hasSize(401);
   }
 
   @Test
@@ -65,7 +64,10 @@ class SitesTutorialTest {
 
     new ManualShell(folder)
         .runIsolated(
-            PRELUDE + String.join("", TUTORIAL.blocks("sh")) + "train_through_hub\n",
+            PRELUDE
+                + "write_tables disease 80\n"
+                + TUTORIAL.blocks("sh").get(1)
+                + "train_through_hub\n",
             "nft",
             "openssl",
             "openvpn");
