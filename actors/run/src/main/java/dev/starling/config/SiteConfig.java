@@ -18,6 +18,17 @@ import java.util.TreeMap;
 /**
  * The user's configuration of a run among sites, divided into the keys that travel to the sites and
  * those of the submitter's own process. Immutable.
+ *
+ * <p>A key in a file counts as stated, as with {@code --set}. The exception is a file that lists
+ * every key, such as the output of {@code starling config}: there, a key that has its general
+ * default gets the default for sites. The submitter's own keys, such as {@code output.directory},
+ * have no effect at a site.
+ *
+ * <p>Unless the model is {@code tabular}, a site's batch size gives ten epochs in 1,000 updates at
+ * a site of average size, from 32 to 1,024 rows. The L2 penalty is 1/n for a linear model and 6/n
+ * for a network, at most 0.1, where n counts the rows of all sites. Where {@link LinearSiteRules}
+ * does not apply, a run makes 1,000 updates of {@code sgd} at 0.03. Under DP-SGD, the budget gives
+ * between 50 and 2,000 updates (200 at ε = 1 and δ = 1e-4), which sites make at 25 per second.
  */
 public final class SiteConfig {
   private static final List<String> OWN_SECTIONS =

@@ -18,6 +18,9 @@ import java.util.function.Function;
  * value of a column stands for at least {@code minCount} rows. The knots of a model come from the
  * submitter, and could otherwise enclose the value of a single row. Numbers are binned in their own
  * unit, so that no scale of a schema can shift the bins. Immutable.
+ *
+ * <p>A column has at most 1,024 bins. For a site that releases no statistics, the submitter assumes
+ * evenly spread values.
  */
 public final class BinnedTable {
   private final DataSchema schema;

@@ -34,6 +34,10 @@ import java.util.TreeMap;
  * #outline} adds names, but nothing that the sites have computed from their rows, so a site that
  * refuses it has learned nothing of the others' data. The complete request is signed.
  *
+ * <p>An evaluation has stages too: the model's schema goes only to a site that allows evaluation,
+ * and the model only to a site that has accepted the schema. A site that {@code --only-sites}
+ * leaves out sees only what {@code starling status} shows.
+ *
  * @param settings the configuration keys that the user has set
  * @param defaults the values that the submitter's build has resolved for all other keys that a run
  *     may set, so that sites with other defaults train alike

@@ -19,6 +19,9 @@ import java.util.function.Predicate;
  * <p>A ticket does not expire, so a peer could replay that of a run which ended long ago. The site
  * therefore joins only a run to which two of its sites invite it at the same time, or to which it
  * has itself consented within the run's wait. Neither test compares the clocks of two machines.
+ *
+ * <p>All sites of the run must accept the new site as a peer, and it must accept every site that
+ * may join.
  */
 final class Invitations {
   /** The time without an answer after which the site asks again. */

@@ -31,6 +31,12 @@ import java.util.function.Supplier;
  *
  * <p>The vote cannot finish while too many of a proposal's sites are missing. The run then waits as
  * it does in any other outage.
+ *
+ * <p>The leader is the first connected site in alphabetical order. It leaves out a site that has
+ * fallen behind, or was absent at the best validation, unless the quorum needs that site. If the
+ * leader claims that the final models agree, a site votes only for a mean that is close to its own
+ * final model. A site that returns before its wait is over gets the decided mean and the votes from
+ * any one peer.
  */
 final class MeanAgreement {
   /** The longest that a leader waits for the model of a site that it hears. */

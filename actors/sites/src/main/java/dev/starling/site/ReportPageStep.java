@@ -5,7 +5,12 @@ import dev.starling.data.schema.SchemaJson;
 import dev.starling.federation.SiteResults;
 import java.util.Optional;
 
-/** Writes a site's {@code report.html}, after a run has ended. Stateless. */
+/**
+ * Writes a site's {@code report.html}, after a run has ended. Stateless.
+ *
+ * <p>A page that cannot be written causes only a warning. The site tries again at its next start,
+ * for its latest run.
+ */
 final class ReportPageStep {
   private ReportPageStep() {}
 

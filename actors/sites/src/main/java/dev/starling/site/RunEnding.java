@@ -13,7 +13,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.slf4j.event.Level;
 
-/** Evaluates the final model of a run at a site, and writes the site's results. Stateless. */
+/**
+ * Evaluates the final model of a run at a site, and writes the site's results. Stateless.
+ *
+ * <p>The local-only baseline starts from a new model, and trains for as many steps as the site has
+ * taken, or to its own plateau.
+ */
 final class RunEnding {
   private RunEnding() {}
 

@@ -13,7 +13,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The files of one run in a site's directory. Thread-safe. */
+/**
+ * The files of one run in a site's directory. Thread-safe.
+ *
+ * <p>{@code request.json} and {@code state.json} have a key {@code format}, as the files of {@link
+ * Approvals} do. A site refuses a format that it does not know, and ignores unknown keys. The state
+ * has a checksum of its models, which is checked whenever the file is read. Starling 0.4 wrote
+ * none, so such a state is compared with {@code model.npy}. A site whose state is damaged at a
+ * restart leaves the run. If only {@code model.npy} is damaged, {@code fetch} gets the model and a
+ * warning.
+ *
+ * <p>A site reads its tables when it enters a run, and compares their SHA-256 with the recorded one
+ * after a restart and at the end.
+ */
 final class RunFiles {
   /** Holds the id of the run that the site has started last. */
   private static final String LATEST = "runs/.latest";

@@ -18,6 +18,12 @@ import java.util.TreeMap;
 /**
  * The summary and the sorted numbers of one column of a site's table. They stay at the site. Used
  * by one thread.
+ *
+ * <p>With k the policy's {@code min-count}, a site releases the counts of the categories that have
+ * at least k rows, up to the 1,000 most frequent. It releases the mean and the variance, unless the
+ * column has fewer than k values, or is constant except for 1 to k − 1 values. The integers of a
+ * target are counted like categories. If fewer than k rows hold a rare integer, the mean and the
+ * variance leave those rows out.
  */
 final class ColumnValues implements MappedTable.ColumnSink {
 

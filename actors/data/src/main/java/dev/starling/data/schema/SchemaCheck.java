@@ -11,7 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Compares a site's columns with the agreed schema. A warning holds no value. Stateless. */
+/**
+ * Compares a site's columns with the agreed schema. A warning holds no value. Stateless.
+ *
+ * <p>The check warns of a column that is absent, constant or mostly missing; whose categories are
+ * mostly unknown, or differ from the schema's in upper and lower case; or whose numbers are far
+ * from the schema's range. A run also warns of numbers that are far from those of the other sites.
+ * An absent column is imputed.
+ */
 final class SchemaCheck {
   /** Without a declared range, a value this many deviations from the mean is out of range. */
   private static final double DEVIATIONS = 3;

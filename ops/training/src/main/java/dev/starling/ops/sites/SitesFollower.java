@@ -31,6 +31,9 @@ import org.agrona.concurrent.SystemNanoClock;
  *
  * <p>A run seems to be over once a model is confirmed, once the run is stopped, or once a model has
  * arrived and only one site is still working.
+ *
+ * <p>From then on the follower waits for ten more minutes, or for as long as it has already
+ * followed the run, so that one site cannot keep it waiting for ever.
  */
 final class SitesFollower {
   private static final long POLL_MS = 200;

@@ -34,6 +34,9 @@ import org.agrona.concurrent.SystemEpochClock;
 /**
  * Asks sites for scores or statistics, without a run. A site that refuses is left out with a
  * warning, unless the user has named it. Blocks. Not thread-safe.
+ *
+ * <p>A site with a privacy budget refuses statistics, and evaluates only if {@code privacy.public}
+ * lists {@code scores}.
  */
 public final class SitesQueries {
   private static final int MAX_SHOWN_CATEGORIES = 6;

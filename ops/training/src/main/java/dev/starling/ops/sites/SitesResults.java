@@ -33,7 +33,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns the last answers of a run's sites into the submitter's run directory and summary. */
+/**
+ * Turns the last answers of a run's sites into the submitter's run directory and summary.
+ *
+ * <p>A line {@code unverified} names a check that was not possible: the run had no certificates,
+ * the mean has only two sites, a report was written by Starling 0.4, or the final models differ. If
+ * they differ after few pushes, a warning suggests a lower {@code --update-rate}, because the mean
+ * of models that have not mixed can be no better than chance.
+ */
 final class SitesResults {
   /** Pushes per site after which models agree, unless their rows keep them apart. */
   private static final int PUSHES_TO_AGREE = 20;
