@@ -73,8 +73,8 @@ public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate, Behaviour be
   }
 
   /**
-   * Returns whether the last model should replace the one with the lowest validation loss. At the
-   * full learning rate the loss scatters, so the lowest of many is partly luck that fresh rows do
+   * Returns whether the last model should replace the one with the lowest validation loss. At a
+   * high learning rate the loss scatters, so the lowest of many is partly luck that fresh rows do
    * not repeat. The annealed model therefore has to reach only the running median at that point.
    *
    * @param curve oldest first; contains {@code lowest}, unless that is absent
@@ -85,8 +85,7 @@ public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate, Behaviour be
     // The loss of the initial model owes nothing to noisy steps.
     if (!behaviour.has(Change.ANNEALED_OVER_LUCKY)
         || !anneal.isPresent()
-        || lowest.updates() == 0
-        || lowest.updates() > anneal.fromUpdates()) {
+        || lowest.updates() == 0) {
       return false;
     }
     int at = curve.indexOf(lowest);

@@ -86,6 +86,9 @@ class PlateauRuleTest {
     double[] lucky = {30, 9, 8, 7.8, 6.8, 7.6, 8.1, 7.5, 7.4, 7.3};
     assertThat(prefersLast(Behaviour.LATEST, lucky)).isTrue();
     assertThat(prefersLast(new Behaviour(7), lucky)).isFalse();
+    assertThat(prefersLast(Behaviour.LATEST, 30, 9, 9, 8, 8, 8, 8, 5, 7, 6))
+        .as("luck early in the anneal")
+        .isTrue();
   }
 
   @Test
@@ -97,9 +100,8 @@ class PlateauRuleTest {
   }
 
   @Test
-  void shouldNotReplaceTheInitialModelOrOneOfTheAnnealNorChooseADivergedOne() {
+  void shouldNotReplaceTheInitialModelNorChooseADivergedOne() {
     assertThat(prefersLast(Behaviour.LATEST, 5, 9, 9, 8, 8, 8, 8, 7, 6, 6)).isFalse();
-    assertThat(prefersLast(Behaviour.LATEST, 30, 9, 9, 8, 8, 8, 8, 5, 7, 6)).isFalse();
     assertThat(prefersLast(Behaviour.LATEST, 30, 9, 9, 5, 8, 8, 8, 7, 7, Double.NaN)).isFalse();
   }
 
