@@ -1,5 +1,6 @@
 package dev.starling.model;
 
+import dev.starling.params.FloatWindow;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
@@ -28,6 +29,7 @@ final class CategoryLookup implements EmbeddingBlock.Lookup {
   private final int[] trainingRows;
   private final EmbeddingBlock.Place place;
   private final float penalty;
+  private final FloatWindow window = new FloatWindow();
 
   /** The entry of each row of the batch. */
   private final int[] entries;
@@ -81,16 +83,16 @@ final class CategoryLookup implements EmbeddingBlock.Lookup {
     Kernels.clear(gradient, place.parameter(), length);
     Kernels.add(theta, place.parameter(), gradient, place.parameter(), length);
     Kernels.scale(penalty, gradient, place.parameter(), length);
-    for (int unit = 0; unit < width; unit++) {
-      scatter(unit, rows, derivatives, gradient);
-    }
+    scatter(rows, derivatives, window.wrap(gradient, place.parameter(), length));
   }
 
-  private void scatter(int unit, int rows, float[] derivatives, ParameterVector gradient) {
-    int first = place.parameter() + unit;
-    for (int row = 0, from = place.output() + unit; row < rows; row++, from += place.stride()) {
-      int at = first + entries[row] * width;
-      gradient.set(at, gradient.get(at) + derivatives[from]);
+  /** Adds row by row. Unit by unit, an addition to a frequent category would wait for the last. */
+  private void scatter(int rows, float[] derivatives, FloatWindow table) {
+    for (int row = 0, from = place.output(); row < rows; row++, from += place.stride()) {
+      int at = entries[row] * width;
+      for (int unit = 0; unit < width; unit++) {
+        table.set(at + unit, table.get(at + unit) + derivatives[from + unit]);
+      }
     }
   }
 }
