@@ -101,6 +101,23 @@ class StartScriptTest {
   }
 
   @Test
+  void shouldSendJavasWarningsToStandardErrorUnlessTheUserConfiguresItsLog() throws Exception {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    Stream.of(start(Map.of()).split(" ", -1))
+        .filter(flag -> flag.startsWith("-Xlog"))
+        .forEach(command::add);
+    // Java warns that no message has these tags.
+    command.addAll(List.of("-Xlog:gc+cds+jni", "-version"));
+
+    Process java = new ProcessBuilder(command).start();
+
+    assertThat(java.getInputStream()).isEmpty();
+    assertThat(java.getErrorStream()).asString(StandardCharsets.UTF_8).contains("[warning]");
+    assertThat(start(Map.of("JAVA_TOOL_OPTIONS", "-Xlog:gc"))).doesNotContain("-Xlog:all");
+  }
+
+  @Test
   void shouldGiveTheHeapHalfOfAContainersMemoryUnlessItIsStated() throws Exception {
     mockControlGroups("0::/pod/node");
     limit("pod/node/memory.max", "max");
