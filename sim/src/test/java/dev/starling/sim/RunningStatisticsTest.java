@@ -1,8 +1,12 @@
 package dev.starling.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.model.LibraryModel;
+import dev.starling.model.Models;
+import dev.starling.model.dl4j.NetworkZip;
 import dev.starling.run.RunAssembly;
 import dev.starling.summary.RunSummariser;
 import java.io.IOException;
@@ -13,21 +17,23 @@ import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
 import org.deeplearning4j.nn.conf.layers.BatchNormalization;
 import org.deeplearning4j.nn.conf.layers.DenseLayer;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
+import org.deeplearning4j.nn.params.BatchNormalizationParamInitializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.learning.config.Sgd;
 
-/** What becomes of the statistics of batch normalisation where learners know different classes. */
+/** Tests the running statistics of batch normalization under label skew and quantization. */
 @Tag("compute")
 class RunningStatisticsTest {
   private static final long SEED = 7;
   private static final int PIXELS = 64;
   private static final int HIDDEN = 16;
+  private static final double OFFSET = 1000;
 
   @TempDir private Path folder;
 
@@ -64,31 +70,61 @@ class RunningStatisticsTest {
     assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(0.85);
   }
 
-  /** A frozen layer gives features whose mean is thousands of times their standard deviation. */
+  /**
+   * Batch normalization removes an offset of its features, so a run with one must end like a run
+   * without. The accuracy alone would not tell, because stale pushes lower it by a varying amount.
+   */
   @ParameterizedTest
-  @ValueSource(strings = {"exchange", "push"})
+  @CsvSource({"exchange, 6", "push, 2"})
   @Tag("long")
-  void shouldSurviveQuantizationExceptInAStoredRun(String betweenMachines) throws IOException {
-    DenseLayer.Builder offset =
-        new DenseLayer.Builder().activation(Activation.IDENTITY).biasInit(1000).updater(new Sgd(0));
+  void shouldSurviveQuantizationExceptInAStoredRun(String betweenMachines, long seed)
+      throws IOException {
     String run =
         "algorithm.name=anchored-gossip data.source=digits data.split=iid run.learners=3"
             + " run.updates=300 machines.count=3 machines.bandwidth=[3e5]"
-            + " gossip.between-machines=%s run.model=dl4j:%s"
-                .formatted(betweenMachines, network(offset, false));
+            + " gossip.between-machines=%s run.seed=%d".formatted(betweenMachines, seed);
 
-    double latest = Configured.worstAccuracy(Configured.run(run));
-    double stored = Configured.worstAccuracy(Configured.run(run + " run.behaviour=7"));
+    double centred = worstAccuracyWithOffset(0, run);
+    double latest = worstAccuracyWithOffset(OFFSET, run);
+    double stored = worstAccuracyWithOffset(OFFSET, run + " run.behaviour=7");
 
-    assertThat(latest).isGreaterThan(0.7).isGreaterThan(stored + 0.2);
+    assertThat(latest).isCloseTo(centred, within(0.02)).isGreaterThan(stored + 0.2);
   }
 
+  /**
+   * Trains behind a frozen layer that adds an offset to features whose standard deviation is about
+   * 0.3. The running means start at the offset: from 0, stale pushes and the anchor's lag would
+   * keep them short of it for hundreds of updates.
+   */
+  private double worstAccuracyWithOffset(double offset, String run) throws IOException {
+    DenseLayer.Builder frozen =
+        new DenseLayer.Builder()
+            .activation(Activation.IDENTITY)
+            .biasInit(offset)
+            .updater(new Sgd(0));
+    MultiLayerNetwork network = network(frozen, false);
+    network.getLayer(1).getParam(BatchNormalizationParamInitializer.GLOBAL_MEAN).assign(offset);
+    Path file = Files.write(folder.resolve("network.zip"), NetworkZip.of(network));
+    return Configured.worstAccuracy(Configured.run(run + " run.model=dl4j:" + file));
+  }
+
+  /**
+   * Writes the configuration of an initialized network. When DL4J reads any other, it ignores
+   * {@code useLogStd} and keeps logarithms.
+   */
   private Path network(boolean keepsLogarithms) throws IOException {
-    return network(new DenseLayer.Builder(), keepsLogarithms);
+    MultiLayerNetwork network = network(new DenseLayer.Builder(), keepsLogarithms);
+    Path file =
+        Files.writeString(
+            folder.resolve("network.json"), network.getLayerWiseConfigurations().toJson());
+    try (LibraryModel read = (LibraryModel) Models.parse("dl4j:" + file).create(PIXELS, 10, 1)) {
+      assertThat(read.runningVariances()).hasSize(keepsLogarithms ? 0 : HIDDEN);
+    }
+    return file;
   }
 
-  private Path network(DenseLayer.Builder first, boolean keepsLogarithms) throws IOException {
-    MultiLayerConfiguration network =
+  private static MultiLayerNetwork network(DenseLayer.Builder first, boolean keepsLogarithms) {
+    MultiLayerConfiguration layers =
         new NeuralNetConfiguration.Builder()
             .seed(1)
             .list()
@@ -106,7 +142,9 @@ class RunningStatisticsTest {
                     .activation(Activation.SOFTMAX)
                     .build())
             .build();
-    return Files.writeString(folder.resolve("network.json"), network.toJson());
+    MultiLayerNetwork network = new MultiLayerNetwork(layers);
+    network.init();
+    return network;
   }
 
   private static double worstAccuracy(String model) {
