@@ -282,7 +282,7 @@ public final class RunAssembly {
   private boolean hasDataOf(RunDescription run) {
     return run.seed() == description.seed()
         && run.learners() == description.learners()
-        && run.behaviour().equals(description.behaviour())
+        && run.screensHeldOutRows() == description.screensHeldOutRows()
         && ModelTraits.of(run.model()) == ModelTraits.of(description.model())
         && run.privacy().equals(description.privacy())
         && run.from().equals(description.from())
