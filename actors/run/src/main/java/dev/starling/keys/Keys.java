@@ -1057,8 +1057,7 @@ public final class Keys {
                   + " no more lanes than learners.")
           .auto(
               "auto",
-              "one per core with primal-gossip, else one less; fewer if the transport's buffers would not fit in"
-                  + " aeron.directory");
+              "one per core; fewer if the transport's buffers would not fit in aeron.directory");
 
   public static final Key<String> TLS_KEY =
       text("cluster.tls.key", "")

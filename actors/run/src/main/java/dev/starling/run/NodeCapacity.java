@@ -29,8 +29,8 @@ public record NodeCapacity(
 
   /**
    * Returns whether a run's learners are spread over all cores, in proportion to the nodes' lanes.
-   * Other runs give each node the same number, and leave its extra lane idle: they need fresh
-   * models, and a lane that shares its core with the transport leaves its learners stale.
+   * Other runs give each node the same number. Among several nodes they leave the extra lanes idle:
+   * they need fresh models, and a transport that waits for a core delays them.
    */
   public static boolean isSpread(RunDescription run) {
     return run.gossip().algorithm().isPrimal()

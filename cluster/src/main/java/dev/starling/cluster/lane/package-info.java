@@ -8,8 +8,9 @@
  *
  * <p>{@code LaneExecutor} runs each learner's mailbox on its lane, one mini-batch at a time. On a
  * node with several lanes, the last is the <em>extra lane</em>, which shares its core with the
- * transport. Learners on that lane get staler models, so only {@code primal-gossip} uses it. A lane
- * that has had no learner in a run sleeps until it gets a task; only the first lane stays awake.
+ * transport between nodes. That delays models, so a node uses the lane only if it is alone, or for
+ * {@code primal-gossip}. A lane that has had no learner in a run sleeps until it gets a task; only
+ * the first lane stays awake.
  *
  * <h2>State that threads share</h2>
  *

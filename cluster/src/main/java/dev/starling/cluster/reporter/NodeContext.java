@@ -91,7 +91,8 @@ public record NodeContext(
    * @param remoteNodes the nodes on other machines
    */
   Route routeIn(RunDescription run, int localNodes, int remoteNodes) {
-    int count = NodeCapacity.isSpread(run) ? route.lanes() : route.use().lanes();
+    boolean isAlone = localNodes + remoteNodes == 1;
+    int count = isAlone || NodeCapacity.isSpread(run) ? route.lanes() : route.use().lanes();
     LaneUse wanted =
         new LaneUse(count, Math.min(count, run.learners()), 0, run.gossip().control().exchanges());
     TransportBudget budget = new TransportBudget(route.availableBytes());

@@ -26,21 +26,36 @@ class RunOnEveryCoreTest {
   private final TestRun run = new TestRun();
 
   @Test
-  void shouldUseTheExtraLaneOnlyForPrimalGossip() {
+  void shouldUseTheExtraLaneOfASingleNodeForEveryAlgorithm() {
     try (ClusterNode node =
         start(NodeSettings.singleNode(cluster, "127.0.0.1").lanes(3).extraLanes(1))) {
       TestRun.resultOf(run.run(node, primal("first", 3, 20)));
       assertThat(threadsOfLearners(node)).containsExactly("lane-0", "lane-1", "lane-2");
 
       RunResult other = TestRun.resultOf(run.run(node, TestRun.describe("other", 3, 20)));
-      assertThat(threadsOfLearners(node)).containsExactly("lane-0", "lane-0", "lane-1");
-      assertThat(other.progress().lanes()).isEqualTo(2);
+      assertThat(threadsOfLearners(node)).containsExactly("lane-0", "lane-1", "lane-2");
+      assertThat(other.progress().lanes()).isEqualTo(3);
       assertThat(run.attended).isEmpty();
 
       TestRun.resultOf(run.run(node, primal("fewer", 2, 20)));
       assertThat(run.attended)
           .extracting(RunEvent.MembershipChange::text)
           .containsExactly("the run has learners for only 2 of 3 cores (--learners)");
+    }
+  }
+
+  @Test
+  @Tag("system")
+  void shouldUseTheExtraLanesOfSeveralNodesOnlyForPrimalGossip() {
+    try (ClusterNode first = start(standing("a", 2).extraLanes(1));
+        ClusterNode second = start(standing("b", 2, first).extraLanes(1))) {
+      TestRun.awaitNodes(cluster, first, 2);
+
+      TestRun.resultOf(run.run(first, primal("first", 4, 20)));
+      assertThat(threadsOfLearners(second)).containsExactly("lane-0", "lane-1");
+
+      TestRun.resultOf(run.run(first, TestRun.describe("other", 4, 20)));
+      assertThat(threadsOfLearners(second)).containsExactly("lane-0", "lane-0");
     }
   }
 

@@ -19,8 +19,8 @@ import java.util.Objects;
  * @param joins seed nodes of the cluster as {@code HOST} or {@code HOST:PORT}, including this node
  *     and the same on all nodes; empty for a standalone node that no other node joins
  * @param transport the protocol for models to and from other machines
- * @param extraLanes number of further worker threads, which only {@code primal-gossip} uses, since
- *     it tolerates the staleness of fully loaded cores
+ * @param extraLanes number of further worker threads, which a node uses if it is alone, or for
+ *     {@code primal-gossip}, which tolerates a transport that waits for a core
  */
 public record NodeOptions(
     String cluster,

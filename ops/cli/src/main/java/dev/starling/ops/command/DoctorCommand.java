@@ -112,8 +112,8 @@ public final class DoctorCommand implements Callable<Integer> {
       names = "--lanes",
       paramLabel = "N",
       description =
-          "Number of worker threads (lanes) that run learners. Default: cores minus"
-              + " one, or fewer if the transport buffers do not fit")
+          "Number of worker threads (lanes) that run learners. Default: one per core,"
+              + " or fewer if the transport buffers do not fit")
   private Integer lanes;
 
   @Option(

@@ -160,7 +160,8 @@ public final class NodeCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Number of worker threads (lanes) that run learners. Default: one per core, or fewer if"
-              + " the transport buffers do not fit; only primal-gossip uses the last core.")
+              + " the transport buffers do not fit. Among several nodes, only primal-gossip uses"
+              + " the last core.")
   private Integer lanes;
 
   @Option(

@@ -19,14 +19,6 @@ public record LaneCount(int wanted, int lanes, int nodes) {
     return Math.min(NodeSettings.MAX_LANES, Runtime.getRuntime().availableProcessors());
   }
 
-  /**
-   * Returns the core count minus one, at least 1, leaving a core for the rest of the JVM and the
-   * OS.
-   */
-  public static int spared() {
-    return Math.max(1, cores() - 1);
-  }
-
   /** Fits {@code wanted} lanes for each of {@code nodes} into {@code budget}. */
   public static LaneCount of(TransportBudget budget, int nodes, int wanted) {
     return new LaneCount(wanted, budget.defaultLanes(nodes, wanted), nodes);
@@ -43,9 +35,9 @@ public record LaneCount(int wanted, int lanes, int nodes) {
     return of(budget, 1, cores());
   }
 
-  /** Returns 1 if a lane takes the core that {@link #spared} leaves free, and otherwise 0. */
+  /** Returns 1 if the lanes take the last of several cores, and otherwise 0. */
   public int extraLanes() {
-    return Math.max(0, lanes - spared());
+    return lanes > 1 && lanes >= cores() ? 1 : 0;
   }
 
   /** Returns how many of the wanted lanes the default would allow with unlimited space. */

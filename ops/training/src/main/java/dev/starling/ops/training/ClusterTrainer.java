@@ -119,8 +119,7 @@ public final class ClusterTrainer implements Trainer {
   private int lanes(Path directory) {
     int processors = Runtime.getRuntime().availableProcessors();
     int learners = request.run().learners();
-    boolean isSpread = NodeCapacity.isSpread(request.run());
-    int cores = isSpread ? LaneCount.cores() : LaneCount.spared();
+    int cores = LaneCount.cores();
     int asked = Math.min(request.config().lanes().orElse(cores), learners);
     if (request.config().lanes().isEmpty()) {
       // Learners that follow the cores are already limited to the lanes that fit.
@@ -129,7 +128,7 @@ public final class ClusterTrainer implements Trainer {
       if (count.lanes() <= learners) {
         count.note(directory).ifPresent(this::say);
       }
-      if (isSpread && !followsCores && learners < cores) {
+      if (NodeCapacity.isSpread(request.run()) && !followsCores && learners < cores) {
         say("the run has learners for only %d of %d cores (--learners)".formatted(learners, cores));
       }
       return Math.min(count.lanes(), learners);
