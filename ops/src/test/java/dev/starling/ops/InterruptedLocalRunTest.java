@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.ops.process.ExitCode;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +33,8 @@ class InterruptedLocalRunTest {
   void shouldSaveTheModelsWhenASignalReachesTheWholeProcessGroup(String signal) throws Exception {
     // A build in the background of a shell would pass an ignored SIGINT on.
     List<String> command = new ArrayList<>(List.of("setsid", "env", "--default-signal=INT"));
-    command.addAll(StarlingJvm.command());
+    // The nodes log how they end only with the logging of the product.
+    command.addAll(StarlingJvm.command("-Dlogback.configurationFile=logback.xml"));
     command.addAll(List.of(RUN.split(" ", -1)));
     command.add(folder.toString());
     Process local = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -54,34 +54,48 @@ class InterruptedLocalRunTest {
       assertThat(local.waitFor()).as("%s", printed).isEqualTo(ExitCode.INTERRUPTED.number());
       assertThat(folder.resolve("model.npy")).as("%s", printed).isNotEmptyFile();
       assertThat(nodes).hasSize(2).noneMatch(ProcessHandle::isAlive);
+      for (String log : List.of("jvm-1.log", "jvm-2.log")) {
+        assertThat(folder.resolve(log)).content().contains("told to end with the cluster");
+      }
     } finally {
       local.destroyForcibly();
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"jvm-1", "jvm-2"})
   @Tag("long")
-  void shouldNameAJvmThatDiesBeforeTheRun() throws Exception {
+  void shouldNameAJvmThatDiesBeforeTheRun(String name) throws Exception {
     List<String> command = StarlingJvm.command();
     command.addAll(List.of(RUN.split(" ", -1)));
     command.add(folder.toString());
     Process local = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {
-      // The second JVM starts once the first is ready.
-      while (!Files.exists(folder.resolve("jvm-2.log"))) {
+      List<ProcessHandle> jvms = List.of();
+      while (jvms.size() < 2 || jvms.stream().anyMatch(jvm -> nameOf(jvm).isEmpty())) {
         assertThat(local.waitFor(20, TimeUnit.MILLISECONDS)).isFalse();
+        jvms = local.children().toList();
       }
-      local
-          .children()
-          .min(Comparator.comparing(jvm -> jvm.info().startInstant().orElseThrow()))
-          .orElseThrow()
-          .destroyForcibly();
+      jvms.stream().filter(jvm -> nameOf(jvm).equals(name)).forEach(ProcessHandle::destroyForcibly);
 
       assertThat(new String(local.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-          .contains("jvm-1 exited with code 137");
+          .contains(name + " exited with code 137");
       assertThat(local.waitFor()).isEqualTo(ExitCode.ENVIRONMENT.number());
+      assertThat(jvms).noneMatch(ProcessHandle::isAlive);
     } finally {
       local.destroyForcibly();
+    }
+  }
+
+  /** Returns a child's node name; empty while the process has not become a JVM. */
+  private static String nameOf(ProcessHandle jvm) {
+    try {
+      // ProcessHandle reports the arguments only of short command lines.
+      String arguments = Files.readString(Path.of("/proc/" + jvm.pid() + "/cmdline"));
+      List<String> words = List.of(arguments.split("\0", -1));
+      return words.contains("--name") ? words.get(words.indexOf("--name") + 1) : "";
+    } catch (IOException gone) {
+      return "";
     }
   }
 }

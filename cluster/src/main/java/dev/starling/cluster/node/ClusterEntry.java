@@ -98,9 +98,12 @@ final class ClusterEntry {
    */
   void enter(boolean mayBeListed) throws Exception {
     List<HostPort> joins = settings.joins();
-    SeedVoter.start(system, () -> joins.isEmpty() || isMember(), clock);
-    if (joins.isEmpty()) {
+    boolean forms = joins.isEmpty() && settings.lateSeed().isEmpty();
+    SeedVoter.start(system, () -> forms || isMember(), clock);
+    if (forms) {
       form();
+    } else if (joins.isEmpty()) {
+      joinBy(List.of(settings.lateSeed().orElseThrow().toCompletableFuture().get()));
     } else {
       String nodes = joins.stream().map(HostPort::toString).collect(Collectors.joining(", "));
       JoinRefusal.watch(system, nodes, Build.current(), up::completeExceptionally);

@@ -295,6 +295,11 @@ public final class ClusterNode implements AutoCloseable {
     reporter.tell(new ReporterMessage.Leave(false));
   }
 
+  /** Ends the node without leaving, for a cluster whose nodes all end; see {@link #whenEnded}. */
+  public void endWithCluster() {
+    reporter.tell(new ReporterMessage.Leave(true));
+  }
+
   /** Stops the actors, then the lanes and the transport, and releases all resources. */
   @Override
   public void close() {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The configuration of a node.
@@ -42,6 +43,8 @@ import java.util.Optional;
  * @param joins seed nodes; empty to form a new cluster. If the list includes this node, the node
  *     waits for the others, and one of them forms the cluster
  * @param awaitsSeeds whether a node that is not in its list gives the seeds time to start
+ * @param lateSeed in place of {@code joins}, a member of the same build whose address becomes known
+ *     while this node starts
  * @param onSplit the policy for a network partition
  * @param tls TLS credentials of the control plane; empty for plaintext
  * @param overrides the user's Akka settings, which take precedence over Starling's
@@ -70,6 +73,7 @@ public record NodeSettings(
     boolean standing,
     List<HostPort> joins,
     boolean awaitsSeeds,
+    Optional<CompletionStage<HostPort>> lateSeed,
     OnSplit onSplit,
     Optional<TlsSettings> tls,
     Config overrides,
@@ -116,6 +120,7 @@ public record NodeSettings(
         .transport(TransportChoice.AUTO)
         .standing(true)
         .joins(List.of())
+        .lateSeed(Optional.empty())
         .onSplit(OnSplit.STOP)
         .tls(Optional.empty())
         .overrides(ConfigFactory.empty())

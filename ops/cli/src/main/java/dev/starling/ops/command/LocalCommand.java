@@ -94,6 +94,7 @@ public final class LocalCommand implements Callable<Integer> {
             new RemoteTrainer(request, cluster::connect, console, interruption)
                 .failingOn(cluster.whenAllExited())
                 .train(assembly, directory, rows, finished);
+            cluster.dismiss();
           }
         };
     return new TrainingRun(

@@ -25,6 +25,7 @@ import dev.starling.ops.launch.ParentWatch;
 import dev.starling.ops.launch.Signals;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.local.LocalJvm;
+import dev.starling.ops.local.LocalParent;
 import dev.starling.ops.nodes.JitWarmUp;
 import dev.starling.ops.nodes.JoinList;
 import dev.starling.ops.nodes.LaneCount;
@@ -262,6 +263,16 @@ public final class NodeCommand implements Callable<Integer> {
               + " parent. Ignores SIGINT, SIGTERM and SIGHUP.")
   private boolean endsWithInput;
 
+  @Option(
+      names = "--local-entry",
+      hidden = true,
+      description =
+          "With --ends-with-input, makes the node a child of 'starling local' that forms or joins"
+              + " its cluster.")
+  private LocalParent.Entry localEntry;
+
+  private final LocalParent parent = new LocalParent();
+
   public NodeCommand(Console console, Interruption interruption) {
     this.console = console;
     this.interruption = interruption;
@@ -272,7 +283,7 @@ public final class NodeCommand implements Callable<Integer> {
     JvmFlags.require();
     LogLevels.ofNode();
     if (endsWithInput) {
-      ParentWatch.start(System.in, interruption);
+      ParentWatch.start(System.in, parent::onLine, interruption);
       Signals.leaveToParent();
     }
     if (sharesData && data == null) {
@@ -326,6 +337,10 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   private int run(NodeSettings unmeasured) throws InterruptedException {
+    if (localEntry != null) {
+      // Its only run is waiting, and would lose more time to the warm-up than it gains.
+      return runWithTimeline(parent.adapt(unmeasured, localEntry));
+    }
     Thread warmUp = JitWarmUp.start();
     // A child process joins meanwhile, because its run is already waiting.
     if (!endsWithInput) {
@@ -336,12 +351,18 @@ public final class NodeCommand implements Callable<Integer> {
         endsWithInput
             ? unmeasured
             : unmeasured.withOperationsPerSecond(NodeStrength.speed(SystemNanoClock.INSTANCE));
-    try (TimelineOutput output =
-        TimelineOutput.ofLanes(console, timeline.file(Path.of("")), settings.name())) {
-      return run(settings, output.timeline());
+    try {
+      return runWithTimeline(settings);
     } finally {
       // The process must not unload BLAS while the simulation is calling it.
       warmUp.join();
+    }
+  }
+
+  private int runWithTimeline(NodeSettings settings) throws InterruptedException {
+    try (TimelineOutput output =
+        TimelineOutput.ofLanes(console, timeline.file(Path.of("")), settings.name())) {
+      return run(settings, output.timeline());
     }
   }
 
@@ -367,6 +388,7 @@ public final class NodeCommand implements Callable<Integer> {
 
   private void tellParent(ClusterNode node) {
     if (endsWithInput) {
+      parent.whenToldToEnd().thenRun(node::endWithCluster);
       console.result().println(LocalJvm.READY + node.address());
       console.result().flush();
     }

@@ -3,10 +3,14 @@ package dev.starling.ops.launch;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.platform.Daemons;
-import java.io.IOException;
+import java.io.BufferedReader;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
@@ -22,7 +26,12 @@ public final class ParentWatch {
 
   /** Starts a daemon thread that waits for EOF on {@code input}, a pipe that carries no data. */
   public static void start(InputStream input, Interruption interruption) {
-    watch(() -> awaitEnd(input), interruption);
+    start(input, line -> {}, interruption);
+  }
+
+  /** Starts a daemon thread that passes on the lines of {@code input} until its EOF. */
+  public static void start(InputStream input, Consumer<String> lines, Interruption interruption) {
+    watch(() -> awaitEnd(input, lines), interruption);
   }
 
   /** Watches a process by its id, for a parent whose forked children keep its pipe open. */
@@ -40,12 +49,12 @@ public final class ParentWatch {
         });
   }
 
-  private static void awaitEnd(InputStream input) {
+  private static void awaitEnd(InputStream input, Consumer<String> lines) {
     try {
-      while (input.read() >= 0) {
-        // Any data from the parent is ignored.
-      }
-    } catch (IOException broken) {
+      new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8))
+          .lines()
+          .forEach(lines);
+    } catch (UncheckedIOException broken) {
       // A broken pipe counts as EOF.
     }
   }

@@ -131,7 +131,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Starts the JVMs and blocks until all are cluster members.
+   * Starts all JVMs at once, and blocks until the first has formed the cluster.
    *
    * @param logs directory for the JVMs' log files
    * @param timeline file to which the merged timeline of all lanes is written on close; empty for
@@ -141,12 +141,11 @@ public final class LocalCluster implements AutoCloseable {
   public static LocalCluster start(Plan plan, Path logs, Optional<Path> timeline) {
     LocalCluster cluster = new LocalCluster("local-" + ProcessHandle.current().pid(), timeline);
     try {
-      LocalJvm forming = cluster.launch(plan, 1, logs);
-      cluster.first = forming.awaitReady();
-      for (int number = 2; number <= plan.jvms(); number++) {
+      for (int number = 1; number <= plan.jvms(); number++) {
         cluster.launch(plan, number, logs);
       }
-      cluster.jvms.forEach(LocalJvm::awaitReady);
+      cluster.first = cluster.jvms.get(0).awaitReady();
+      cluster.jvms.forEach(jvm -> jvm.tell(LocalParent.JOIN + cluster.first));
       return cluster;
     } catch (RuntimeException | Error fault) {
       CloseHelper.quietClose(cluster);
@@ -155,7 +154,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callbacks cannot fail.
-  private LocalJvm launch(Plan plan, int number, Path logs) {
+  private void launch(Plan plan, int number, Path logs) {
     String node = "jvm-" + number;
     List<String> arguments = new ArrayList<>(List.of("node"));
     arguments.addAll(List.of("--cluster-name", name, "--name", node));
@@ -164,9 +163,8 @@ public final class LocalCluster implements AutoCloseable {
     arguments.addAll(List.of("--aeron-directory", plan.driverParent().toString()));
     // The user who submits the run owns these JVMs and their files.
     arguments.add("--full-errors");
-    if (first != null) {
-      arguments.addAll(List.of("--join", first.toString()));
-    }
+    LocalParent.Entry entry = number == 1 ? LocalParent.Entry.FORM : LocalParent.Entry.JOIN;
+    arguments.addAll(List.of("--local-entry", entry.name()));
     timeline.ifPresent(
         whole -> {
           Path part = whole.resolveSibling(node + "-" + whole.getFileName());
@@ -177,7 +175,6 @@ public final class LocalCluster implements AutoCloseable {
     jvms.add(jvm);
     jvm.whenExited().thenAccept(line -> firstExit.complete(new NodeException(line, null)));
     firstExit.thenAccept(jvm::abandon);
-    return jvm;
   }
 
   /**
@@ -186,9 +183,10 @@ public final class LocalCluster implements AutoCloseable {
    * @throws NodeException if a JVM exits, or does not register with the coordinator in time
    */
   public ClusterClient connect() {
-    ClusterClient client =
-        ClusterClient.connect(name, first, Optional.empty(), ConfigFactory.empty());
+    ClusterClient client = null;
     try {
+      client = ClusterClient.connect(name, first, Optional.empty(), ConfigFactory.empty());
+      jvms.forEach(LocalJvm::awaitReady);
       client.awaitNodes(jvms.size(), REGISTRATION_TIMEOUT, this::requireAllAlive);
       return client;
     } catch (RuntimeException fault) {
@@ -209,6 +207,11 @@ public final class LocalCluster implements AutoCloseable {
     return CompletableFuture.allOf(
             jvms.stream().map(LocalJvm::whenExited).toArray(CompletableFuture[]::new))
         .thenCombine(firstExit, (all, exit) -> "no JVM is left; " + exit.getMessage());
+  }
+
+  /** Lets the JVMs end without leaving one by one. Call once the run's results are fetched. */
+  public void dismiss() {
+    jvms.forEach(jvm -> jvm.tell(LocalParent.END));
   }
 
   /** Asks all JVMs to leave, and kills any that takes over {@value #MAX_LEAVING_SECONDS} s. */

@@ -28,6 +28,7 @@ public final class LocalJvm {
   private final Process process;
   private final Path log;
   private final CompletableFuture<HostPort> ready = new CompletableFuture<>();
+  private final CompletableFuture<Void> logged = new CompletableFuture<>();
 
   private LocalJvm(String name, Process process, Path log) {
     this.name = name;
@@ -74,16 +75,17 @@ public final class LocalJvm {
     } catch (IOException broken) {
       into.println("cannot read the node's output: " + broken.getMessage());
     } finally {
-      ready.completeExceptionally(
-          new NodeException(name + " exited before it was ready: see " + log, null));
+      logged.complete(null);
     }
   }
 
-  /** Completes with a line for the user when the process has exited. */
+  /** Completes with a line for the user when the process has exited and its log is complete. */
   CompletableFuture<String> whenExited() {
     return process
         .onExit()
-        .thenApply(ended -> name + " exited with code " + ended.exitValue() + ": see " + log);
+        .thenCombine(
+            logged,
+            (ended, done) -> name + " exited with code " + ended.exitValue() + ": see " + log);
   }
 
   /** Makes {@link #awaitReady} fail, unless the node is ready. */
@@ -100,6 +102,16 @@ public final class LocalJvm {
           ? known
           : new NodeException(
               name + " was not ready within " + MAX_START_SECONDS + " s: see " + log, fault);
+    }
+  }
+
+  /** Sends a command of {@link LocalParent}. */
+  void tell(String command) {
+    try {
+      process.getOutputStream().write((command + "\n").getBytes(StandardCharsets.UTF_8));
+      process.getOutputStream().flush();
+    } catch (IOException gone) {
+      // The process has exited, which whenExited reports.
     }
   }
 

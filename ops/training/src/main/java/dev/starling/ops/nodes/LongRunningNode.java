@@ -99,7 +99,8 @@ public final class LongRunningNode {
             + ": restarting"
             + (others.isEmpty() ? "" : ", joining " + ways));
     try {
-      return runOnce(settings.withJoins(ways).withAwaitsSeeds(false));
+      return runOnce(
+          settings.withJoins(ways).withAwaitsSeeds(false).withLateSeed(Optional.empty()));
     } catch (NodeException unreachable) {
       sayOnce("cannot rejoin yet, retrying: " + unreachable.getMessage());
       return new Event(NodeEnd.TAKEN_FOR_DEAD, null);
