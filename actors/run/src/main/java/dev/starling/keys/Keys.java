@@ -101,7 +101,7 @@ public final class Keys {
   public static final Key<String> KEEP_BEST =
       choice("run.keep-best", "auto", "on", "off")
           .help(
-              "Whether the run saves the model with the lowest validation loss instead of the last one.",
+              "Whether the run saves the best model by the validation loss instead of the last one.",
               "The initial model competes too. A stated off also saves a model that is clearly worse than that of run.from. Not available with DP-SGD or pipeline stages, and among sites only with tabular.")
           .auto(
               "off",
