@@ -20,6 +20,13 @@ final class ColumnShuffle {
         : ofDense(samples, first, end, donors);
   }
 
+  /** Returns the heap that the features of a result of {@link #apply} take. */
+  static long bytesOfCopy(DataSet samples) {
+    return samples.isSparse()
+        ? (long) samples.sparseRows().entries() * (Integer.BYTES + Float.BYTES)
+        : (long) samples.storedRows().length * Float.BYTES;
+  }
+
   private static DataSet ofDense(DataSet samples, int first, int end, int[] donors) {
     int stride = samples.layout().values();
     int firstValue = samples.layout().valueOf(first);

@@ -82,7 +82,12 @@ public final class PermutationImportance implements AutoCloseable {
       firstFeatures[i + 1] = firstFeatures[i] + columns.get(i).features();
     }
     ColumnImportances.Column[] measured = new ColumnImportances.Column[columns.size()];
-    int threads = Math.min(Math.min(MAX_THREADS, Parallel.THREADS), columns.size());
+    Runtime heap = Runtime.getRuntime();
+    int threads =
+        threadsThatFit(
+            Math.min(Parallel.THREADS, columns.size()),
+            samples,
+            heap.maxMemory() - heap.totalMemory() + heap.freeMemory());
     Parallel.forEach(
         threads,
         thread -> {
@@ -97,6 +102,12 @@ public final class PermutationImportance implements AutoCloseable {
         Comparator.comparing(
             ColumnImportances.Column::mean, Comparator.nullsLast(Comparator.reverseOrder())));
     return new ColumnImportances(samples.size(), REPEATS, finiteOrNull(loss), List.of(measured));
+  }
+
+  /** Returns how many threads can shuffle {@code rows} in half of the free heap; at least 1. */
+  static int threadsThatFit(int wanted, DataSet rows, long freeBytes) {
+    long fitting = freeBytes / 2 / Math.max(1, ColumnShuffle.bytesOfCopy(rows));
+    return (int) Math.max(1, Math.min(Math.min(MAX_THREADS, wanted), fitting));
   }
 
   @Override

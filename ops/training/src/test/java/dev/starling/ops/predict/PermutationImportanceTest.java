@@ -39,6 +39,22 @@ class PermutationImportanceTest {
   }
 
   @Test
+  void shouldUseOnlyAsManyThreadsAsCopiesOfTheRowsFitInHalfOfTheFreeHeap() {
+    // A copy of either takes 16 bytes.
+    DataSet dense = new DataSet("dense", 2, 0, new float[4], new float[2]);
+    SparseRows entries =
+        new SparseRows(9, new int[] {0, 1, 2}, new int[] {0, 8}, new float[] {1, 2});
+
+    for (DataSet rows : List.of(dense, new DataSet("sparse", 0, entries, new float[2]))) {
+      assertThat(PermutationImportance.threadsThatFit(8, rows, 0)).isEqualTo(1);
+      assertThat(PermutationImportance.threadsThatFit(8, rows, 95)).isEqualTo(2);
+      assertThat(PermutationImportance.threadsThatFit(8, rows, 96)).isEqualTo(3);
+      assertThat(PermutationImportance.threadsThatFit(8, rows, 1000)).isEqualTo(4);
+      assertThat(PermutationImportance.threadsThatFit(2, rows, 1000)).isEqualTo(2);
+    }
+  }
+
+  @Test
   void shouldMoveACategoryAndAMissingValueToTheirNewRows() {
     RowLayout layout = new RowLayout(4, new int[] {0, 1, 4});
     BitSet imputed = new BitSet();
