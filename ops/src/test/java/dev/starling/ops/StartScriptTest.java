@@ -115,6 +115,7 @@ class StartScriptTest {
     assertThat(java.getInputStream()).isEmpty();
     assertThat(java.getErrorStream()).asString(StandardCharsets.UTF_8).contains("[warning]");
     assertThat(start(Map.of("JAVA_TOOL_OPTIONS", "-Xlog:gc"))).doesNotContain("-Xlog:all");
+    assertThat(start(Map.of("JDK_JAVA_OPTIONS", "-verbose:gc"))).doesNotContain("-Xlog:all");
   }
 
   @Test
