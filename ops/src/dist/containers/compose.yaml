@@ -12,7 +12,7 @@ x-node: &node
     # Limits the Java heap; models need off-heap memory in addition.
     STARLING_JAVA_OPTS: -Xmx1g
 
-# Without --lanes (worker threads), each of the three nodes would use all cores of the host but one.
+# Without --lanes (worker threads), each of the three nodes would use up to all cores of the host.
 services:
   # Only this service builds the image: parallel builds of one tag can collide.
   node1:

@@ -86,8 +86,8 @@ spec:
             periodSeconds: 20
             timeoutSeconds: 5
             failureThreshold: 6
-          # Java counts cores by the limit and ignores the request. A node runs one lane (worker thread)
-          # per core but one, so two here. Without a limit it would use the whole host.
+          # Java counts cores by the limit and ignores the request. A node runs up to one lane (worker thread)
+          # per core, so three here. Without a limit it would use the whole host.
           # The Java heap gets half of the memory limit.
           resources:
             requests: {cpu: "2", memory: 4Gi}
