@@ -32,13 +32,13 @@ import java.util.function.IntToDoubleFunction;
  * ControlSettings#savesCpu saves CPU time}, the limit is a twentieth of the time of training. That
  * limit also applies on a single machine, where the controller sets only the update length.
  *
- * <p>An exchange is symmetric, so nodes need not agree on anything. Used by one thread at a time.
- *
  * <p>Early in such a run, the update length ℓ is at most √(2·C·t), where C is the cost of one
  * update's gossip in steps. The run may end at any step t. Gossip has then taken the share C/ℓ of
  * the time, and the last ℓ steps are unmixed and lose about half of their worth. The square root
  * minimises the sum of both losses. The length is also at most a fiftieth of the run, so that a
  * short run ends with mixed models, and gossip then takes more than a twentieth.
+ *
+ * <p>An exchange is symmetric, so nodes need not agree on anything. Used by one thread at a time.
  */
 public final class ExchangeController implements NodeController {
   private static final double NS_PER_SECOND = 1e9;

@@ -22,9 +22,8 @@ import dev.starling.version.VersionVector;
  * resumed, every learner therefore counts on from the same {@link UpdateSettings#resumedUpdates()}.
  * Used by one thread.
  *
- * <p>Updates from before a restart or a resumption still count. The learners hear of each other's
- * counts by gossip, so each makes about 2 updates too many, and more on slow links. With more than
- * 1,024 learners, the count of all updates is an estimate.
+ * <p>The learners hear of each other's counts by gossip, so each makes about 2 updates too many,
+ * and more on slow links. With more than 1,024 learners, the count of all updates is an estimate.
  */
 final class SharedProgress {
   private final UpdateSettings settings;

@@ -20,9 +20,10 @@ import java.util.function.IntPredicate;
  * <p>updates. Other machines under a paired exchange may be steadily slower, so they count only
  * once they have fallen silent. Used by one thread.
  *
- * <p>They have fallen silent if nothing has arrived from any of them for {@value #STALL_LENGTHS}
- * updates, times the staleness target if that is above 1, and times the controller's update length.
- * Where learners push to other machines, the lead applies between machines too.
+ * <p>The other machines have fallen silent if nothing has arrived from any of them for {@value
+ * #STALL_LENGTHS} updates, times the staleness target if that is above 1, and times the
+ * controller's update length. Where learners push to other machines, the lead applies between
+ * machines too.
  */
 final class StalenessBound {
   /**

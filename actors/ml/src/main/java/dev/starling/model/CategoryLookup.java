@@ -86,7 +86,7 @@ final class CategoryLookup implements EmbeddingBlock.Lookup {
     scatter(rows, derivatives, window.wrap(gradient, place.parameter(), length));
   }
 
-  /** Adds row by row. Unit by unit, an addition to a frequent category would wait for the last. */
+  /** Adds row by row, so that additions to a frequent category do not wait for each other. */
   private void scatter(int rows, float[] derivatives, FloatWindow table) {
     for (int row = 0, from = place.output(); row < rows; row++, from += place.stride()) {
       int at = entries[row] * width;

@@ -29,8 +29,8 @@ public record NodeCapacity(
 
   /**
    * Returns whether a run's learners are spread over all cores, in proportion to the nodes' lanes.
-   * Other runs give each node the same number. Among several nodes they leave the extra lanes idle:
-   * they need fresh models, and a transport that waits for a core delays them.
+   * Other runs give each node the same number. Among several nodes, those runs leave the extra
+   * lanes idle, because a transport that waits for a core would make their models stale.
    */
   public static boolean isSpread(RunDescription run) {
     return run.gossip().algorithm().isPrimal()

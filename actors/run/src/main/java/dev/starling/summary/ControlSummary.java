@@ -8,14 +8,12 @@ import dev.starling.run.RunDescription;
 
 /**
  * The settings that the nodes' controllers chose for the gossip between machines, or under primal
- * gossip also within one. Means are weighted by SGD steps.
+ * gossip also within one. Means are weighted by SGD steps, and a quantized reply counts with 4
+ * bits.
  *
- * <p>The cores count as the bottleneck if the lanes have waited for a core for a third of their
- * time. The summary cannot tell then whether the link was full as well.
- *
- * <p>A quantized reply counts with 4 bits. The bottleneck {@code cores} means that lanes waited for
- * a core, which is known only in real time on Linux. {@code peers} means that a node was lost, but
- * not yet known to be.
+ * <p>The bottleneck is {@code cores} if the lanes have waited for a core for a third of their time,
+ * which is known only in real time on Linux. The summary cannot tell then whether the link was full
+ * as well. The bottleneck is {@code peers} if a node was lost, but not yet known to be.
  *
  * @param bits mean bits per parameter of a push to another machine
  * @param stepsPerUpdate mean SGD steps per update

@@ -17,9 +17,9 @@ import java.util.stream.IntStream;
  * learn nothing of copies or outliers.
  *
  * <p>For early stopping, a site holds out a fifth of its rows, and scores up to 1,000 of them. On a
- * plateau it holds out a tenth. It holds out none if it has too few rows, or if its policy releases
- * no scores; it then follows the others. With {@code tabular}, a site validates only after its
- * {@code min-steps}, and counts only while it is present.
+ * plateau it holds out a tenth. It holds out none if it has too few rows, and none for early
+ * stopping if its policy releases no scores; it then follows the other sites. With {@code tabular},
+ * a site validates only after its {@code min-steps}, and counts only while it is present.
  *
  * @param rows the rows to hold out of the training set; 0 for none
  * @param minRows outliers stay among them if fewer rows would be behind a loss

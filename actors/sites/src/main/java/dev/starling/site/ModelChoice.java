@@ -26,8 +26,8 @@ import java.util.TreeSet;
  * <p>The submitter names each site that holds another model than the confirmed one, and leaves that
  * site's scores out. A site whose files are damaged, or whose report names another model than it
  * sends, gets the fault {@code damaged}. The submitter warns of an answer from a site that has not
- * taken part, and ignores it. That shows if the site does not list itself as a participant, or if
- * two or more others answer and none lists it.
+ * taken part, and ignores it. A site has not taken part if it does not list itself as a
+ * participant, or if two or more others answer and none lists it.
  */
 public final class ModelChoice {
   private final SortedSet<String> outsiders;

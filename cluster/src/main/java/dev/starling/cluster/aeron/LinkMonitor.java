@@ -9,11 +9,9 @@ import java.util.concurrent.TimeUnit;
  * <p>The link makes progress while its streams are connected and the peer acknowledges what they
  * send. A peer acknowledges what its lanes have consumed, so a busy peer makes no progress either,
  * but its media driver still answers a ping. The link is therefore <em>broken</em> after {@link
- * #BROKEN_NS} without progress if a ping has failed, and after {@link #UNEXPLAINED_NS} in any case.
- * It is <em>silent</em> if it is broken and a lane has wanted to send meanwhile. Pure; used under
- * the data plane's lock.
- *
- * <p>The limits are 3 s after a failed ping, and 15 s if the peer may only be busy.
+ * #BROKEN_NS} (3 s) without progress if a ping has failed, and after {@link #UNEXPLAINED_NS} (15 s)
+ * in any case. It is <em>silent</em> if it is broken and a lane has wanted to send meanwhile. Pure;
+ * used under the data plane's lock.
  */
 final class LinkMonitor {
   /** Several status messages are overdue by then. */

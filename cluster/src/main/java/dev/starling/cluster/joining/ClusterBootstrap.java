@@ -10,16 +10,14 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A node needs the votes of more than half of the list, and each node has one vote ({@link
  * Ballot}). Counting the nodes that answer would not be enough: two restarted nodes that cannot
- * resolve each other's names yet both reach the third, and each would see a majority.
+ * resolve each other's names yet both reach the third, and each would see a majority. A majority
+ * also waits {@link #GRACE_NS} (10 s) for the nodes that are still missing.
  *
  * <p>The order of the canonical addresses ({@link SeedList#ORDER}) only avoids split votes. The
  * lowest node stands first and each further one {@link #TURN_NS} later, so nodes that disagree on
  * the list or on who is reachable lose time but do not deadlock.
  *
  * <p>Time is an argument. Not thread-safe.
- *
- * <p>If a majority is up but some nodes are still missing, the majority waits 10 s more before it
- * forms the cluster.
  */
 public final class ClusterBootstrap {
   /** Time for which a node waits for missing nodes, which may be starting too. */

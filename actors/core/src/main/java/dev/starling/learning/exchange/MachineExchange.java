@@ -24,9 +24,10 @@ import dev.starling.version.VersionVector;
  * </pre>
  *
  * <p>x is the {@link MachineMean}, and Q the {@link SliceQuantizer}. w is ½, or ¼ while j's own
- * request for that slice is unanswered. Each side applies the move to all learners of its machine,
- * so the sum of all models is conserved, which {@link dev.starling.algorithm.DriftCorrection}
- * needs. Versions are merged when every parameter has moved.
+ * request for that slice is unanswered, so that the two machines do not swap their values. Each
+ * side applies the move to all learners of its machine, so the sum of all models is conserved,
+ * which {@link dev.starling.algorithm.DriftCorrection} needs. Versions are merged when every
+ * parameter has moved.
  *
  * <p>Unlike {@link ExchangeProtocol}, there is no handshake and no retransmission, because each
  * would cost a round trip. A lost reply acts like a push. A learner that has no model takes the
@@ -36,9 +37,6 @@ import dev.starling.version.VersionVector;
  * has room again, and at {@link #deadlineNs}. Memory: {@link ExchangedModel#maxWindow} values for
  * each request in progress, at most eight. In the steady state nothing is allocated. Used by the
  * thread of its model.
- *
- * <p>The lower w keeps two machines that exchange the same slice with each other from swapping
- * their values.
  */
 public final class MachineExchange implements AutoCloseable {
   /** Most values in a frame; the largest packet holds fewer. */

@@ -17,8 +17,8 @@ import java.util.function.ToDoubleFunction;
  * replicas, so that their stages can gossip.
  *
  * <p>A run is refused if the parameters of a stage exceed {@value #SAVED_SHARE} of its node's heap;
- * under a balanced cut, the mean stage counts. A run warns if a lost stage has to move to such a
- * node.
+ * under a balanced cut, the mean size of the stages is compared. A run only warns if a lost stage
+ * has to move to a node whose heap is that small.
  */
 public final class StageFit {
   /** Leaves room for what {@link StageLoad} omits, such as an optimizer's state. */

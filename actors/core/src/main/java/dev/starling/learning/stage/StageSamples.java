@@ -5,7 +5,7 @@ import dev.starling.params.ParameterVector;
 /**
  * The source of mini-batches for the first stage of a replica.
  *
- * <p>They are sampled from the data of all the replica's learners.
+ * <p>The mini-batches are sampled from the data of all the replica's learners.
  */
 @FunctionalInterface
 public interface StageSamples {

@@ -19,8 +19,8 @@ public final class LocalParent {
   static final String END = "end";
 
   /**
-   * Akka spreads news of a member and its actors at intervals of 1 or 2 s, and a run waits for
-   * several of them in turn. Failure detection keeps its settings.
+   * By default, Akka announces a member and its actors at intervals of 1 or 2 s, and a run would
+   * wait for several such intervals in turn. Failure detection keeps its settings.
    */
   private static final String AKKA =
       """

@@ -19,10 +19,10 @@ import java.util.stream.IntStream;
  * Writes predictions as Parquet, with the columns of the CSV output. Probabilities are floats, a
  * predicted number is a double, and a predicted class has the type that all class names have.
  *
- * <p>Text gets no apostrophe against spreadsheet formulas. Strings from Parquet keep their spaces,
- * and other cells are trimmed. A vector that the model reads becomes a column per element, and
- * other lists are left out. Durations stay in the input's unit, or take the model's if the parts
- * differ.
+ * <p>Unlike in CSV, text that looks like a formula gets no leading apostrophe. Strings from Parquet
+ * keep their spaces, and other cells are trimmed. A vector that the model reads becomes a column
+ * per element, and other lists are left out. Durations stay in the input's unit, or take the
+ * model's if the parts differ.
  */
 final class ParquetPredictions implements PredictionWriter {
   private final int inputColumns;

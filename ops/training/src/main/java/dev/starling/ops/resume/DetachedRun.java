@@ -18,8 +18,8 @@ import java.util.Optional;
  * Stateless.
  *
  * <p>When training starts, the submitter prints the run's id and the command that reattaches. A
- * submitter that loses its terminal after reading the data stays until then, because the nodes may
- * need its files.
+ * submitter that loses its terminal after reading the data stays until training starts, because the
+ * nodes may need its files.
  */
 public final class DetachedRun {
   private DetachedRun() {}
