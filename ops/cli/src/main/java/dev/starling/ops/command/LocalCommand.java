@@ -7,13 +7,12 @@ import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.local.LocalCluster;
+import dev.starling.ops.local.LocalTrainer;
 import dev.starling.ops.options.TrainOptions;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.resume.RunStorage;
 import dev.starling.ops.terminal.Console;
-import dev.starling.ops.training.RemoteTrainer;
-import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
 import dev.starling.ops.web.RunPage;
 import dev.starling.run.shard.TableWorkers;
@@ -87,23 +86,15 @@ public final class LocalCommand implements Callable<Integer> {
     LocalCluster.Plan plan =
         LocalCluster.Plan.of(jvms, request.run(), config.lanes(), driverParent);
     plan.notes().forEach(line -> console.people().println("starling: " + line));
-    Trainer trainer =
-        (assembly, directory, rows, finished) -> {
-          try (LocalCluster cluster =
-              LocalCluster.start(plan, directory.root(), request.timeline())) {
-            new RemoteTrainer(request, cluster::connect, console, interruption)
-                .failingOn(cluster.whenAllExited())
-                .train(assembly, directory, rows, finished);
-            cluster.dismiss();
-          }
-        };
-    return new TrainingRun(
-            request,
-            trainer,
-            () -> RunPage.open(request, console, interruption),
-            console,
-            interruption)
-        .execute()
-        .number();
+    try (LocalTrainer trainer = new LocalTrainer(plan, request, console, interruption)) {
+      return new TrainingRun(
+              request,
+              trainer,
+              () -> RunPage.open(request, console, interruption),
+              console,
+              interruption)
+          .execute()
+          .number();
+    }
   }
 }

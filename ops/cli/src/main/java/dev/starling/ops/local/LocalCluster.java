@@ -212,6 +212,7 @@ public final class LocalCluster implements AutoCloseable {
   /** Lets the JVMs end without leaving one by one. Call once the run's results are fetched. */
   public void dismiss() {
     jvms.forEach(jvm -> jvm.tell(LocalParent.END));
+    jvms.forEach(LocalJvm::askToEnd);
   }
 
   /** Asks all JVMs to leave, and kills any that takes over {@value #MAX_LEAVING_SECONDS} s. */
