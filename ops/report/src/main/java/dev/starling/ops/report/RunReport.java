@@ -2,6 +2,7 @@ package dev.starling.ops.report;
 
 import dev.starling.data.Parallel;
 import dev.starling.federation.SiteResults;
+import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.ops.results.ReleasedResults;
 import dev.starling.ops.results.ReportInput;
 import dev.starling.ops.results.ReportWriter;
@@ -15,6 +16,17 @@ import java.util.Optional;
 public final class RunReport implements ReportWriter {
   /** Keeps a site's workers from initializing Java 2D at the same time. */
   private static final Object DRAWING = new Object();
+
+  @Override
+  public void warmUp() {
+    double[] ends = {0, 1};
+    synchronized (DRAWING) {
+      new PointChart("x", "y")
+          .line("line", ends, ends, Palette.BLUE, Pen.BOLD)
+          .plot("line", "")
+          .toPng();
+    }
+  }
 
   @Override
   public void write(RunDirectory directory, ReportInput input) {

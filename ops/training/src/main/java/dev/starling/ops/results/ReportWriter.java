@@ -1,9 +1,11 @@
 package dev.starling.ops.results;
 
 import dev.starling.federation.SiteResults;
+import dev.starling.platform.Daemons;
 import dev.starling.rundir.RunDirectory;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Draws the plots and {@code report.html} of a finished run. The implementation is found with
@@ -15,6 +17,23 @@ public interface ReportWriter {
   static Optional<ReportWriter> find() {
     return ServiceLoader.load(ReportWriter.class, ReportWriter.class.getClassLoader()).findFirst();
   }
+
+  /**
+   * Finds the writer and {@linkplain #warmUp warms it up} on a thread of its own, while the caller
+   * does other work.
+   */
+  static CompletableFuture<Optional<ReportWriter>> findInBackground() {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          Optional<ReportWriter> writer = find();
+          writer.ifPresent(ReportWriter::warmUp);
+          return writer;
+        },
+        work -> Daemons.start("report-warm-up", work));
+  }
+
+  /** Loads the fonts and classes that the first plot would otherwise wait for. */
+  default void warmUp() {}
 
   /**
    * Writes the report into {@code directory}.

@@ -17,6 +17,9 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * Writes the result files of a run and prints its summary. Numbers are written as soon as they are
@@ -109,15 +112,15 @@ public final class ResultFiles {
    * fonts cannot draw; that is reported but is no failure, because the run's numbers and models
    * have been written.
    */
-  public void draw(PrintStream people) {
+  public void draw(CompletableFuture<Optional<ReportWriter>> report, PrintStream people) {
     try {
-      ReportWriter.find().ifPresent(writer -> writer.write(directory, reportInput()));
+      report.join().ifPresent(writer -> writer.write(directory, reportInput()));
     } catch (UncheckedIOException cannotWrite) {
       throw cannotWrite;
     } catch (RuntimeException | LinkageError | InternalError cannotDraw) {
       people.println(
           "starling: no plots and no report.html, because this Java cannot draw ("
-              + cannotDraw
+              + (cannotDraw instanceof CompletionException ? cannotDraw.getCause() : cannotDraw)
               + "): install fontconfig and a font");
     }
   }

@@ -14,6 +14,7 @@ import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.ModelFiles;
 import dev.starling.ops.results.Outcome;
+import dev.starling.ops.results.ReportWriter;
 import dev.starling.ops.results.ResultFiles;
 import dev.starling.ops.results.RunEvaluator;
 import dev.starling.ops.results.Split;
@@ -35,6 +36,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
@@ -59,6 +61,10 @@ public final class TrainingRun {
   private ResultFiles results;
   private Outcome outcome;
   private ModelFiles model;
+
+  /** Null until the clocks have stopped, and in a run without a report. */
+  private CompletableFuture<Optional<ReportWriter>> report;
+
   private String clusterOptions = "--cluster HOST";
 
   /**
@@ -198,8 +204,8 @@ public final class TrainingRun {
     results.writeSummary(bounds);
     page.offer(directory);
     results.print(console, text);
-    if (request.config().isReportDrawn()) {
-      results.draw(console.people());
+    if (report != null) {
+      results.draw(report, console.people());
     }
     ResumeNote.markComplete(directory);
     tellTotalTime();
@@ -431,6 +437,9 @@ public final class TrainingRun {
           result -> {
             interruption.stopOnHangUp();
             page.enter("fetching the models");
+            if (report == null && request.config().isReportDrawn()) {
+              report = ReportWriter.findInBackground();
+            }
             outcome = result;
             MetricsSeries series = new MetricsSeries(request.name(), rows);
             results = new ResultFiles(request, directory, result, split, series, model, evaluator);
