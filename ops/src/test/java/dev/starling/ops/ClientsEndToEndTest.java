@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.random.RandomStream;
@@ -103,6 +104,41 @@ class ClientsEndToEndTest {
     assertThat(
             Capture.of("predict", model, data.toString(), "--threshold", "0").out().lines().skip(1))
         .allMatch(line -> line.split(",", -1)[3].equals("yes"));
+  }
+
+  @Test
+  void shouldLearnTheRuleOfASmallClientThatTrainsInFewOfItsUpdates() throws IOException {
+    RandomStream random = RandomStream.named(SEED, "table", 0);
+    StringBuilder text = new StringBuilder("clinic,device,level,ill\n");
+    for (int row = 0; row < 2000; row++) {
+      double level = random.nextGaussian();
+      // The learners 0 and 2 are the large ones, and so must get different lanes.
+      String clinic = row < 800 ? "a" : row < 1600 ? "c" : row < 1800 ? "b" : "d";
+      text.append(clinic + (row < 1800 ? ",usual," : ",reversed,"));
+      text.append(level + ((level > 0) == (row < 1800) ? ",yes\n" : ",no\n"));
+    }
+    Path data = Files.writeString(folder.resolve("clinics.csv"), text);
+
+    RunDirectory directory =
+        run(
+            "train",
+            data,
+            "--split",
+            "by:clinic",
+            "--model",
+            "tabular",
+            "--lanes",
+            "2",
+            "--no-baselines",
+            "--record",
+            "3");
+
+    assertThat(RunConfig.open(directory).describe().weightsByFrequency()).isTrue();
+    assertThat(directory.readSummary().sites().get(3).collaborative().rocAuc())
+        .as("seed %d", SEED)
+        .isGreaterThan(0.95);
+    Capture replay = Capture.of("replay", directory.root().toString());
+    assertThat(replay.exit()).as("%s", replay).isEqualTo(ExitCode.OK);
   }
 
   @ParameterizedTest

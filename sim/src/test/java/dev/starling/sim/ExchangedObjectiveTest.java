@@ -37,12 +37,25 @@ class ExchangedObjectiveTest {
   })
   void shouldKeepEveryLearnerAtTheMinimumOfThePooledLoss(
       int learners, int machines, int onFirst, double samples, double speed) {
+    assertPooledMinimum(learners, machines, onFirst, samples, speed, false);
+  }
+
+  @ParameterizedTest(
+      name = "{0} learners on {1} machines, {2} on the first, samples x{3}, speed x{4}")
+  @CsvSource({"4, 1, 1, 9, 1", "4, 1, 2, 0.2, 1", "4, 1, 1, 0.2, 0.5", "4, 4, 1, 9, 1"})
+  void shouldKeepThatMinimumIfSmallPartitionsTrainLessOften(
+      int learners, int machines, int onFirst, double samples, double speed) {
+    assertPooledMinimum(learners, machines, onFirst, samples, speed, true);
+  }
+
+  private static void assertPooledMinimum(
+      int learners, int machines, int onFirst, double samples, double speed, boolean byFrequency) {
     double allSamples = onFirst * samples + learners - onFirst;
     MachineOptions options =
         MachineOptions.NONE
             .with()
             .count(machines)
-            .cores(onFirst)
+            .cores(machines == 1 ? learners : onFirst)
             .latencySeconds(0.02)
             .control(ControlSettings.ofExchange(true, 1, Double.POSITIVE_INFINITY))
             .build();
@@ -51,7 +64,7 @@ class ExchangedObjectiveTest {
             learners,
             SEED,
             // A bowl has one sample, so the mean number of samples sets its share.
-            id -> settings(allSamples / learners / (id < onFirst ? samples : 1)),
+            id -> settings(allSamples / learners / (id < onFirst ? samples : 1), byFrequency),
             id -> id < onFirst ? 1 : 0,
             id -> id < onFirst ? speed : 1,
             PARAMETERS,
@@ -66,11 +79,12 @@ class ExchangedObjectiveTest {
     }
   }
 
-  private static LearnerSettings settings(double meanSamples) {
+  private static LearnerSettings settings(double meanSamples, boolean byFrequency) {
+    double frequency = byFrequency ? Math.min(1, 1 / meanSamples) : 1;
     return LearnerSettings.defaults()
         .withOptimizer(new OptimizerSettings(StepSchedule.constant(0.01), 0, 0))
         .withGossip(
             GossipSettings.anchoredPush(AlgorithmRegistry.get("anchored-gossip").defaults()))
-        .withObjective(new Objective(true, meanSamples, Anchor.MAX_SCALE));
+        .withObjective(new Objective(true, meanSamples, Anchor.MAX_SCALE, frequency));
   }
 }

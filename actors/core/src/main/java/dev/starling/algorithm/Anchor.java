@@ -281,6 +281,21 @@ public final class Anchor implements Averaging {
       AnchorKernels.collectStep(y, anchor, pending, point, stepWeight);
       limit.observe(stepDrift, pointLength());
     }
+    pendingSteps++;
+    release(y, isMeasured ? null : point, endsUpdate);
+  }
+
+  @Override
+  public void skipUpdate(ParameterVector y) {
+    release(y, null, true);
+  }
+
+  /**
+   * Releases a share of p into y, and lets z follow y as far as the lag bound requires.
+   *
+   * @param stepped x after a step that is not yet in p; null if there is none
+   */
+  private void release(ParameterVector y, ParameterVector stepped, boolean endsUpdate) {
     double ownWeight = 0;
     if (endsUpdate) {
       updates++;
@@ -290,9 +305,8 @@ public final class Anchor implements Averaging {
       ownWeight = Math.max(0, 1 / lagBound() - MAX_ANCHOR_RATE * receiptsPerUpdate);
     }
     double share = releasedShare();
-    AnchorKernels.endStep(
-        y, anchor, pending, isMeasured ? null : point, (float) share, (float) ownWeight);
-    pendingSteps = (pendingSteps + 1) * (1 - share);
+    AnchorKernels.endStep(y, anchor, pending, stepped, (float) share, (float) ownWeight);
+    pendingSteps *= 1 - share;
   }
 
   /**

@@ -82,6 +82,9 @@ public interface Averaging extends AutoCloseable {
   /** Takes over the optimizer's change of x. */
   default void endStep(ParameterVector y, boolean endsUpdate) {}
 
+  /** Stands for all calls of an update in which the learner does not train. */
+  default void skipUpdate(ParameterVector y) {}
+
   /** Counts a step, and returns whether the block must end. */
   default boolean countStep() {
     return false;

@@ -149,6 +149,10 @@ public enum Change {
   STALER_UNTIL_PLATEAU(
       Since.BEHAVIOUR_8,
       "On non-IID data, a run that ends on a plateau has a higher staleness target."),
+  WEIGHTED_BY_FREQUENCY(
+      Since.BEHAVIOUR_8,
+      "Where learners share cores, one with fewer rows may train in fewer of its updates.",
+      "steps.weighting=rate"),
   SCREENED_HOLD_OUT(
       Since.BEHAVIOUR_8, "Validation leaves out outliers and copies of training rows."),
   START_MODEL_KEPT(

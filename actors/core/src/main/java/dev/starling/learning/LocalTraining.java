@@ -96,6 +96,11 @@ final class LocalTraining implements AutoCloseable {
     stepSize *= averaging.beginUpdate(factor, updates, schedule.progressAt(updates, elapsedNs));
   }
 
+  /** See {@link Objective#trainsIn}. */
+  boolean trainsIn(long update) {
+    return scale.trainsIn(update);
+  }
+
   Averaging averaging() {
     return averaging;
   }
@@ -124,7 +129,7 @@ final class LocalTraining implements AutoCloseable {
       task.afterStep(point, rate);
       if (!averaging.hasBlocks()) {
         // A slow machine corrects as much per second as a fast one, which keeps the sum at 0.
-        correctDrift(point, scale.speedRatio());
+        correctDrift(point, scale.updatesPerTrainedUpdate());
       }
     }
     averaging.endStep(theta, endsUpdate);

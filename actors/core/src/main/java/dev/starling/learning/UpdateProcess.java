@@ -208,12 +208,16 @@ final class UpdateProcess implements AutoCloseable {
    * Runs the mini-batches of one input and schedules the next, unless they complete an update or
    * the model has diverged.
    *
-   * @return the loss of the last mini-batch
+   * @return the loss of the last mini-batch; 0 in an update without training
    */
   double step(ParameterVector theta, long nowNs, LearnerEffects effects) {
     timer.stopWaiting();
     if (stepsDone == 0) {
       meanUpdates = progress();
+      if (!training.trainsIn(updatesMade())) {
+        skipUpdate(theta);
+        return 0;
+      }
       training.beginUpdate(meanUpdates, nowNs - startedNs, taper());
     }
     int until = settings.atomic() ? settings.stepsPerUpdate() : stepsDone + 1;
@@ -232,6 +236,13 @@ final class UpdateProcess implements AutoCloseable {
       timer.wake(nowNs, effects);
     }
     return loss;
+  }
+
+  /** The steps still count, because exchanges measure a learner's progress by them. */
+  private void skipUpdate(ParameterVector theta) {
+    averaging.skipUpdate(theta);
+    stepsDone = settings.stepsPerUpdate();
+    counters.add(LearnerCounter.STEPS, stepsDone);
   }
 
   /** Ends the current block; only if the averaging {@link Averaging#hasBlocks}. */

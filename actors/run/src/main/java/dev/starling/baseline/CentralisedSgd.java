@@ -27,7 +27,8 @@ public final class CentralisedSgd {
 
   public BaselineScore train(long updates, BaselineProgress progress) {
     int learners = assembly.description().learners();
-    long wanted = (long) learners * assembly.description().steps().batch();
+    double training = learners * assembly.frequencies().mean();
+    long wanted = Math.round(training * assembly.description().steps().batch());
     int batch = (int) Math.min(wanted, assembly.data().train().size());
     long gradients = learners * LocalOnlyBaseline.gradientsPerUpdate(assembly);
     try (Workspace workspace = assembly.newWorkspace(batch);

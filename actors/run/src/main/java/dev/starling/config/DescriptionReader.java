@@ -203,7 +203,8 @@ final class DescriptionReader {
             schedule(limits),
             settings.get(Keys.MOMENTUM),
             settings.get(Keys.WEIGHT_DECAY)),
-        settings.get(Keys.OBJECTIVE).equals("pooled"));
+        settings.get(Keys.OBJECTIVE).equals("pooled"),
+        settings.get(Keys.WEIGHTING).equals(WeightingRule.FREQUENCY));
   }
 
   /** Before the change, only runs with a staleness bound had this estimate. */

@@ -282,6 +282,11 @@ final class IdleKeys {
     if (run.gossip().algorithm().isPrimal()) {
       idle("primal-gossip never scales its steps", "steps.objective");
     }
+    if (run.steps().prefersFrequency() && !run.canWeightByFrequency()) {
+      idle(
+          "frequency needs anchored-gossip with the pooled objective on shared data, without DP-SGD, sharding or pipeline stages",
+          "steps.weighting");
+    }
   }
 
   private void ofGossip() {

@@ -73,6 +73,12 @@ final class Resolver {
         .ifPresent(choice -> choices.put(Keys.STAGE_LAYERS, Optional.of(choice)));
   }
 
+  /** Fits {@code steps.weighting} to the hardware, like {@link #fitLearners}. */
+  void fitWeighting(Hardware hardware, RunDescription run) {
+    WeightingRule.on(hardware, run)
+        .ifPresent(choice -> choices.put(Keys.WEIGHTING, Optional.of(choice)));
+  }
+
   DataPreview data() {
     return data;
   }

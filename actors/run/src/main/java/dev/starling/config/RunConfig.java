@@ -38,6 +38,7 @@ public final class RunConfig {
   private final List<Config> layers;
   private final boolean followsCores;
   private final boolean fitsStages;
+  private final boolean fitsWeighting;
   private final Settings settings;
   private final AlgorithmKeys algorithm;
   private final Map<String, DerivedValue> derived = new HashMap<>();
@@ -63,6 +64,7 @@ public final class RunConfig {
     followsCores = !resolver.isStated(Keys.LEARNERS) && LearnerRules.mayFollowCores(run, settings);
     fitsStages =
         run.isStaged() && run.stageNodes().isEmpty() && !resolver.isStated(Keys.STAGE_LAYERS);
+    fitsWeighting = WeightingRule.mayFollowCores(run, resolver);
   }
 
   /**
@@ -122,7 +124,8 @@ public final class RunConfig {
 
   /**
    * Returns the configuration for a start in real time. If the learners follow the cores, their
-   * number and all values that depend on it are derived anew. So is the cut of pipeline stages.
+   * number and all values that depend on it are derived anew. So are the cut of pipeline stages and
+   * {@code steps.weighting}.
    *
    * @param hardware called only if the run {@link #followsHardware}
    */
@@ -133,14 +136,21 @@ public final class RunConfig {
     Resolver resolver = new Resolver(layers, Optional.empty());
     if (followsCores) {
       resolver.fitLearners(hardware.get(), run);
-    } else {
+    } else if (fitsStages) {
       resolver.fitStages(hardware.get(), run);
+    } else {
+      resolver.fitWeighting(hardware.get(), run);
     }
     return new RunConfig(layers, resolver, List.of());
   }
 
   /** Returns whether {@link #on} may change the configuration. */
   public boolean followsHardware() {
+    return followsCluster() || fitsWeighting;
+  }
+
+  /** Returns whether {@link #on} may change the configuration of a run on a cluster. */
+  public boolean followsCluster() {
     return followsCores || fitsStages;
   }
 

@@ -51,6 +51,7 @@ final class RunRules {
           ValidationRules.SCHEDULE_RULE,
           ValidationRules.KEEP_BEST_RULE,
           StageLayersRule.RULE,
+          WeightingRule.RULE,
           Rule.of(SPLIT, RunRules::split).reads(SOURCE, PLACEMENT, STAGES),
           // The template of `starling config` states the default model.
           Rule.of(MODEL, RunRules::model)

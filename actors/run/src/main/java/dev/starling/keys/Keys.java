@@ -431,6 +431,15 @@ public final class Keys {
                   + " gives every update the same weight.",
               "per-learner biases the model towards fast learners and small partitions. primal-gossip never scales its steps.");
 
+  public static final Key<String> WEIGHTING =
+      choice("steps.weighting", "auto", "rate", "frequency")
+          .help(
+              "How the pooled objective weights a learner by its rows. rate scales its learning rate. frequency lets a learner with fewer rows than the mean train in fewer of its updates, which saves processor time.",
+              "Only for anchored-gossip on shared data, without DP-SGD, sharding or pipeline stages.")
+          .auto(
+              "rate",
+              "frequency if learners with non-IID data share the cores of a standalone node, and train until a plateau without a stated length");
+
   // privacy
 
   public static final Key<Double> DP_EPSILON =

@@ -13,7 +13,7 @@ final class LearnerPlan {
 
   private LearnerPlan() {}
 
-  static LearnerSettings of(RunDescription run, double meanSamples, int learner) {
+  static LearnerSettings of(RunDescription run, double meanSamples, double frequency, int learner) {
     double scaleCap =
         run.gossip().algorithm().isAnchored() ? Anchor.MAX_SCALE : Objective.DEFAULT_SCALE_CAP;
     // IID partitions share one optimum, and a slow learner's longer step would be unstable.
@@ -33,7 +33,7 @@ final class LearnerPlan {
                 .withPace(pace(run, learner))
                 .withLead(run.clock().lead()))
         .withOptimizer(run.steps().optimizer())
-        .withObjective(new Objective(scalesSteps, meanSamples, scaleCap))
+        .withObjective(new Objective(scalesSteps, meanSamples, scaleCap, frequency))
         .withGossip(gossip(run.gossip(), run.faults().attacks().of(learner)))
         .withEvaluation(run.measuring().evaluatedModel())
         .withMixing(run.gossip().mixing())

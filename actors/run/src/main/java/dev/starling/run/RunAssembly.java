@@ -72,6 +72,7 @@ public final class RunAssembly {
   private final Topology topology;
   private final Origins origins;
   private final double meanSamples;
+  private final TrainingFrequencies frequencies;
   private final float[] classWeights;
   private final Optional<PrivacyPlans> privacyPlans;
   private final OptimizerSettings optimizer;
@@ -117,6 +118,7 @@ public final class RunAssembly {
             : curvePart;
     partitions = share.partitions();
     meanSamples = share.meanSamples();
+    frequencies = new TrainingFrequencies(description, partitions);
     model =
         RunInput.MODEL
             .open(description, () -> Models.parse(description.model()))
@@ -391,7 +393,11 @@ public final class RunAssembly {
     }
     double batch =
         Math.min(meanSamples, (double) description.steps().batch() / description.stages());
-    return batch * description.steps().perUpdate() / trainingRows();
+    return batch * description.steps().perUpdate() * frequencies.mean() / trainingRows();
+  }
+
+  public TrainingFrequencies frequencies() {
+    return frequencies;
   }
 
   /** Returns the run with a limit of updates, at which its learning-rate schedule then ends. */
@@ -624,7 +630,7 @@ public final class RunAssembly {
   }
 
   public LearnerSettings settingsOf(int id) {
-    return LearnerPlan.of(description, meanSamples, id)
+    return LearnerPlan.of(description, meanSamples, frequencies.of(id), id)
         .withOptimizer(optimizer)
         .withPlainRateFactor(LearningRates.plainFactor(this, optimizer));
   }

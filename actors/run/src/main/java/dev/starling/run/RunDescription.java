@@ -192,6 +192,24 @@ public record RunDescription(
     return steps.hasPlateauSchedule();
   }
 
+  /** Returns whether the run follows {@link TrainingFrequencies}. */
+  public boolean weightsByFrequency() {
+    return steps.prefersFrequency() && canWeightByFrequency();
+  }
+
+  /**
+   * Returns whether {@code steps.weighting} has an effect. Only the anchor spreads a rare long step
+   * over time, every node must know all partitions, and DP-SGD accounts for every step.
+   */
+  public boolean canWeightByFrequency() {
+    return steps.pooled()
+        && gossip.algorithm().isAnchored()
+        && !data.placement().isLocal()
+        && !data.isSharded()
+        && !privacy.isEnabled()
+        && !isStaged();
+  }
+
   /** Returns whether each learner validates its model as it steps. */
   public boolean validatesBySteps() {
     return limits.keepsBest() || endsOnPlateau();
@@ -368,10 +386,15 @@ public record RunDescription(
    * @param batch batch size
    * @param optimizer passed to every learner unchanged; a cosine schedule ends at the run's limits
    * @param pooled whether steps are scaled so that the learners together minimise the pooled loss
+   * @param prefersFrequency the choice of {@code steps.weighting}; see {@link #weightsByFrequency}
    */
   @RecordBuilder
   public record Steps(
-      UpdateSettings updates, int batch, OptimizerSettings optimizer, boolean pooled)
+      UpdateSettings updates,
+      int batch,
+      OptimizerSettings optimizer,
+      boolean pooled,
+      boolean prefersFrequency)
       implements RunDescriptionStepsBuilder.With {
     public Steps {
       Keys.BATCH.require(batch);
@@ -380,7 +403,12 @@ public record RunDescription(
     /** Creates settings from τ and atomicity, with the defaults for the rest of an update. */
     public Steps(
         int perUpdate, int batch, OptimizerSettings optimizer, boolean atomic, boolean pooled) {
-      this(new UpdateSettings(perUpdate, 0, atomic, UpdatePace.NATURAL), batch, optimizer, pooled);
+      this(
+          new UpdateSettings(perUpdate, 0, atomic, UpdatePace.NATURAL),
+          batch,
+          optimizer,
+          pooled,
+          false);
     }
 
     /** Returns a copy whose learning rate, if it decays, reaches 0 at the given limits. */

@@ -16,7 +16,7 @@ class RunDescriptionLimitsTest {
   void shouldMoveTheCosineHorizonWithTheLimits() {
     RunDescription run = describe("run.updates=100").withLimits(LONGER);
 
-    assertThat(LearnerPlan.of(run, 0, 0).optimizer().schedule())
+    assertThat(LearnerPlan.of(run, 0, 1, 0).optimizer().schedule())
         .isEqualTo(new StepSchedule(StepSchedule.Shape.COSINE, 0.6, 500, 2_000_000_000L));
     assertThat(run).isEqualTo(describe("run.updates=500", "run.seconds=2"));
   }
@@ -34,7 +34,7 @@ class RunDescriptionLimitsTest {
     RunDescription run =
         describe("clock.kind=paced", "clock.compute-delay=60ms", "clock.speeds=0.5");
 
-    assertThat(LearnerPlan.of(run, 0, 0).updates().pace())
+    assertThat(LearnerPlan.of(run, 0, 1, 0).updates().pace())
         .isEqualTo(new UpdatePace(10, 60_000_000));
   }
 

@@ -70,7 +70,7 @@ public final class DataPlane implements AutoCloseable {
   private String lastFailure = "";
   private long openedNs;
   private volatile boolean closed;
-  private volatile int lanesInUse;
+  private volatile LaneAssignment assignment;
 
   /**
    * Connects to the media driver, subscribes every lane and opens the node's streams to itself. The
@@ -88,7 +88,7 @@ public final class DataPlane implements AutoCloseable {
     this.udpMtuBytes = UdpMtu.require(udpMtuBytes);
     this.clock = clock;
     this.faults = faults;
-    lanesInUse = local.use().lanes();
+    assignment = LaneAssignment.inTurn(local.use().lanes());
     gates = new LaneGates(local.lanes());
     streams = connect();
     try {
@@ -295,20 +295,20 @@ public final class DataPlane implements AutoCloseable {
     return routes.has(node) ? streams.to(node, laneOf(node, learner), sendingLane) : null;
   }
 
-  /** Sets how many of this node's lanes the next run uses. Call between two runs. */
-  public void useLanes(int lanes) {
-    lanesInUse = lanes;
+  /** Sets how the next run uses this node's lanes. Call between two runs. */
+  public void useLanes(LaneAssignment next) {
+    assignment = next;
     streams.recallInboxes();
   }
 
   /** Returns the number of this node's lanes that the current run uses. */
   public int lanesInUse() {
-    return lanesInUse;
+    return assignment.lanes();
   }
 
   /** Returns the lane that runs {@code learner} in the current run, if {@code node} hosts it. */
   public int laneOf(int node, int learner) {
-    return node == LOCAL ? Math.floorMod(learner, lanesInUse) : routes.get(node).laneOf(learner);
+    return node == LOCAL ? assignment.laneOf(learner) : routes.get(node).laneOf(learner);
   }
 
   /** Returns the route with the index {@code node}. */

@@ -1,7 +1,7 @@
 package dev.starling.cluster.aeron;
 
 /**
- * The lanes of one node in one run. Learner i runs on lane i mod {@code lanes}.
+ * The lanes of one node in one run. {@link LaneAssignment} says which runs a learner.
  *
  * @param lanes the number of lanes that the run uses
  * @param occupied how many of those can ever have a learner, and so need streams

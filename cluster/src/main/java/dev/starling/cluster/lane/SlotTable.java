@@ -13,8 +13,8 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * The learners of one lane in one run, looked up by id for frames and by slot for timers. With L
- * lanes, a lane hosts the learners whose id modulo L is its index, so a learner's slot is its id
- * divided by L. Used by the lane's thread.
+ * lanes, a lane hosts one of each L consecutive learners, so a learner's slot is its id divided by
+ * L. Used by the lane's thread.
  */
 public final class SlotTable {
   /** A slot has one deadline for each kind of wake. */

@@ -2,6 +2,7 @@ package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
+import dev.starling.cluster.aeron.LaneAssignment;
 import dev.starling.cluster.aeron.LaneUse;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.TransportBudget;
@@ -101,7 +102,13 @@ public record NodeContext(
 
   /** Registers a run with all lanes, since the previous run may have used more of them. */
   CompletionStage<List<Boolean>> prepare(PreparedRun run, int lanesInUse) {
-    plane.useLanes(lanesInUse);
+    boolean isStandalone = route.port() == Route.NO_PORT;
+    RunDescription description = run.description();
+    plane.useLanes(
+        isStandalone && description.weightsByFrequency() && description.learners() > lanesInUse
+            ? LaneAssignment.balanced(
+                lanesInUse, description.learners(), run.assembly().frequencies()::of)
+            : LaneAssignment.inTurn(lanesInUse));
     return onEach(lanes.all(), lane -> lane.prepare(run));
   }
 

@@ -293,7 +293,10 @@ public final class TrainCommand implements Callable<Integer> {
 
   /** Connects only if the configuration depends on the cluster. */
   private int dryRunForCluster(TrainRequest request) throws InterruptedException {
-    TrainRequest fitted = request.on(() -> hardwareIfReachable(request.config()));
+    TrainRequest fitted =
+        request.config().followsCluster()
+            ? request.on(() -> hardwareIfReachable(request.config()))
+            : request;
     return train(
         fitted, new RemoteTrainer(fitted, () -> reach(fitted.config()), console, interruption));
   }
