@@ -46,6 +46,23 @@ class DerivedValuesEndToEndTest {
     assertThat(run.out()).contains("run.learners = " + learners + " ");
   }
 
+  @ParameterizedTest
+  @CsvSource({"train, frequency", "local --jvms 1, rate", "simulate, rate"})
+  void shouldWeightByFrequencyOnlyOnAStandaloneNode(String command, String weighting) {
+    Capture run = succeed(command + " --dry-run --lanes 2 --step-schedule plateau " + SMALL, "run");
+
+    assertThat(run.out()).contains("steps.weighting = " + weighting + " ");
+  }
+
+  @Test
+  void shouldSkipNoneOfTheStatedEpochsWithTheConfigurationOfAnEarlierRun() throws IOException {
+    Path earlier = Files.writeString(folder.resolve("earlier.conf"), "steps.weighting = frequency");
+
+    Capture run = succeed("train --dry-run --epochs 2 --config " + earlier + " " + SMALL, "run");
+
+    assertThat(run.out()).contains("steps.weighting = rate ");
+  }
+
   @Test
   void shouldPrintADryRunAsJson() throws IOException {
     JsonNode derived =

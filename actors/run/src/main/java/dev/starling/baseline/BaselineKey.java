@@ -62,6 +62,7 @@ public record BaselineKey(String hex) {
     parts
         .add(run.steps().withOptimizer(LearningRates.ofBaselines(assembly)).toString())
         .add(run.divergence().toString());
+    parts.add("frequency " + assembly.frequencies().mean());
     parts.add("horizon " + run.limits().updates());
     parts.add("updates " + Arrays.toString(updatesPerLearner));
     if (run.limits().keepsBest()) {

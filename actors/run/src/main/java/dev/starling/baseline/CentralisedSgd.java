@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
 
 /**
  * The centralised baseline (upper bound): plain SGD by one learner on the pooled training set. It
- * makes the run's mean number of updates per learner with a batch size of n·batch, and so computes
- * as many per-sample gradients as the n learners together. The optimizer is {@link
- * LearningRates#ofBaselines}, without objective scaling. The batch size is capped at the size of
- * the training set. Immutable and thread-safe.
+ * makes the run's mean number of updates per learner with a batch size of n·batch, times the mean
+ * training frequency, and so computes as many per-sample gradients as the n learners together. The
+ * optimizer is {@link LearningRates#ofBaselines}, without objective scaling. The batch size is
+ * capped at the size of the training set. Immutable and thread-safe.
  */
 public final class CentralisedSgd {
   private final RunAssembly assembly;

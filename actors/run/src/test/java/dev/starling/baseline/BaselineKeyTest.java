@@ -49,6 +49,15 @@ class BaselineKeyTest {
   }
 
   @Test
+  void shouldDifferIfOnlyOneAlgorithmWeightsByFrequency() {
+    String same =
+        "data.split=quantity:1 steps.weighting=frequency steps.optimizer=sgd steps.size=0.01";
+
+    assertThat(key((same + " algorithm.name=anchored-gossip").split(" ", -1)))
+        .isNotEqualTo(key((same + " algorithm.name=gossip").split(" ", -1)));
+  }
+
+  @Test
   void shouldTellTheUpdatesOfEachLearner() {
     RunAssembly assembly = SampleRuns.assembly();
 

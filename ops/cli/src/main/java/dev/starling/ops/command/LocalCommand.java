@@ -82,7 +82,9 @@ public final class LocalCommand implements Callable<Integer> {
     JvmFlags.require();
     Path driverParent = config.aeronDirectory().orElseGet(EmbeddedDriver::defaultParent);
     TrainRequest request =
-        asked.on(() -> LocalCluster.Plan.hardware(jvms, config.lanes(), driverParent));
+        config.followsCluster()
+            ? asked.on(() -> LocalCluster.Plan.hardware(jvms, config.lanes(), driverParent))
+            : asked;
     LocalCluster.Plan plan =
         LocalCluster.Plan.of(jvms, request.run(), config.lanes(), driverParent);
     plan.notes().forEach(line -> console.people().println("starling: " + line));

@@ -193,6 +193,7 @@ public enum TrainKeyOption {
       // The configuration of an earlier run states these.
       implied.put(UPDATES.key(), Key.AUTO);
       implied.put(Keys.MEAN_UPDATES.name(), Key.AUTO);
+      implied.put(Keys.WEIGHTING.name(), Key.AUTO);
     } else if (given.containsKey(SECONDS) && !given.containsKey(UPDATES)) {
       implied.put(UPDATES.key(), "0");
     }
