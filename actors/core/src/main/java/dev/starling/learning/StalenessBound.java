@@ -20,6 +20,10 @@ import java.util.function.IntPredicate;
  * <p>updates. Other machines under a paired exchange may be steadily slower, so they count only
  * once they have fallen silent. Used by one thread.
  *
+ * <p>A learner that trains in only some of its updates may not be that far ahead of any peer. Its
+ * other updates take no time, so a majority of such learners would otherwise run through the
+ * schedule before the few with most of the rows have trained.
+ *
  * <p>The other machines have fallen silent if nothing has arrived from any of them for {@value
  * #STALL_LENGTHS} updates, times the staleness target if that is above 1, and times the
  * controller's update length. Where learners push to other machines, the lead applies between
@@ -48,6 +52,7 @@ final class StalenessBound {
   private final LivePeers peers;
   private final IntPredicate isLiveNeighbour;
   private final boolean hasUpdateLimit;
+  private final boolean skipsUpdates;
   private final double versionAge;
 
   /** The allowed lead before the plan's factor; 0 for no bound. */
@@ -63,6 +68,7 @@ final class StalenessBound {
     this.peers = peers;
     isLiveNeighbour = learner -> plan.isNeighbour(learner) && peers.contains(learner);
     hasUpdateLimit = settings.updates().limit() > 0;
+    skipsUpdates = settings.objective().frequency() < 1;
     versionAge = versionAge(settings, learners);
     // A diverged learner that stays out would hold up all others for good.
     int lead = settings.divergence().restartsFromPush() ? settings.updates().lead() : 0;
@@ -110,6 +116,11 @@ final class StalenessBound {
 
   private boolean isExceeded(long times) {
     long lead = times * leadUpdates * plan.leadFactor();
+    if (skipsUpdates) {
+      return plan.isLocal()
+          ? isStalled(times) || versions.isAheadOfAny(lead, isLiveNeighbour)
+          : versions.isAheadOfAny(lead, peers::contains);
+    }
     if (plan.isLocal()) {
       return isStalled(times) || versions.isAheadOfMany(lead, isLiveNeighbour);
     }

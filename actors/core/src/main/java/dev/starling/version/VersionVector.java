@@ -280,6 +280,15 @@ public final class VersionVector {
    *     excluded, because their counts began again at 0
    */
   public boolean isAheadOfMany(long lead, IntPredicate counts) {
+    return isAheadOfOneIn(MANY_OF, lead, counts);
+  }
+
+  /** Like {@link #isAheadOfMany(long, IntPredicate)}, but one origin is enough. */
+  public boolean isAheadOfAny(long lead, IntPredicate counts) {
+    return isAheadOfOneIn(count, lead, counts);
+  }
+
+  private boolean isAheadOfOneIn(long group, long lead, IntPredicate counts) {
     long least = Version.count(own) - lead;
     int counted = 0;
     int far = 0;
@@ -294,7 +303,7 @@ public final class VersionVector {
         far += (int) ((Version.count(version) - least) >>> (Long.SIZE - 1));
       }
     }
-    return far > 0 && MANY_OF * far >= counted;
+    return far > 0 && group * far >= counted;
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
@@ -77,6 +78,16 @@ class StalenessBoundTest {
     assertThat(second).isNotEqualTo(first + UpdateTimer.MAX_HOLD_NS);
     learner.onPushSent(Offer.SENT, first + 1, effects);
     assertThat(effects.stepAtNs).isEqualTo(second);
+  }
+
+  @Test
+  void shouldWaitForASingleStragglerIfItSkipsUpdates() {
+    started(withLeadOfTwo(0).withObjective(new Objective(true, 2, 8, 0.5)), 5);
+    hear(1, 5, 5, 5, 1);
+    step(3, SECOND, SECOND);
+    step(1, SECOND, SECOND + StalenessBound.MIN_WAIT_NS);
+    hear(2, 5, 5, 5, 5);
+    assertThat(effects.stepAtNs).as("nobody is far").isEqualTo(SECOND + 9);
   }
 
   @Test

@@ -22,7 +22,7 @@ public final class LocalTrainer implements Trainer, AutoCloseable {
   private final Console console;
   private final Interruption interruption;
 
-  /** Null until a run has succeeded. */
+  /** Null unless the JVMs of a successful run are exiting. */
   private LocalCluster dismissed;
 
   public LocalTrainer(
@@ -49,10 +49,15 @@ public final class LocalTrainer implements Trainer, AutoCloseable {
     }
     cluster.dismiss();
     dismissed = cluster;
+    if (request.timeline().isPresent()) {
+      // Closing writes the timeline, which must not wait for the user to end --web.
+      close();
+    }
   }
 
   @Override
   public void close() {
     CloseHelper.close(dismissed);
+    dismissed = null;
   }
 }
