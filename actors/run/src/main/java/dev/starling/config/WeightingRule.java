@@ -20,7 +20,12 @@ final class WeightingRule {
   static final String FREQUENCY = "frequency";
 
   static final Rule<String> RULE =
-      Rule.of(WEIGHTING, in -> Choice.of("rate", "every learner trains in every update"));
+      Rule.of(
+          WEIGHTING,
+          in ->
+              Choice.of(
+                  "rate",
+                  "frequency is only for non-IID learners that share the cores of train until a plateau"));
 
   private WeightingRule() {}
 

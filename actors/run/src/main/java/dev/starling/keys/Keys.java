@@ -438,7 +438,7 @@ public final class Keys {
               "Only for anchored-gossip on shared data, without DP-SGD, sharding or pipeline stages.")
           .auto(
               "rate",
-              "frequency if learners with non-IID data share the cores of a standalone node, and train until a plateau without a stated length");
+              "frequency if learners with non-IID data share the cores of train without --cluster, and train until a plateau without a stated length");
 
   // privacy
 

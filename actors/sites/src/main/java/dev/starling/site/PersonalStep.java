@@ -73,10 +73,13 @@ final class PersonalStep {
     }
     site.log()
         .info(
-            "run {}: the personal model in runs/{}/personal is the {} model{}",
+            "run {}: the personal model in runs/{}/personal is the {} model{}{}",
             files.runId(),
             files.runId(),
             personal.kind().label(),
+            personal.kind() == PersonalModel.Kind.SHARED
+                ? ""
+                : ", which did best on the site's validation rows",
             last.report().privacy().isPrivate() ? "; " + Benefit.NOT_PRIVATE : "");
   }
 
