@@ -113,9 +113,9 @@ class ClientsEndToEndTest {
     for (int row = 0; row < 2000; row++) {
       double level = random.nextGaussian();
       // The learners 0 and 2 are the large ones, and so must get different lanes.
-      String clinic = row < 800 ? "a" : row < 1600 ? "c" : row < 1800 ? "b" : "d";
-      text.append(clinic + (row < 1800 ? ",usual," : ",reversed,"));
-      text.append(level + ((level > 0) == (row < 1800) ? ",yes\n" : ",no\n"));
+      String clinic = row < 800 ? "a" : row < 1600 ? "c" : row < 1610 ? "b" : "d";
+      text.append(clinic + (row < 1610 ? ",usual," : ",reversed,"));
+      text.append(level + ((level > 0) == (row < 1610) ? ",yes\n" : ",no\n"));
     }
     Path data = Files.writeString(folder.resolve("clinics.csv"), text);
 
@@ -137,6 +137,7 @@ class ClientsEndToEndTest {
     assertThat(directory.readSummary().sites().get(3).collaborative().rocAuc())
         .as("seed %d", SEED)
         .isGreaterThan(0.95);
+    assertThat(directory.root().resolve("versions.txt")).content().contains("\nbatch-hash ");
     Capture replay = Capture.of("replay", directory.root().toString());
     assertThat(replay.exit()).as("%s", replay).isEqualTo(ExitCode.OK);
   }

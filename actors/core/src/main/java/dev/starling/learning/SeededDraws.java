@@ -10,7 +10,7 @@ import dev.starling.learning.mixing.FirstDraws;
  *
  * @param partition hash of the learner's samples
  * @param batches hash of the first {@value FirstDraws#COMPARED} batches, in the chunks in which
- *     they were read
+ *     they were read; of fewer if the learner trains in only some of its updates
  * @param peers hash of the first {@value FirstDraws#COMPARED} peers
  * @param isComplete whether that many draws were made and the learner has not restarted, which
  *     changes its draws

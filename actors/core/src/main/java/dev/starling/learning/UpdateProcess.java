@@ -95,6 +95,7 @@ final class UpdateProcess implements AutoCloseable {
     this.counters = counters;
     shared = settings.isLimitShared() ? new SharedProgress(settings, versions, rates) : null;
     hasOwnParameters = training.task().hasOwnParameters();
+    training.task().firstBatches().coverShare(learnerSettings.objective().frequency());
     follow(GossipPlan.NONE);
   }
 

@@ -14,18 +14,23 @@ public final class FirstDraws {
   private static final long PRIME = 0x9E3779B97F4A7C15L;
 
   private long hash = OFFSET_BASIS;
-  private int count;
+  private int missing = COMPARED;
 
-  /** Whether all {@value #COMPARED} draws have been added. */
+  /** Covers only this share of the draws, for a sequence that is as much rarer. Call first. */
+  public void coverShare(double share) {
+    missing = (int) (share * COMPARED);
+  }
+
+  /** Whether all draws that the hash covers have been added. */
   public boolean isComplete() {
-    return count == COMPARED;
+    return missing == 0;
   }
 
   /** Adds one draw. */
   public void add(long word) {
     if (!isComplete()) {
       hash = fold(hash, word);
-      count++;
+      missing--;
     }
   }
 
