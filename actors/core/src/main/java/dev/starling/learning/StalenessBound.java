@@ -20,9 +20,10 @@ import java.util.function.IntPredicate;
  * <p>updates. Other machines under a paired exchange may be steadily slower, so they count only
  * once they have fallen silent. Used by one thread.
  *
- * <p>A learner that trains in only some of its updates may not be that far ahead of any peer. Its
- * other updates take no time, so a majority of such learners would otherwise run through the
- * schedule before the few with most of the rows have trained.
+ * <p>A learner that trains in only some of its updates also waits if it is twice as far ahead of
+ * any one peer; the oldest known version is about twice the expected age. Its other updates take no
+ * time, so a majority of such learners would otherwise run through the schedule before the few with
+ * most of the rows have trained.
  *
  * <p>The other machines have fallen silent if nothing has arrived from any of them for {@value
  * #STALL_LENGTHS} updates, times the staleness target if that is above 1, and times the
@@ -50,6 +51,7 @@ final class StalenessBound {
 
   private final VersionVector versions;
   private final LivePeers peers;
+  private final IntPredicate isLive;
   private final IntPredicate isLiveNeighbour;
   private final boolean hasUpdateLimit;
   private final boolean skipsUpdates;
@@ -66,6 +68,7 @@ final class StalenessBound {
   StalenessBound(LearnerSettings settings, int learners, VersionVector versions, LivePeers peers) {
     this.versions = versions;
     this.peers = peers;
+    isLive = peers::contains;
     isLiveNeighbour = learner -> plan.isNeighbour(learner) && peers.contains(learner);
     hasUpdateLimit = settings.updates().limit() > 0;
     skipsUpdates = settings.objective().frequency() < 1;
@@ -116,17 +119,14 @@ final class StalenessBound {
 
   private boolean isExceeded(long times) {
     long lead = times * leadUpdates * plan.leadFactor();
-    if (skipsUpdates) {
-      return plan.isLocal()
-          ? isStalled(times) || versions.isAheadOfAny(lead, isLiveNeighbour)
-          : versions.isAheadOfAny(lead, peers::contains);
+    if (skipsUpdates
+        && versions.isAheadOfAny(2 * lead, plan.isLocal() ? isLiveNeighbour : isLive)) {
+      return true;
     }
     if (plan.isLocal()) {
       return isStalled(times) || versions.isAheadOfMany(lead, isLiveNeighbour);
     }
-    return peers.areAll()
-        ? versions.isAheadOfMany(lead)
-        : versions.isAheadOfMany(lead, peers::contains);
+    return peers.areAll() ? versions.isAheadOfMany(lead) : versions.isAheadOfMany(lead, isLive);
   }
 
   private boolean isStalled(long times) {

@@ -84,7 +84,7 @@ class StalenessBoundTest {
   void shouldWaitForASingleStragglerIfItSkipsUpdates() {
     started(withLeadOfTwo(0).withObjective(new Objective(true, 2, 8, 0.5)), 5);
     hear(1, 5, 5, 5, 1);
-    step(3, SECOND, SECOND);
+    step(5, SECOND, SECOND);
     step(1, SECOND, SECOND + StalenessBound.MIN_WAIT_NS);
     hear(2, 5, 5, 5, 5);
     assertThat(effects.stepAtNs).as("nobody is far").isEqualTo(SECOND + 9);
