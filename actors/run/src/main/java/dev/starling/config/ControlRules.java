@@ -27,7 +27,6 @@ import static dev.starling.keys.Keys.TAU;
 import static dev.starling.keys.Keys.TOPOLOGY;
 import static dev.starling.keys.Keys.UPDATES;
 import static dev.starling.keys.Keys.WEIGHT;
-import static dev.starling.keys.Keys.WEIGHTING;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
@@ -76,8 +75,7 @@ final class ControlRules {
           StalenessBoundRule.RULE,
           Rule.of(STALENESS_TARGET, ControlRules::stalenessTarget)
               .reads(ALGORITHM, SCHEDULE, SPLIT, PLACEMENT),
-          Rule.of(LEAD, ControlRules::lead)
-              .reads(ALGORITHM, CONTROL, LEARNERS, STAGES, CLOCK, WEIGHTING));
+          Rule.of(LEAD, ControlRules::lead).reads(ALGORITHM, CONTROL, LEARNERS, STAGES, CLOCK));
 
   /**
    * Up to this many learners, a third of the others is a single learner, whose known version is
@@ -297,17 +295,14 @@ final class ControlRules {
     if (PrimalRules.isChosen(in)) {
       return Choice.of(0, "under primal-gossip no learner waits for a slower one").keptAuto();
     }
-    // A learner that skips updates also waits for a single peer, and advances in bursts.
     boolean areFew =
-        (in.get(LEARNERS) <= FEW_LEARNERS || in.is(WEIGHTING, WeightingRule.FREQUENCY))
+        in.get(LEARNERS) <= FEW_LEARNERS
             && in.is(STAGES, 1)
             && in.is(CLOCK, "natural")
             && in.algorithm().timing() == Timing.GOSSIP;
     Choice<Integer> lead =
         areFew
-            ? Choice.of(
-                Math.max(2, LEADS_OF_FEW / in.get(LEARNERS)),
-                "32/n, and at least 2, for gossip among n learners that are few or skip updates")
+            ? Choice.of(LEADS_OF_FEW / in.get(LEARNERS), "32/n for gossip among n learners up to 4")
             : Choice.of(2, "the default staleness bound");
     return in.is(CONTROL, ON)
         ? Choice.of(lead.value(), lead.reason() + ", which the controller may widen").keptAuto()

@@ -515,7 +515,7 @@ public final class Keys {
                   + " fastest learners' data.")
           .auto(
               "2",
-              "0 for primal-gossip; else 2, or 32/n for gossip among n learners up to 4, or up to 16 with steps.weighting = frequency; between machines, gossip.control widens that with the steps per update");
+              "0 for primal-gossip; else 2, or 32/n for gossip among n learners up to 4; between machines, gossip.control widens that with the steps per update");
 
   public static final Key<Boolean> SPARE_SLOW_NODES =
       flag("clock.spare-slow-nodes", true)

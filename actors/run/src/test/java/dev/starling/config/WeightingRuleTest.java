@@ -81,21 +81,6 @@ class WeightingRuleTest {
   }
 
   @Test
-  void shouldGiveLearnersThatSkipUpdatesTheLeadOfFewLearners() {
-    assertThat(leadOf(8, "frequency")).isEqualTo(4);
-    assertThat(leadOf(40, "frequency")).isEqualTo(2);
-    assertThat(leadOf(8, "rate")).isEqualTo(2);
-  }
-
-  private int leadOf(int learners, String weighting) {
-    return load(
-            "data.split=dirichlet:1", "run.learners=" + learners, "steps.weighting=" + weighting)
-        .describe()
-        .clock()
-        .lead();
-  }
-
-  @Test
   void shouldKeepAStoredWeightingOnOtherHardware() throws IOException {
     Path file =
         Files.writeString(folder.resolve("stored.conf"), load().on(() -> TWO_CORES).render());
