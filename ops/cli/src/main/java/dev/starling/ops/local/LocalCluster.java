@@ -3,10 +3,13 @@ package dev.starling.ops.local;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.cluster.aeron.SharedDriver;
 import dev.starling.cluster.aeron.TransportBudget;
+import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.config.Hardware;
 import dev.starling.ops.nodes.LaneCount;
+import dev.starling.platform.Daemons;
 import dev.starling.run.NodeCapacity;
 import dev.starling.run.RunDescription;
 import dev.starling.timeline.JoinedTraces;
@@ -23,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * A cluster of child JVMs on this machine. The first JVM forms the cluster and the others join it.
@@ -140,6 +144,7 @@ public final class LocalCluster implements AutoCloseable {
    */
   public static LocalCluster start(Plan plan, Path logs, Optional<Path> timeline) {
     LocalCluster cluster = new LocalCluster("local-" + ProcessHandle.current().pid(), timeline);
+    cluster.startDriver(plan);
     try {
       for (int number = 1; number <= plan.jvms(); number++) {
         cluster.launch(plan, number, logs);
@@ -151,6 +156,20 @@ public final class LocalCluster implements AutoCloseable {
       CloseHelper.quietClose(cluster);
       throw fault;
     }
+  }
+
+  /** Starts the JVMs' media driver beside them, because they would all wait for it otherwise. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A JVM repeats a failed start, and reports it.
+  private void startDriver(Plan plan) {
+    SharedDriver driver =
+        new SharedDriver(
+            plan.driverParent(),
+            name,
+            HOST,
+            plan.lanes(),
+            UdpMtu.ofInterface(HOST),
+            SystemNanoClock.INSTANCE);
+    CompletableFuture.runAsync(driver::startEarly, work -> Daemons.start("driver-start", work));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callbacks cannot fail.
