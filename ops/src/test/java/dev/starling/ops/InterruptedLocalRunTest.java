@@ -44,7 +44,7 @@ class InterruptedLocalRunTest {
       for (String line = output.readLine(); line != null; line = output.readLine()) {
         printed.append(line).append('\n');
         if (nodes.isEmpty() && line.contains(" left) ")) {
-          nodes = local.children().toList();
+          nodes = nodesOf(local);
           // Like timeout, signal the process and then its group.
           String kill = "kill -%s %d -%2$d".formatted(signal, local.pid());
           new ProcessBuilder("bash", "-c", kill).start().waitFor();
@@ -74,7 +74,7 @@ class InterruptedLocalRunTest {
       List<ProcessHandle> jvms = List.of();
       while (jvms.size() < 2 || jvms.stream().anyMatch(jvm -> nameOf(jvm).isEmpty())) {
         assertThat(local.waitFor(20, TimeUnit.MILLISECONDS)).isFalse();
-        jvms = local.children().toList();
+        jvms = nodesOf(local);
       }
       jvms.stream().filter(jvm -> nameOf(jvm).equals(name)).forEach(ProcessHandle::destroyForcibly);
 
@@ -97,5 +97,13 @@ class InterruptedLocalRunTest {
     } catch (IOException gone) {
       return "";
     }
+  }
+
+  /** Leaves out the media driver, which exits by itself a little after its last node. */
+  private static List<ProcessHandle> nodesOf(Process local) {
+    return local
+        .children()
+        .filter(child -> !child.info().commandLine().orElse("").contains("DriverProcess"))
+        .toList();
   }
 }
