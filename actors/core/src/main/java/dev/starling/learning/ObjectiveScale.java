@@ -13,10 +13,10 @@ import dev.starling.learning.settings.Objective;
  * <pre>  scale = min(cap, (m/m̄)·(r̄/r)/s)</pre>
  *
  * <p>where m is the learner's sample count, m̄ the mean over learners, s its {@link
- * Objective#frequency}, and r̄/r the estimate of {@link UpdateRateEstimator}. Without it, fast
- * learners and small partitions bias the consensus model toward their data: two groups at rates 0.5
- * and 1.5 with optima −1 and +1 settle at 0.5 instead of 0 (our derivation, simulated). A learner
- * that hears from no peer and is given no m̄ has a scale of exactly 1. Used by one thread.
+ * Objective#frequency}, and r̄/r the estimate of {@link UpdateRateEstimator}. Without the scale,
+ * fast learners and small partitions bias the consensus model toward their data: two groups at
+ * rates 0.5 and 1.5 with optima −1 and +1 settle at 0.5 instead of 0 (our derivation, simulated). A
+ * learner that hears from no peer and is given no m̄ has a scale of exactly 1. Used by one thread.
  *
  * <p>The cap is 8, so very slow learners count a little less than they should. Anchored gossip
  * raises it to at most 40, because it spreads a long step over time. Primal gossip does not scale
