@@ -30,13 +30,14 @@ class InterruptedLocalRunTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"INT", "TERM"})
-  void shouldSaveTheModelsWhenASignalReachesTheWholeProcessGroup(String signal) throws Exception {
+  void shouldSaveTheModelsWhenASignalReachesTheWholeProcessGroup(
+      String signal, @TempDir Path driverParent) throws Exception {
     // A build in the background of a shell would pass an ignored SIGINT on.
     List<String> command = new ArrayList<>(List.of("setsid", "env", "--default-signal=INT"));
     // The nodes log how they end only with the logging of the product.
     command.addAll(StarlingJvm.command("-Dlogback.configurationFile=logback.xml"));
     command.addAll(List.of(RUN.split(" ", -1)));
-    command.add(folder.toString());
+    command.addAll(List.of(folder.toString(), "--set", "aeron.directory=" + driverParent));
     Process local = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (BufferedReader output = local.inputReader(StandardCharsets.UTF_8)) {
       StringBuilder printed = new StringBuilder();
@@ -54,6 +55,7 @@ class InterruptedLocalRunTest {
       assertThat(local.waitFor()).as("%s", printed).isEqualTo(ExitCode.INTERRUPTED.number());
       assertThat(folder.resolve("model.npy")).as("%s", printed).isNotEmptyFile();
       assertThat(nodes).hasSize(2).noneMatch(ProcessHandle::isAlive);
+      assertThat(driverParent).isEmptyDirectory();
       for (String log : List.of("jvm-1.log", "jvm-2.log")) {
         assertThat(folder.resolve(log)).content().contains("told to end with the cluster");
       }
@@ -99,7 +101,7 @@ class InterruptedLocalRunTest {
     }
   }
 
-  /** Leaves out the media driver, which exits by itself a little after its last node. */
+  /** Leaves out the media driver. */
   private static List<ProcessHandle> nodesOf(Process local) {
     return local
         .children()

@@ -111,6 +111,20 @@ public final class SharedDriver extends NodeDriver {
     }
   }
 
+  /**
+   * Kills the driver, if one is running, and removes its files. The caller must know that no node
+   * uses the driver any longer. Blocks while another thread or process is starting the driver.
+   *
+   * @throws DataPlaneException if the driver's lock file cannot be used
+   */
+  public void stop() {
+    try (DriverLock lock =
+        DriverLock.take(DriverDirectory.beside(directory, DriverDirectory.LOCK_SUFFIX), clock)) {
+      killProcess();
+      DriverDirectory.removeAll(directory, lock);
+    }
+  }
+
   @Override
   public String directory() {
     return directory.toString();
@@ -215,7 +229,8 @@ public final class SharedDriver extends NodeDriver {
   }
 
   private void start() {
-    endPredecessor();
+    // If the previous driver hangs, it keeps its ports, and no node will use it again.
+    killProcess();
     DriverDirectory.remove(directory);
     DriverDirectory.removeLeftovers(parent);
     int termBytes = requireBudget().ownTermBytes(lanes);
@@ -246,8 +261,8 @@ public final class SharedDriver extends NodeDriver {
     }
   }
 
-  /** Kills the previous driver: if it hangs, it keeps its ports, and no node will use it again. */
-  private void endPredecessor() {
+  /** Kills the driver that last used the directory, if its process still exists. */
+  private void killProcess() {
     OptionalLong pid = DriverLife.pidOf(directory);
     if (pid.isPresent()) {
       ProcessHandle.of(pid.getAsLong())

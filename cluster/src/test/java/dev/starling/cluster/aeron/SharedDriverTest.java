@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
@@ -126,6 +127,30 @@ class SharedDriverTest {
       rig.await(() -> !driver.isAlive(), TIMEOUT_SECONDS, "the driver ends");
       rig.await(() -> entries().isEmpty(), TIMEOUT_SECONDS, "all its files are gone");
     }
+  }
+
+  @Test
+  void shouldStopOnlyItsOwnDriverAndLeaveNoFile() throws Exception {
+    SharedDriver own = PlaneRig.driver(parent, HERE);
+    own.startEarly();
+    ProcessHandle process = driversOf(parent).get(0);
+    SharedDriver other = PlaneRig.driver(parent, THERE);
+    other.startEarly();
+
+    own.stop();
+
+    assertThat(entries())
+        .isNotEmpty()
+        .allMatch(entry -> entry.toString().startsWith(other.directory()));
+    assertThat(process.onExit()).succeedsWithin(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    assertThat(other.isRunning()).isTrue();
+  }
+
+  @Test
+  void shouldLeaveNoFileAfterStoppingADriverThatIsNotRunning() {
+    PlaneRig.driver(parent, HERE).stop();
+
+    assertThat(entries()).isEmpty();
   }
 
   @Test

@@ -38,6 +38,7 @@ public final class LocalCluster implements AutoCloseable {
   private static final Duration REGISTRATION_TIMEOUT = Duration.ofMinutes(2);
 
   private final String name;
+  private final SharedDriver driver;
   private final List<LocalJvm> jvms = new ArrayList<>();
   private final Optional<Path> timeline;
   private final List<Path> timelines = new ArrayList<>();
@@ -129,9 +130,17 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private LocalCluster(String name, Optional<Path> timeline) {
+  private LocalCluster(String name, Plan plan, Optional<Path> timeline) {
     this.name = name;
     this.timeline = timeline;
+    driver =
+        new SharedDriver(
+            plan.driverParent(),
+            name,
+            HOST,
+            plan.lanes(),
+            UdpMtu.ofInterface(HOST),
+            SystemNanoClock.INSTANCE);
   }
 
   /**
@@ -143,8 +152,9 @@ public final class LocalCluster implements AutoCloseable {
    * @throws NodeException if a JVM fails to start; the message names its log file
    */
   public static LocalCluster start(Plan plan, Path logs, Optional<Path> timeline) {
-    LocalCluster cluster = new LocalCluster("local-" + ProcessHandle.current().pid(), timeline);
-    cluster.startDriver(plan);
+    LocalCluster cluster =
+        new LocalCluster("local-" + ProcessHandle.current().pid(), plan, timeline);
+    cluster.startDriver();
     try {
       for (int number = 1; number <= plan.jvms(); number++) {
         cluster.launch(plan, number, logs);
@@ -160,15 +170,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Starts the JVMs' media driver beside them, because they would all wait for it otherwise. */
   @SuppressWarnings("FutureReturnValueIgnored") // A JVM repeats a failed start, and reports it.
-  private void startDriver(Plan plan) {
-    SharedDriver driver =
-        new SharedDriver(
-            plan.driverParent(),
-            name,
-            HOST,
-            plan.lanes(),
-            UdpMtu.ofInterface(HOST),
-            SystemNanoClock.INSTANCE);
+  private void startDriver() {
     CompletableFuture.runAsync(driver::startEarly, work -> Daemons.start("driver-start", work));
   }
 
@@ -234,13 +236,19 @@ public final class LocalCluster implements AutoCloseable {
     jvms.forEach(LocalJvm::askToEnd);
   }
 
-  /** Asks all JVMs to leave, and kills any that takes over {@value #MAX_LEAVING_SECONDS} s. */
+  /**
+   * Asks all JVMs to leave, kills any that takes over {@value #MAX_LEAVING_SECONDS} s, and stops
+   * their media driver.
+   */
   @Override
   public void close() {
     jvms.forEach(LocalJvm::askToEnd);
     for (LocalJvm jvm : jvms) {
       jvm.end(MAX_LEAVING_SECONDS, TimeUnit.SECONDS);
     }
+    // HotSpot delays its exit by 0.3 s while a child process is alive. After a failure here, the
+    // driver still exits by itself, a second after its last node.
+    CloseHelper.quietClose(driver::stop);
     timeline.ifPresent(whole -> JoinedTraces.join(timelines, whole));
   }
 }
