@@ -115,7 +115,7 @@ public final class SharedDriver extends NodeDriver {
    * Kills the driver, if one is running, and removes its files. The caller must know that no node
    * uses the driver any longer. Blocks while another thread or process is starting the driver.
    *
-   * @throws DataPlaneException if the driver's lock file cannot be used
+   * @throws DataPlaneException if the driver's lock cannot be acquired
    */
   public void stop() {
     try (DriverLock lock =
@@ -255,6 +255,8 @@ public final class SharedDriver extends NodeDriver {
             null);
       }
       if (Thread.currentThread().isInterrupted()) {
+        // Until the driver has written its process id, whoever takes the lock next cannot end it.
+        process.destroyForcibly().onExit().join();
         throw new DataPlaneException("the start of a media driver was interrupted", null);
       }
       idle.idle();

@@ -11,8 +11,10 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
@@ -144,6 +146,21 @@ class SharedDriverTest {
         .allMatch(entry -> entry.toString().startsWith(other.directory()));
     assertThat(process.onExit()).succeedsWithin(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     assertThat(other.isRunning()).isTrue();
+  }
+
+  @Test
+  void shouldLeaveNoProcessAfterAnInterruptedStart() throws Exception {
+    SharedDriver driver = PlaneRig.driver(parent, HERE);
+    Set<ProcessHandle> before = ProcessHandle.current().children().collect(Collectors.toSet());
+
+    Thread.currentThread().interrupt();
+    try {
+      assertThatThrownBy(driver::startEarly).hasMessageContaining("start of a media driver was");
+    } finally {
+      Thread.interrupted();
+    }
+
+    assertThat(ProcessHandle.current().children()).isSubsetOf(before);
   }
 
   @Test

@@ -39,6 +39,7 @@ public final class LocalCluster implements AutoCloseable {
 
   private final String name;
   private final SharedDriver driver;
+  private final CompletableFuture<Void> driverStart;
   private final List<LocalJvm> jvms = new ArrayList<>();
   private final Optional<Path> timeline;
   private final List<Path> timelines = new ArrayList<>();
@@ -141,10 +142,16 @@ public final class LocalCluster implements AutoCloseable {
             plan.lanes(),
             UdpMtu.ofInterface(HOST),
             SystemNanoClock.INSTANCE);
+    // The JVMs would all wait for the driver otherwise. A JVM repeats a failed start, and reports
+    // it.
+    driverStart =
+        CompletableFuture.runAsync(driver::startEarly, work -> Daemons.start("driver-start", work))
+            .exceptionally(fault -> null);
   }
 
   /**
-   * Starts all JVMs at once, and blocks until the first has formed the cluster.
+   * Starts the media driver and all JVMs at once, and blocks until the first has formed the
+   * cluster.
    *
    * @param logs directory for the JVMs' log files
    * @param timeline file to which the merged timeline of all lanes is written on close; empty for
@@ -154,7 +161,6 @@ public final class LocalCluster implements AutoCloseable {
   public static LocalCluster start(Plan plan, Path logs, Optional<Path> timeline) {
     LocalCluster cluster =
         new LocalCluster("local-" + ProcessHandle.current().pid(), plan, timeline);
-    cluster.startDriver();
     try {
       for (int number = 1; number <= plan.jvms(); number++) {
         cluster.launch(plan, number, logs);
@@ -166,12 +172,6 @@ public final class LocalCluster implements AutoCloseable {
       CloseHelper.quietClose(cluster);
       throw fault;
     }
-  }
-
-  /** Starts the JVMs' media driver beside them, because they would all wait for it otherwise. */
-  @SuppressWarnings("FutureReturnValueIgnored") // A JVM repeats a failed start, and reports it.
-  private void startDriver() {
-    CompletableFuture.runAsync(driver::startEarly, work -> Daemons.start("driver-start", work));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callbacks cannot fail.
@@ -246,8 +246,9 @@ public final class LocalCluster implements AutoCloseable {
     for (LocalJvm jvm : jvms) {
       jvm.end(MAX_LEAVING_SECONDS, TimeUnit.SECONDS);
     }
-    // HotSpot delays its exit by 0.3 s while a child process is alive. After a failure here, the
-    // driver still exits by itself, a second after its last node.
+    driverStart.join();
+    // An unused driver also exits by itself, but until then HotSpot delays the exit of its parent
+    // by up to 0.3 s.
     CloseHelper.quietClose(driver::stop);
     timeline.ifPresent(whole -> JoinedTraces.join(timelines, whole));
   }
