@@ -270,24 +270,32 @@ final class ScriptedSubmitter {
             site -> site.ask(CALLER, new Question.StopRun(VirtualFederation.RUN), answer -> {}));
   }
 
-  /** Asks all sites anew, and compares their answers as {@code fetch} does. */
+  /**
+   * Asks all sites anew, and compares their answers as {@code fetch} does. If a site crashes before
+   * it answers, the question is repeated for up to a minute.
+   */
   ModelChoice fetch() {
     Map<String, Answer.Outcome> fetched = new TreeMap<>();
     Map<String, List<Participation>> views = new TreeMap<>();
-    for (VirtualSite site : federation.sites()) {
-      site.ask(
-          CALLER,
-          new Question.GetOutcome(VirtualFederation.RUN),
-          answer -> {
-            if (answer instanceof Answer.Outcome outcome) {
-              fetched.put(site.name, outcome);
-              views.put(site.name, outcome.sites());
-            } else {
-              onAnswer(site.name, answer);
-            }
-          });
+    List<VirtualSite> silent = new ArrayList<>(federation.sites());
+    silent.removeIf(site -> !site.isUp());
+    for (int round = 0; round < 12 && !silent.isEmpty(); round++) {
+      for (VirtualSite site : List.copyOf(silent)) {
+        site.ask(
+            CALLER,
+            new Question.GetOutcome(VirtualFederation.RUN),
+            answer -> {
+              silent.remove(site);
+              if (answer instanceof Answer.Outcome outcome) {
+                fetched.put(site.name, outcome);
+                views.put(site.name, outcome.sites());
+              } else {
+                onAnswer(site.name, answer);
+              }
+            });
+      }
+      federation.clock.run(5);
     }
-    federation.clock.run(5);
     return new ModelChoice(fetched, views, Set.of());
   }
 
