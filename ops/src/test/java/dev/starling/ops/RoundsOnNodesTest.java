@@ -68,15 +68,18 @@ class RoundsOnNodesTest {
       try {
         awaitJoin(node, other);
         for (String algorithm : algorithms) {
+          // A run's id is its second and its seed, and two of these runs can start in one second.
+          int seed = algorithms.indexOf(algorithm) + 1;
           Path real =
               train(
                   algorithm,
+                  seed,
                   "train",
                   List.of("--cluster", node.address(), "--cluster-name", cluster));
-          Path virtual = train(algorithm, "simulate", List.of());
+          Path virtual = train(algorithm, seed, "simulate", List.of());
           for (int learner = 0; learner < LEARNERS; learner++) {
             assertThat(model(real, learner))
-                .as("%s, learner %d", algorithm, learner)
+                .as("%s, seed %d, learner %d", algorithm, seed, learner)
                 .containsExactly(model(virtual, learner), within(ROUNDING));
           }
         }
@@ -86,9 +89,9 @@ class RoundsOnNodesTest {
     }
   }
 
-  private Path train(String algorithm, String command, List<String> where) {
+  private Path train(String algorithm, int seed, String command, List<String> where) {
     Path out = folder.resolve(algorithm + "-" + command);
-    List<String> words = new ArrayList<>(List.of(command));
+    List<String> words = new ArrayList<>(List.of(command, "--seed", Integer.toString(seed)));
     words.addAll(where);
     words.addAll(
         List.of(
