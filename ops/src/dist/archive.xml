@@ -80,7 +80,11 @@
         <include>README.md</include>
         <include>CHANGELOG.md</include>
         <include>docs/**</include>
+        <!-- The manual links to these paths. -->
         <include>ops/bench/README.md</include>
+        <include>ops/python/examples/*.py</include>
+        <include>ops/python/examples/*.java</include>
+        <include>ops/python/examples/README.md</include>
         <include>sim/experiments/README.md</include>
       </includes>
       <fileMode>0644</fileMode>

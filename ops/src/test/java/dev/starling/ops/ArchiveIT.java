@@ -88,6 +88,8 @@ class ArchiveIT {
             "docs/train.md",
             "docs/accuracy.svg",
             "ops/bench/README.md",
+            "ops/python/examples/README.md",
+            "ops/python/examples/predict_numpy.py",
             "sim/experiments/README.md",
             "experiments/staleness-law.conf",
             "python/pyproject.toml",
