@@ -40,7 +40,8 @@ def describe(root: Path, launcher: Path) -> dict[str, str]:
     commit = _answer(*git, "rev-parse", "--short=12", "HEAD") or UNKNOWN
     if _answer(*git, "status", "--porcelain", "--", "*/src/main/*", "*pom.xml", "ops/bin"):
         commit += " with local changes"
-    java = re.search(r"^java (.*)$", _answer(str(launcher), "--version"), re.MULTILINE)
+    versions = _answer(str(launcher), "--version")
+    release, java = (re.search(rf"^{name} (.*)$", versions, re.MULTILINE) for name in ("starling", "java"))
     options = os.environ.get("STARLING_JAVA_OPTS")
     memory_bytes = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
     return {
@@ -49,6 +50,7 @@ def describe(root: Path, launcher: Path) -> dict[str, str]:
         "java": (java.group(1) if java else UNKNOWN) + (f", with `{options}`" if options else ""),
         "torch": _torch(),
         "commit": commit,
+        "release": release.group(1) if release else UNKNOWN,
     }
 
 

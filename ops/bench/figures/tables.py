@@ -50,7 +50,7 @@ def circumstance(results: Results, key: str) -> str:
 
 def mixture_warning(results: Results) -> str:
     """Returns a paragraph if the results differ in more than Starling's build, and else nothing."""
-    setups = [{**result["machine"], "commit": ""} for result in results.values()]
+    setups = [{**result["machine"], "commit": "", "release": ""} for result in results.values()]
     if all(setup == setups[0] for setup in setups):
         return ""
     return ("\n**These figures come from [different machines or software](#machine).** Compare them only within one"
@@ -67,6 +67,7 @@ def machine(results: Results) -> Table:
         ["Java", circumstance(results, "java")],
         ["BLAS", distinct([record["blas"] for result in taken for record in result["records"] if "blas" in record])],
         ["PyTorch", circumstance(results, "torch")],
+        ["Starling", circumstance(results, "release")],
         ["Number of different Starling builds measured", str(len({result["machine"]["commit"] for result in taken}))],
         ["Other load on the cores before each measurement", load.replace("%", " %")],
     ]

@@ -101,6 +101,12 @@ def test_results_of_two_commits_do_not_pass_for_one_set():
     assert "builds measured | 2 |" in text("machine", {"a": result(), "b": result(commit="def"), "c": result()})
 
 
+def test_the_page_names_the_release_of_each_result():
+    page = tables.page({"lan-iid": result(release="0.7.0"), "scaling": result(release="0.6.0")})
+    assert "| Starling | 0.7.0 for `lan-iid`; 0.6.0 for `scaling` |" in page
+    assert "different machines" not in page
+
+
 def test_the_page_says_which_results_come_from_another_machine():
     results = {"lan-iid": result(), "lan-skew": result(commit="def"), "scaling": result(processor="8 cores")}
     assert "| 2 cores for `lan-iid`, `lan-skew`; 8 cores for `scaling` |" in tables.page(results)
