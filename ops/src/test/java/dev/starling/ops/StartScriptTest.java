@@ -74,6 +74,16 @@ class StartScriptTest {
   }
 
   @Test
+  void shouldLimitInliningOnlyInJvmsThatServeOneRun() throws Exception {
+    String limits = "-XX:InlineSmallCode=500 -XX:FreqInlineSize=80";
+
+    assertThat(start(Map.of(), "train")).contains(limits);
+    assertThat(start(Map.of(), "local")).contains(limits);
+    assertThat(start(Map.of(), "node")).doesNotContain("Inline");
+    assertThat(Path.of("bin", "starling.cmd")).content().contains(limits);
+  }
+
+  @Test
   void shouldCompileTheLoopsOverAModelEarly() throws Exception {
     String command = start(Map.of(), "node");
 
