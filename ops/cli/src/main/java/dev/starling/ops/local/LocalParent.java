@@ -30,7 +30,7 @@ public final class LocalParent {
         gossip-interval = 300ms
         typed.receptionist.distributed-data {
           gossip-interval = 300ms
-          notify-subscribers-interval = 100ms
+          notify-subscribers-interval = 20ms
         }
         # The parent limits the time of the start.
         shutdown-after-unsuccessful-join-seed-nodes = off
