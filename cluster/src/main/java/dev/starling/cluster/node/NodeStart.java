@@ -131,8 +131,8 @@ final class NodeStart {
           List.of("cluster-leave", "cluster-exiting", "cluster-exiting-done", "cluster-shutdown")) {
         own.put("akka.coordinated-shutdown.phases." + phase + ".enabled", false);
       }
-      // The run is already waiting. Its coordinator learns of the node only at the receptionist's
-      // next notification, which Akka sends every 500 ms.
+      // Such a node is usually started for a run. The coordinator learns of the node only at the
+      // receptionist's next notification, which Akka sends every 500 ms by default.
       own.put(
           "akka.cluster.typed.receptionist.distributed-data.notify-subscribers-interval", "20ms");
       own.put("akka.cluster.singleton-proxy.singleton-identification-interval", "20ms");
