@@ -197,14 +197,34 @@ public final class SiteConfig {
    */
   public static RunConfig load(
       Map<String, String> keys, int sites, long rows, int columns, boolean hasStartModel) {
-    List<String> overrides =
-        keys.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue()).toList();
-    List<Config> layers = SettingLayers.read(Optional.empty(), overrides);
     boolean isTabular = isTabular(keys.getOrDefault(Keys.MODEL.name(), ""));
+    List<Config> layers = layersOf(isTabular ? withSharedLength(keys) : keys);
     layers.set(0, FIXED.withFallback(ConfigFactory.parseMap(VersionKeys.amongSites(isTabular))));
     boolean hasConstantRate = "constant".equals(keys.get(Keys.SCHEDULE.name()));
     return RunConfig.of(
         layers,
         Optional.of(new Survey(sites, rows, columns, hasStartModel, hasConstantRate, isTabular)));
+  }
+
+  private static List<Config> layersOf(Map<String, String> keys) {
+    return SettingLayers.read(
+        Optional.empty(),
+        keys.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue()).toList());
+  }
+
+  /**
+   * Makes a number for {@code run.updates} the mean over the sites. With a limit for each, sites
+   * that train at their own speed would anneal at different times, and lack the staleness bound of
+   * a shared limit. Even a small lead could then ruin the final model for one of them.
+   */
+  private static Map<String, String> withSharedLength(Map<String, String> keys) {
+    long updates =
+        new Settings(SettingLayers.merge(layersOf(keys))).unlessAuto(Keys.UPDATES).orElse(0L);
+    Map<String, String> shared = new TreeMap<>(keys);
+    if (updates > 0) {
+      shared.remove(Keys.UPDATES.name());
+      shared.put(Keys.MEAN_UPDATES.name(), Long.toString(updates));
+    }
+    return shared;
   }
 }

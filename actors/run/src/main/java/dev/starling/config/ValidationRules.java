@@ -39,7 +39,9 @@ final class ValidationRules {
 
   /** Returns the limit that {@code run.updates = auto} stands for. */
   static long updateLimit(Inputs in) {
-    boolean isOpenEnded = in.is(SCHEDULE, PLATEAU) && in.get(EPOCHS) == 0;
+    // Among sites, a stated mean is the user's run.updates, which no schedule may exceed.
+    boolean isLimit = in.sites().isPresent() && in.stated(MEAN_UPDATES).isPresent();
+    boolean isOpenEnded = in.is(SCHEDULE, PLATEAU) && in.get(EPOCHS) == 0 && !isLimit;
     return Math.multiplyExact(in.get(MEAN_UPDATES), isOpenEnded ? CAP_FACTOR : 1);
   }
 

@@ -55,7 +55,8 @@ public final class Keys {
       longInteger("run.updates", "auto", "[0, inf)")
           .help(
               "Updates per learner; with a number, the run ends when the slowest learner has made them.",
-              "0 for no limit, which requires run.seconds.")
+              "Among sites that train tabular, the number is the mean over the sites."
+                  + " 0 for no limit, which requires run.seconds.")
           .auto(
               "2000",
               "under anchored-gossip or primal-gossip with natural clocks and gossip.capacity = law, the run ends when the n learners"

@@ -191,8 +191,25 @@ class TabularSitesTest {
 
     assertOneGoodModelOf("a", "b", "c");
     assertThat(federation.site("a").report().path("trainRows").asInt()).isEqualTo(200);
-    assertThat(federation.site("a").report().path("steps").asInt()).isEqualTo(150);
+    assertThat((steps("a") + steps("b") + steps("c")) / 3.0).isBetween(150.0, 155.0);
     assertThat(releases(federation.site("a"))).doesNotContain("losses");
+  }
+
+  private int steps(String site) {
+    return federation.site(site).report().path("steps").asInt();
+  }
+
+  @Test
+  void shouldShareAStatedLengthSoThatASlowSiteDoesNotTrainOnAlone() {
+    submitter.settings.put("run.updates", "150");
+    VirtualSite slow = add("c", OPTED_IN);
+    slow.slowdown = 5;
+    slow.start();
+    submit(OPTED_IN, OPTED_IN);
+
+    assertOneGoodModelOf("a", "b", "c");
+    assertThat(steps("c")).isLessThan(150);
+    assertThat((steps("a") + steps("b") + steps("c")) / 3.0).isBetween(150.0, 155.0);
   }
 
   @Test

@@ -29,6 +29,9 @@ final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {
   /** Applies from the next start. */
   SitePolicy policy;
 
+  /** How many times as long as the federation's a step of this site takes. */
+  int slowdown = 1;
+
   /** By receiver, replaces a message with those that are sent in its place. */
   BiFunction<String, RunMessage, List<RunMessage>> alterMessage = (to, message) -> List.of(message);
 
@@ -179,14 +182,17 @@ final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {
           () -> {
             if (process == called) {
               call.accept(protocol);
-              poll();
+              // Each poll may take a step, so a slow site awaits its timer.
+              if (slowdown == 1 || pollAtNs <= clock.nowNs()) {
+                poll();
+              }
             }
           });
     }
   }
 
   private void poll() {
-    long dueNs = Math.max(protocol.poll() - originNs, clock.nowNs() + federation.stepNs);
+    long dueNs = Math.max(protocol.poll() - originNs, clock.nowNs() + slowdown * federation.stepNs);
     protocol.onQuestion(
         Caller.LOCAL,
         new Question.GetStatus(),
