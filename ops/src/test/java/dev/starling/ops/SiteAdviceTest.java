@@ -54,6 +54,9 @@ class SiteAdviceTest {
 
       assertThat(open).contains("choose the length with --updates").doesNotContain("plateau");
       assertThat(trainTabular(sites, "stated", "--updates 10")).doesNotContain("choose the length");
+      assertThat(trainTabular(sites, "dry", "--updates 10 --dry-run"))
+          .contains("steps.batch")
+          .doesNotContain("run.updates");
     }
   }
 

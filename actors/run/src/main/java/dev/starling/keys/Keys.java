@@ -55,7 +55,7 @@ public final class Keys {
       longInteger("run.updates", "auto", "[0, inf)")
           .help(
               "Updates per learner; with a number, the run ends when the slowest learner has made them.",
-              "Among sites that train tabular, the number is the mean over the sites."
+              "Among sites that train tabular with its default algorithm and clock, the number is the mean over the sites."
                   + " 0 for no limit, which requires run.seconds.")
           .auto(
               "2000",

@@ -161,7 +161,9 @@ public final class SiteTraining {
 
   /**
    * Trains the local-only baseline, from a new model also in a run with a start model. It makes as
-   * many steps as the site has, or else ends on its own plateau. Blocks.
+   * many steps as the site has, or ends on its own plateau. Under a shared limit it makes the mean
+   * of the sites, because a slow site's own steps would end before the schedule has annealed.
+   * Blocks.
    *
    * @param made the site's progress at the end of the run
    */
@@ -169,12 +171,18 @@ public final class SiteTraining {
     if (run.validatesBySteps() && !isValidated) {
       return heldOut().localOnly(made);
     }
-    long updates =
-        run.endsOnPlateau() && run.limits().updates() > 0
-            ? run.limits().updates()
-            : made.steps() / run.steps().perUpdate();
     return new LocalOnlyBaseline(assembly(new float[0], () -> {}), made.elapsedNs() / 1e9)
-        .model(0, updates);
+        .model(0, baselineUpdates(run, made));
+  }
+
+  static long baselineUpdates(RunDescription run, SiteProgress made) {
+    long limit = run.limits().updates();
+    if (run.endsOnPlateau() && limit > 0) {
+      return limit;
+    }
+    return run.limits().areUpdatesShared()
+        ? Math.min(limit, made.meanUpdates())
+        : made.steps() / run.steps().perUpdate();
   }
 
   /** Returns the same rows, of which some are held out also if the run has held out none. */

@@ -58,6 +58,17 @@ class SiteTrainingTest {
   }
 
   @Test
+  void shouldTrainTheBaselineOfASlowSiteForTheMeanUpdatesOfASharedLimit() {
+    RunDescription shared = run(Map.of("run.model", "tabular", "run.updates", "30"));
+    RunDescription own = run(Map.of("run.model", "linear", "run.updates", "30"));
+    SiteProgress slow = SiteProgress.NONE.withSteps(6);
+
+    assertThat(SiteTraining.baselineUpdates(shared, slow.withMeanUpdates(31))).isEqualTo(30);
+    assertThat(SiteTraining.baselineUpdates(shared, slow.withMeanUpdates(20))).isEqualTo(20);
+    assertThat(SiteTraining.baselineUpdates(own, slow)).isEqualTo(6);
+  }
+
+  @Test
   void shouldReportTheErrorOfARegressionInTheUnitOfTheTarget() {
     SiteReport report =
         site(1).report("a", new float[0], new float[] {3, 0.5f}, () -> new float[2], 0, false);

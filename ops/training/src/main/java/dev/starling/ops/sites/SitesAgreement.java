@@ -324,6 +324,10 @@ final class SitesAgreement {
               }
             });
     values.addAll(unresolved().derived());
+    if (given.containsKey(Keys.UPDATES.name())) {
+      // Under tabular the user's number has become a shared limit, which is listed as derived.
+      values.removeIf(value -> value.key().equals(Keys.UPDATES.name()));
+    }
     return values;
   }
 
