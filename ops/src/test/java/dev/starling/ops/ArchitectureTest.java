@@ -53,7 +53,7 @@ class ArchitectureTest {
           .that()
           .resideOutsideOfPackage(HOUSE + "change")
           .and()
-          .haveNameNotMatching(".*[.](ReadingVersion|VersionKeys|Keys)")
+          .haveNameNotMatching(".*[.](ReadingVersion|VersionKeys|Keys|Settings)")
           .should()
           .accessTargetWhere(
               DescribedPredicate.describe(

@@ -1,20 +1,16 @@
 package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.starling.config.RunConfig;
 import dev.starling.ops.process.ExitCode;
-import dev.starling.rundir.RunDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,14 +34,6 @@ class StoredShardedRunTest {
     assertThat(score.get("samples").asInt()).isEqualTo(608);
     assertThat(score.get("accuracy").asDouble()).isEqualTo(0.96875);
     assertThat(score.get("loss").asDouble()).isCloseTo(0.40291599, within(1e-6));
-  }
-
-  @Test
-  void shouldRefuseAReadingVersionFromBeforeSharding() throws IOException {
-    restore("?reading=4");
-
-    assertThatThrownBy(() -> RunConfig.open(RunDirectory.at(folder)))
-        .hasMessageContaining("requires data.reading above 4");
   }
 
   private void restore(String options) throws IOException {

@@ -7,7 +7,8 @@ import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.change.Behaviour;
 import dev.starling.change.Change;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSource;
 import dev.starling.keys.Key;
@@ -164,7 +165,7 @@ public final class RunMigration {
     if (given.get(Keys.DP_EPSILON) > 0 || keepsCurrentSteps(given, current.describe())) {
       return current;
     }
-    String reading = "data.reading=" + ReadingVersion.before(Change.FITTED_DEFAULTS);
+    String reading = "data.reading=" + ReadingVersion.before(ReadingRule.STRATIFIED_SPLIT);
     List<String> unfitted = Stream.concat(all.stream(), Stream.of(reading)).toList();
     OptimizerSettings former =
         RunConfig.load(Optional.empty(), unfitted).describe().steps().optimizer();

@@ -75,7 +75,7 @@ final class Settings {
   /** Returns whether the run's versions have a change. */
   boolean has(Change change) {
     return change.isOfReading()
-        ? VersionKeys.reading(this).has(change)
+        ? change.isInReading(VersionKeys.reading(this).number())
         : VersionKeys.behaviour(this).has(change);
   }
 

@@ -125,6 +125,6 @@ public final class Sharding {
         .filter(key -> !settings.isDefault(key))
         .findFirst()
         .map(key -> "the default of " + key)
-        .or(() -> ShardedTable.missingFor(data.source(), neededChange(settings, data)));
+        .or(() -> ShardedTable.missingFor(data.source()));
   }
 }

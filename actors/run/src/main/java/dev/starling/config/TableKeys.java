@@ -1,8 +1,8 @@
 package dev.starling.config;
 
 import dev.starling.change.Change;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSource;
 import dev.starling.keys.Keys;

@@ -2,7 +2,8 @@ package dev.starling.config;
 
 import dev.starling.change.Behaviour;
 import dev.starling.change.Change;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.keys.Keys;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class VersionKeys {
   /** Returns the values of the keys that a stored run lacks, because they are younger. */
   static Map<String, String> beforeTheKeys() {
     Map<String, String> values = formerDefaults(Change.inOrder(), OLDEST);
-    values.put(Keys.READING.name(), ReadingVersion.before(Change.PREPROCESSING).toString());
+    values.put(Keys.READING.name(), ReadingVersion.before(ReadingRule.PREPROCESSING).toString());
     return values;
   }
 

@@ -1,7 +1,7 @@
 package dev.starling.keys;
 
 import dev.starling.change.Behaviour;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.learning.settings.OptimizerSettings;
 import java.util.LinkedHashMap;
 import java.util.List;

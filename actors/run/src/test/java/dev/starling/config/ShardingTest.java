@@ -32,8 +32,7 @@ class ShardingTest {
     "data.sample-weights=g, 100, false",
     "data.test=rows.csv, 100, false",
     "data.validation=rows.csv, 30, true",
-    "data.holdout-by=g data.sharded=on, 100, true",
-    "data.holdout-by=g data.reading=5, 0, false"
+    "data.holdout-by=g data.sharded=on, 100, true"
   })
   void shouldKeepTheBaselinesOfATableWithHoldOutOptionsWhileItFits(
       String keys, int spareKilobytes, boolean isSharded) throws IOException {

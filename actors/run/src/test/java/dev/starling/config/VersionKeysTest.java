@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.change.Behaviour;
 import dev.starling.change.Change;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.starling.data.libsvm;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.NumberedColumns;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.preprocessing.Scaling;
@@ -112,7 +112,7 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
   public static LibsvmSamples of(TextFile file, SourceSpec spec) {
     ReadingVersion reading = ReadingVersion.of(spec);
     LibsvmSamples samples =
-        new LibsvmSamples(file, reading.has(Change.LIBSVM_WEIGHTS), 0, Integer.MAX_VALUE);
+        new LibsvmSamples(file, reading.has(ReadingRule.LIBSVM_WEIGHTS), 0, Integer.MAX_VALUE);
     int wanted = spec.whole("features", 0, 1);
     if (wanted > 0 && samples.last - samples.first >= wanted) {
       throw spec.refused(
@@ -124,7 +124,7 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
         new LabelGuess(file.name(), "the label", spec, new NumberText(false), true)
             .of(samples.labelTexts);
     samples.isSparse =
-        reading.has(Change.SPARSE_LIBSVM)
+        reading.has(ReadingRule.SPARSE_LIBSVM)
             && samples.hasFewNonZeros()
             && !Scaling.asksForCentring(spec);
     if (!samples.isSparse) {
@@ -147,7 +147,7 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
     samples.first = first;
     samples.last = last;
     samples.isSparse =
-        reading.has(Change.SPARSE_LIBSVM)
+        reading.has(ReadingRule.SPARSE_LIBSVM)
             && samples.hasFewNonZeros()
             && schema.scales().stream().allMatch(scale -> scale.apply(0) == 0);
     samples.labels = Labels.known(file.name(), "the label", schema.target(), new NumberText(false));

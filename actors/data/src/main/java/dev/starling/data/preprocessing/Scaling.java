@@ -1,12 +1,12 @@
 package dev.starling.data.preprocessing;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -110,7 +110,7 @@ public final class Scaling {
 
   /** Returns whether a table gets {@link RobustScaling}, the default since reading version 3. */
   public static boolean isRobust(SourceSpec spec) {
-    boolean byDefault = ReadingVersion.of(spec).has(Change.ROBUST_SCALING);
+    boolean byDefault = ReadingVersion.of(spec).has(ReadingRule.ROBUST_SCALING);
     return spec.options().getOrDefault(OPTION, byDefault ? ROBUST : STANDARD).equals(ROBUST);
   }
 

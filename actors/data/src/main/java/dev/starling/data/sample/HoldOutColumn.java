@@ -2,8 +2,8 @@ package dev.starling.data.sample;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DateOrder;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingVersion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.starling.data.sample;
 
 import dev.starling.data.DateOrder;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TimeText;

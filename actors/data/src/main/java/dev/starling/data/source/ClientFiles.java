@@ -2,8 +2,8 @@ package dev.starling.data.source;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.format.DeadFiles;

@@ -1,11 +1,11 @@
 package dev.starling.data.source;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.text.Pipes;
 import java.nio.file.Files;
@@ -170,7 +170,7 @@ public final class DataSource {
   boolean followsParts() {
     return hasParts()
         && (!mayHaveClients()
-            || ReadingVersion.of(named).has(Change.PART_FILES)
+            || ReadingVersion.of(named).has(ReadingRule.PART_FILES)
             || !ClientFiles.hasTexts(path()));
   }
 

@@ -1,12 +1,12 @@
 package dev.starling.data.source;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.libsvm.LibsvmSamples;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.preprocessing.Scaling;
@@ -115,7 +115,7 @@ final class FileSamples {
             files -> {
               SampleFile file = files.samples(notes);
               DataSplit sets = SampleReader.evaluationSets(file, seed, schema, isScaled, notes);
-              return ReadingVersion.of(spec).has(Change.WEIGHTED_TEST)
+              return ReadingVersion.of(spec).has(ReadingRule.WEIGHTED_TEST)
                   ? SampleWeights.ofEvaluationSets(sets, file, seed)
                   : sets;
             });
@@ -226,7 +226,7 @@ final class FileSamples {
   }
 
   private static boolean isFirstReading(SourceSpec source) {
-    return !ReadingVersion.of(source).has(Change.PREPROCESSING);
+    return !ReadingVersion.of(source).has(ReadingRule.PREPROCESSING);
   }
 
   static boolean isScaled(SourceSpec source) {

@@ -1,13 +1,13 @@
 package dev.starling.data.source;
 
-import dev.starling.change.Change;
 import dev.starling.data.Clients;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.sample.RowCopies;
 import dev.starling.data.sample.SampleFile;
@@ -181,7 +181,7 @@ final class FileSplit {
     int[] classes = classes(rows);
     Optional<int[]> copies =
         file.codedCells()
-            .filter(any -> ReadingVersion.of(source).has(Change.COPIES_IN_ONE_SET))
+            .filter(any -> ReadingVersion.of(source).has(ReadingRule.COPIES_IN_ONE_SET))
             .filter(any -> holdOut.validates() || holdOut.tests())
             .flatMap(cells -> RowCopies.groups(cells, rows, classes));
     int[] ofClients = ids(clients, rows);
@@ -203,15 +203,15 @@ final class FileSplit {
   }
 
   private boolean weighsTest() {
-    return ReadingVersion.of(source).has(Change.WEIGHTED_TEST);
+    return ReadingVersion.of(source).has(ReadingRule.WEIGHTED_TEST);
   }
 
   private boolean weighsValidation() {
-    return ReadingVersion.of(source).has(Change.WEIGHTED_VALIDATION);
+    return ReadingVersion.of(source).has(ReadingRule.WEIGHTED_VALIDATION);
   }
 
   private boolean isStratified() {
-    return ReadingVersion.of(source).has(Change.STRATIFIED_SPLIT);
+    return ReadingVersion.of(source).has(ReadingRule.STRATIFIED_SPLIT);
   }
 
   /** Numbers the values of {@code rows} from 0 in order of appearance; all 0 without cells. */

@@ -1,10 +1,9 @@
 package dev.starling.data.source;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.text.DataFile;
@@ -52,12 +51,11 @@ final class KindGuess {
     }
     String ofAscii = TextFile.encodingOfAscii(requireText(file));
     String encoding = source.option("encoding").isEmpty() ? ofAscii : source.option("encoding");
-    ReadingVersion reading = ReadingVersion.of(source);
-    return of(TextFile.of(file, encoding, reading), reading);
+    return of(TextFile.of(file, encoding, ReadingVersion.of(source)));
   }
 
   /** Detects whether a text file is a table or in LIBSVM format. */
-  static SourceKind of(TextFile text, ReadingVersion reading) {
+  static SourceKind of(TextFile text) {
     List<String> lines = new ArrayList<>();
     try (BufferedReader reader = text.open()) {
       String line = reader.readLine();
@@ -78,7 +76,7 @@ final class KindGuess {
         return SourceKind.TABLE;
       }
       if (!content.isEmpty() && pairs.group(2) != null) {
-        votesForLibsvm += isRowOfTable(pairs.group(1), pairs.group(2), reading) ? -1 : 1;
+        votesForLibsvm += isRowOfTable(pairs.group(1), pairs.group(2)) ? -1 : 1;
       }
     }
     return votesForLibsvm > 0 ? SourceKind.LIBSVM : SourceKind.TABLE;
@@ -88,13 +86,12 @@ final class KindGuess {
    * Returns whether a line that has the shape of LIBSVM's, as {@code 2024-01-31 17:30:00,0.5} does,
    * is delimited cells with a space in one of them.
    */
-  private static boolean isRowOfTable(String label, String pair, ReadingVersion reading) {
+  private static boolean isRowOfTable(String label, String pair) {
     NumberText numbers = new NumberText(false);
     String line = label + " " + pair;
     boolean isUnparsable =
         Double.isNaN(numbers.of(pair.substring(pair.indexOf(':') + 1))) && !pair.startsWith("qid");
-    boolean hasTimestamp = DATE_AND_TIME.matcher(line).find();
-    return (hasTimestamp && reading.has(Change.TIMESTAMPS_BEFORE_LIBSVM))
+    return DATE_AND_TIME.matcher(line).find()
         || (isUnparsable && Double.isNaN(numbers.of(label)) && DELIMITER.matcher(line).find());
   }
 

@@ -1,14 +1,14 @@
 package dev.starling.data.source;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.table.format.PartFolder;
@@ -124,7 +124,7 @@ public final class OwnData {
   /** Earlier reading versions ignore the files beside the one with a known extension. */
   private static boolean hasOtherParts(Path folder, HeldOutData run) {
     return PartFolder.of(folder).parts().size() > 1
-        && ReadingVersion.of(run.source()).has(Change.PART_FILES);
+        && ReadingVersion.of(run.source()).has(ReadingRule.PART_FILES);
   }
 
   private static boolean isOneTable(Path folder, HeldOutData run) {

@@ -2,10 +2,10 @@ package dev.starling.data.source;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.libsvm.LibsvmRows;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.sample.PredictionInput;
@@ -83,7 +83,7 @@ public final class PredictionInputs {
       OtherFormats.refuse(STANDARD_INPUT, start.head().readNBytes(OtherFormats.START_BYTES));
       TextFile head =
           TextFile.of(STANDARD_INPUT, start::head, source.option("encoding")).decodedFor(schema);
-      boolean isLibsvm = KindGuess.of(head, ReadingVersion.LATEST) == SourceKind.LIBSVM;
+      boolean isLibsvm = KindGuess.of(head) == SourceKind.LIBSVM;
       TextFile all = head.from(start::all);
       return isLibsvm
           ? new LibsvmRows(all, schema)

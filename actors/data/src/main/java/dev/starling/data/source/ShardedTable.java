@@ -1,13 +1,11 @@
 package dev.starling.data.source;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.Digests;
 import dev.starling.data.LoadProgress;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.DataSetBuilder;
@@ -49,7 +47,7 @@ public final class ShardedTable {
   /** The source options that need all rows in one place. */
   private static final List<String> UNSUPPORTED = List.of("by", "schema", "missing");
 
-  /** The source options that can be sharded since {@link Change#SHARDED_HOLD_OUT}. */
+  /** The source options that choose or weight the held-out rows. */
   private static final List<String> HOLD_OUT =
       List.of("holdout-by", "validation", "test", "sample-weights");
 
@@ -98,20 +96,13 @@ public final class ShardedTable {
     return HOLD_OUT.stream().anyMatch(spec::has);
   }
 
-  /**
-   * Returns what a source would need to be sharded; empty if it lacks nothing.
-   *
-   * @param needed the change that allows the options of the run
-   */
-  public static Optional<String> missingFor(DataSource source, Change needed) {
+  /** Returns what a source would need to be sharded; empty if it lacks nothing. */
+  public static Optional<String> missingFor(DataSource source) {
     if (!source.isTable()
         || source.hasClients()
         || !source.pipes().isEmpty()
         || source.isLibsvm()) {
       return Optional.of("one table in a file or in part files, and not in LIBSVM format");
-    }
-    if (!ReadingVersion.of(source.name()).has(needed)) {
-      return Optional.of("data.reading above " + ReadingVersion.before(needed));
     }
     if (hasHoldOutOption(source.name())
         && source.missingFiles().isEmpty()

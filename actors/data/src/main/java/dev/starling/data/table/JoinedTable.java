@@ -1,10 +1,10 @@
 package dev.starling.data.table;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
@@ -150,7 +150,7 @@ public final class JoinedTable extends TableInput {
 
   /** Appends the samples of all users in a file of {@link LeafJson}. */
   public void addLeaf(Path path, boolean isTest) {
-    haveOwnMissingMarks &= ReadingVersion.of(source).has(Change.OWN_MISSING_MARKS);
+    haveOwnMissingMarks &= ReadingVersion.of(source).has(ReadingRule.OWN_MISSING_MARKS);
     if (columns == null) {
       LeafJson.forEachSample(
           path,
@@ -179,12 +179,10 @@ public final class JoinedTable extends TableInput {
         Stream.concat(columns.stream().map(NormalCell::of), Stream.of(clientColumn(), setColumn()))
             .toList();
     List<String> warnings = new ArrayList<>();
-    if (known != null || options.reading().has(Change.UNIQUE_COLUMN_NAMES)) {
-      names = ColumnNames.unique(names, warnings);
-    }
     TableFormat format =
-        TableFormat.declared(null, names, categorical, haveOwnMissingMarks, warnings);
-    return format.joined(indices, options.reading().has(Change.CHECKED_QUOTES), storage);
+        TableFormat.declared(
+            null, ColumnNames.unique(names, warnings), categorical, haveOwnMissingMarks, warnings);
+    return format.joined(indices, options.reading().has(ReadingRule.CHECKED_QUOTES), storage);
   }
 
   /** Passes on all rows, whichever are selected, since the tables of clients are never sharded. */
@@ -254,7 +252,7 @@ public final class JoinedTable extends TableInput {
   }
 
   private void readLeaf(Path path, boolean isTest, NumberText numbers, Consumer<ColumnBlock> sink) {
-    boolean hasOwnMissingMark = ReadingVersion.of(source).has(Change.OWN_MISSING_MARKS);
+    boolean hasOwnMissingMark = ReadingVersion.of(source).has(ReadingRule.OWN_MISSING_MARKS);
     long linesBefore = line;
     List<List<String>> rows = new ArrayList<>();
     Runnable flush =

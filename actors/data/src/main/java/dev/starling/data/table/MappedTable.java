@@ -1,16 +1,16 @@
 package dev.starling.data.table;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.NearestName;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.TimeFeatures;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.SampleFile;
@@ -89,7 +89,7 @@ public final class MappedTable implements AutoCloseable {
       List<FeatureColumn> agreed) {
     // A site's stored runs name no reading version, and depend on the order of the rows.
     TableInput file =
-        TableInput.of(path, TextFile::of, ReadingVersion.before(Change.NUMBERED_PARTS));
+        TableInput.of(path, TextFile::of, ReadingVersion.before(ReadingRule.NUMBERED_PARTS));
     List<String> named =
         Stream.concat(
                 mappings.values().stream().flatMap(each -> each.values().keySet().stream()),
@@ -98,7 +98,7 @@ public final class MappedTable implements AutoCloseable {
     // A schema or mapping that names durations as times of day goes on getting them so.
     ReadingVersion reading =
         named.stream().anyMatch(TIME_OF_DAY.asMatchPredicate())
-            ? ReadingVersion.before(Change.DURATIONS_AS_TIME)
+            ? ReadingVersion.before(ReadingRule.DURATIONS_AS_TIME)
             : ReadingVersion.LATEST;
     TableOptions options =
         TableOptions.of(

@@ -1,10 +1,10 @@
 package dev.starling.data.table;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.preprocessing.RobustScaling;
 import dev.starling.data.preprocessing.Scaling;
@@ -319,7 +319,7 @@ public final class ScanSurvey {
   }
 
   private Result infer(Table training) {
-    boolean countsBySet = table.options.reading().has(Change.SHARDED_HOLD_OUT);
+    boolean countsBySet = table.options.reading().has(ReadingRule.SHARDED_HOLD_OUT);
     List<String> notes = new ArrayList<>();
     TableSamples ofAll = TableFile.infer(training, cells, features, notes);
     List<ColumnSummary> summaries =

@@ -1,10 +1,10 @@
 package dev.starling.data.table;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
+import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.table.block.ColumnBlock;
@@ -110,7 +110,7 @@ public final class TableFile implements AutoCloseable {
       TableOptions options = TableOptions.of(spec);
       List<Integer> without = format.columnsOf(options.without(), file.name());
       boolean stratifiesClasses =
-          options.reading().has(Change.STRATIFIED_SPLIT)
+          options.reading().has(ReadingRule.STRATIFIED_SPLIT)
               && spec.option("holdout-by").isEmpty()
               && !spec.option("task").equals("regression");
       TableSurvey survey =

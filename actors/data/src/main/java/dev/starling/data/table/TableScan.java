@@ -1,9 +1,9 @@
 package dev.starling.data.table;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.RowLayout;
+import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.sample.RowLottery;
@@ -45,7 +45,7 @@ public final class TableScan {
             seed,
             points,
             share,
-            table.options.reading().has(Change.LARGER_VALIDATION_SAMPLE) ? 2 * share : share);
+            table.options.reading().has(ReadingRule.LARGER_VALIDATION_SAMPLE) ? 2 * share : share);
   }
 
   public ChunkedTable table() {

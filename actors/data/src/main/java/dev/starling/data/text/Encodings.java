@@ -1,7 +1,7 @@
 package dev.starling.data.text;
 
-import dev.starling.change.Change;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -100,7 +100,7 @@ final class Encodings {
     Charset likely = known(detector.getDetectedCharset());
     boolean isMistaken = letters.areLatin() && !isMultiByte(likely);
     Charset guess = isMistaken ? WESTERN : likely;
-    if (!reading.has(Change.MORE_CODE_PAGES)) {
+    if (!reading.has(ReadingRule.MORE_CODE_PAGES)) {
       return new Found(guess, false);
     }
     String name = !isMultiByte(guess) && korean.isLikely() ? "EUC-KR" : guess.name();

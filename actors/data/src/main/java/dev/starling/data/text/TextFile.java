@@ -1,10 +1,10 @@
 package dev.starling.data.text;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.LoadProgress;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -108,7 +108,7 @@ public record TextFile(
     if (certain) {
       return this;
     }
-    TextFile earlier = of(name, opener, "", ReadingVersion.before(Change.MORE_CODE_PAGES));
+    TextFile earlier = of(name, opener, "", ReadingVersion.before(ReadingRule.MORE_CODE_PAGES));
     return !earlier.charset.equals(charset) && EarlierEncoding.fitsBetter(earlier, this, schema)
         ? earlier
         : this;

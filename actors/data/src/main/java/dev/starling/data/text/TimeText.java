@@ -1,8 +1,8 @@
 package dev.starling.data.text;
 
-import dev.starling.change.Change;
 import dev.starling.data.DateOrder;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -106,7 +106,7 @@ public final class TimeText {
   public static double epochSeconds(String text, DateOrder order, ReadingVersion reading) {
     double seconds = ofPlainForm(text, order);
     boolean mayHaveOtherForm =
-        reading.has(Change.MORE_TIME_FORMS)
+        reading.has(ReadingRule.MORE_TIME_FORMS)
             && text.indexOf(':') > 0
             && text.length() <= MAX_REWRITTEN_LENGTH;
     return Double.isNaN(seconds) && mayHaveOtherForm

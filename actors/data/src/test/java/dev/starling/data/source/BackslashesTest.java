@@ -3,7 +3,6 @@ package dev.starling.data.source;
 import static dev.starling.data.source.ParquetTablesTest.assertSameFeatures;
 import static dev.starling.data.source.ParquetTablesTest.features;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.SourceSpec;
@@ -97,17 +96,13 @@ class BackslashesTest {
                     SourceSpec.parse(part + "?header=no"),
                     DataSources.open(part + "?header=no", 1).schema())))
         .hasSize(2 * cells.size() * 500);
-    assertThatThrownBy(() -> categories(part + "?reading=6")).hasMessageContaining("quote");
   }
 
   @Test
   void shouldKeepTheQuotingOfCsvWithHivesDelimiter() throws IOException {
     String rows = "x|y\n" + "\"a\"\"b\"|0\n \"c\nd\" |1\r\n\"e|\"\"f\"|0\n\"\"|\"1\"\n".repeat(500);
     Path file = Files.writeString(folder.resolve("a.csv"), rows.replace('|', '\u0001'));
-    assertThat(categories(file.toString()))
-        .hasSize(4)
-        .contains("a\"b", "c\nd", "")
-        .isEqualTo(categories(file + "?reading=6"));
+    assertThat(categories(file.toString())).hasSize(4).contains("a\"b", "c\nd", "");
   }
 
   @Test

@@ -119,8 +119,6 @@ class RowsThatAreNoSamplesTest {
 
     assertThat(ReadSamples.ofTable(table, "").names())
         .containsExactly("value", "value.2", "value.1");
-    assertThat(ReadSamples.ofTable(table, "?reading=2").names())
-        .containsExactly("value", "value", "value.1");
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.starling.data.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.data.DateOrder;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingVersion;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

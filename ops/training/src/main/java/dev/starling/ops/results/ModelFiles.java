@@ -1,11 +1,11 @@
 package dev.starling.ops.results;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataSplit;
 import dev.starling.data.NumberedColumns;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.drift.ColumnProfile;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.model.LibraryModel;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
@@ -42,7 +42,7 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
             && run.data().here().isTable()
             && !data.train().isSparse()
             && !(data.schema().columns() instanceof NumberedColumns)
-            && ReadingVersion.of(run.data().source()).has(Change.PREPROCESSING);
+            && ReadingVersion.of(run.data().source()).has(ReadingRule.PREPROCESSING);
     return new ModelFiles(
         directory,
         ModelDescription.of(Versions.starling(), run.model(), data.schema(), assembly.embeddings())

@@ -1,12 +1,12 @@
 package dev.starling.data.table.encoding;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.TimeFeatures;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.table.block.Column;
@@ -52,8 +52,8 @@ public record ColumnEncoder(
         known.isPooled(),
         known.time(),
         numbers,
-        reading.has(Change.OWN_MISSING_MARKS),
-        reading.has(Change.STORED_TYPES) ? Spelling.indicesOf(known.categories()) : Map.of());
+        reading.has(ReadingRule.OWN_MISSING_MARKS),
+        reading.has(ReadingRule.STORED_TYPES) ? Spelling.indicesOf(known.categories()) : Map.of());
   }
 
   /** Returns the encoder of times, or of numbers if {@code time} is null. */

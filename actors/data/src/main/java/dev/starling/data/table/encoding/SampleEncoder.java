@@ -3,7 +3,7 @@ package dev.starling.data.table.encoding;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.table.block.Column;

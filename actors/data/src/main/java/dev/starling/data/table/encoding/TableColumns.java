@@ -1,8 +1,8 @@
 package dev.starling.data.table.encoding;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.TableFormat;
@@ -83,7 +83,7 @@ public final class TableColumns {
             : format.columnOf(options.target(), file);
     if (format.isElement(target)
         && !format.nameOf(target).equals(options.target())
-        && options.reading().has(Change.VECTORS)) {
+        && options.reading().has(ReadingRule.VECTORS)) {
       throw new DataException(
           "%s: the target would be %s, an element of a vector; give the target's name in --target"
               .formatted(file, format.describe(target)));
@@ -229,7 +229,7 @@ public final class TableColumns {
           "%s: %s holds times of day; write them as seconds since midnight, or name the column in --without or --categorical"
               .formatted(file, format.describe(column)));
     }
-    if (options.reading().has(Change.MORE_TIME_FORMS)
+    if (options.reading().has(ReadingRule.MORE_TIME_FORMS)
         && cells.texts().categories().stream()
             .limit(TableSurvey.FEW_CATEGORIES)
             .allMatch(TimeText::resemblesTime)) {

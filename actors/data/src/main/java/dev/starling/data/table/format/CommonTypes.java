@@ -1,9 +1,9 @@
 package dev.starling.data.table.format;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.text.NumberText;
@@ -64,7 +64,7 @@ public final class CommonTypes {
         options,
         known);
     List<TableFormat> formats = IntStream.range(0, inputs.size()).mapToObj(ownFormat).toList();
-    if (!options.reading().has(Change.STORED_TYPES)) {
+    if (!options.reading().has(ReadingRule.STORED_TYPES)) {
       return formats;
     }
     Map<String, Set<String>> stored = new TreeMap<>();

@@ -4,10 +4,10 @@ import static dev.starling.data.table.format.PartFolder.nameOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.ShareableText;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -133,7 +133,7 @@ public final class DeadFiles {
                 format ->
                     " has files of %s that %s deleted, replaced or uncommitted rows; %s"
                         .formatted(format, isDead ? "hold" : "may hold", ADVICE));
-    if (isDead && reading.has(Change.DEAD_FILES)) {
+    if (isDead && reading.has(ReadingRule.DEAD_FILES)) {
       throw ShareableText.attach(
           new DataException(source + reason.orElseThrow()), "the folder" + reason.orElseThrow());
     }
@@ -171,7 +171,7 @@ public final class DeadFiles {
 
   /** DuckLake's log is in a database, so only a file of deleted rows is evidence. */
   private static Evidence duckLake(Path folder, ReadingVersion reading) {
-    return reading.has(Change.DUCKLAKE_DELETES)
+    return reading.has(ReadingRule.DUCKLAKE_DELETES)
             && !list(folder, DUCKLAKE_FILE.pattern() + "-delete\\..*").isEmpty()
         ? Evidence.DEAD
         : Evidence.UNKNOWN;

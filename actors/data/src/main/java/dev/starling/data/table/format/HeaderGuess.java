@@ -1,7 +1,7 @@
 package dev.starling.data.table.format;
 
-import dev.starling.change.Change;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.text.NumberText;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +58,7 @@ final class HeaderGuess {
   /** Returns whether the first row has distinct texts, of which less than a third recur below. */
   private boolean hasMostlyNames() {
     List<String> cells = rows.get(0).cells();
-    return reading.has(Change.NAMES_AMONG_VALUES)
+    return reading.has(ReadingRule.NAMES_AMONG_VALUES)
         && namesAboveNumbers + namesAboveCategories > 2 * cellsLikeOthers
         && cells.stream().allMatch(cell -> cell.isEmpty() || isText(cell))
         && Set.copyOf(cells).size() == cells.size();

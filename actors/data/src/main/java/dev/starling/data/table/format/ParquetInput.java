@@ -1,10 +1,10 @@
 package dev.starling.data.table.format;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.ShareableText;
+import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.parquet.ParquetType;
 import dev.starling.data.table.block.ColumnBlock;
@@ -55,7 +55,7 @@ final class ParquetInput extends TableInput {
       boolean isNamed = needed > 0 || options.keep().contains(vector);
       if (isNamed
           || (known == null
-              && options.reading().has(Change.VECTORS)
+              && options.reading().has(ReadingRule.VECTORS)
               && !options.without().contains(vector)
               && files.stream()
                   .anyMatch(
@@ -90,14 +90,15 @@ final class ParquetInput extends TableInput {
             .map(FeatureColumn::name)
             .collect(Collectors.toSet());
     Set<String> durations =
-        options.reading().has(Change.DURATIONS_AS_TIME) ? durations(files, known) : Set.of();
+        options.reading().has(ReadingRule.DURATIONS_AS_TIME) ? durations(files, known) : Set.of();
     for (ParquetInput input : inputs) {
       input.notesOnVectors = notes;
       // A model that has learnt bytes or infinite dates as categories goes on getting them.
       input.file =
           input.plain.with(
               lengths,
-              column -> options.reading().has(Change.STORED_TYPES) && !categorical.contains(column),
+              column ->
+                  options.reading().has(ReadingRule.STORED_TYPES) && !categorical.contains(column),
               durations);
     }
   }
@@ -181,13 +182,14 @@ final class ParquetInput extends TableInput {
           "the file" + reason);
     }
     TableLimits.requireColumns(name(), 1, names.size());
-    boolean hasTypes = options.reading().has(Change.STORED_TYPES);
+    boolean hasTypes = options.reading().has(ReadingRule.STORED_TYPES);
     Map<String, String> storage = new HashMap<>();
     Stream.concat(file.repeated().stream(), file.vectors().stream())
         .forEach(list -> storage.put(list, CommonTypes.LIST));
     IntStream.range(0, hasTypes ? file.scalars() : 0)
         .forEach(i -> file.storageOf(i).ifPresent(type -> storage.put(names.get(i), type)));
-    Set<Integer> fields = options.reading().has(Change.VECTORS) ? file.vectorFields() : Set.of();
+    Set<Integer> fields =
+        options.reading().has(ReadingRule.VECTORS) ? file.vectorFields() : Set.of();
     // With a schema, the categories of the model decide whether NA is one.
     return TableFormatBuilder.builder(
             TableFormat.declared(null, names, file.categorical(hasTypes), known == null, notes))

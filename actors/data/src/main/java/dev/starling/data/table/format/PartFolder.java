@@ -1,9 +1,9 @@
 package dev.starling.data.table.format;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.ShareableText;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.text.Compression;
 import dev.starling.data.text.DataFile;
@@ -58,7 +58,7 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
 
   /** Lists a folder in the order of the names; anything else has no parts. */
   public static PartFolder of(Path path) {
-    return of(path, ReadingVersion.before(Change.NUMBERED_PARTS));
+    return of(path, ReadingVersion.before(ReadingRule.NUMBERED_PARTS));
   }
 
   /** Lists a folder in the order of the table's rows. */
@@ -78,7 +78,7 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
       List<Path> skipped,
       ReadingVersion reading) {
     for (Path entry :
-        reading.has(Change.NUMBERED_PARTS) ? byNumber(entries(folder)) : entries(folder)) {
+        reading.has(ReadingRule.NUMBERED_PARTS) ? byNumber(entries(folder)) : entries(folder)) {
       String[] keyAndValue = nameOf(entry).split("=", 2);
       if (!Files.isDirectory(entry)) {
         parts.add(new Part(entry, partition));

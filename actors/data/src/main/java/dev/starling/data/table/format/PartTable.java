@@ -1,10 +1,10 @@
 package dev.starling.data.table.format;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.ShareableText;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.parquet.ParquetType;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
@@ -130,7 +130,7 @@ public final class PartTable extends TableInput {
                 : IntStream.range(0, model.columns()).mapToObj(model::nameOf).toList());
     int last = model.hasHeader() ? addColumnsOfAllParts(model, allNotes) : model.lastColumn();
     keys = largest.partition().keySet().stream().filter(key -> !columns.contains(key)).toList();
-    boolean hasTypes = options.reading().has(Change.STORED_TYPES);
+    boolean hasTypes = options.reading().has(ReadingRule.STORED_TYPES);
     mixedKeys =
         keys.stream()
             .filter(
@@ -169,7 +169,7 @@ public final class PartTable extends TableInput {
     TableFormat model = inputs.get(largest).format(options, known);
     headerOfLargest = model.hasHeader() ? inputs.get(largest).columns(model) : List.of();
     return model.syntax() instanceof CheckedQuotes syntax
-            && options.reading().has(Change.BACKSLASHES)
+            && options.reading().has(ReadingRule.BACKSLASHES)
             && syntax.quoting() != Quoting.SPARK
             && inputs.values().stream().anyMatch(TableInput::hasBackslashQuotes)
         ? TableFormatBuilder.builder(model)

@@ -1,10 +1,10 @@
 package dev.starling.data.table.format;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.Spelling;
 import dev.starling.data.text.TextFile;
@@ -60,7 +60,7 @@ public final class TableFormatGuess {
             ? List.of()
             : schema.columns().stream().map(FeatureColumn::name).toList();
     hasHiveNulls =
-        reading.has(Change.BACKSLASHES)
+        reading.has(ReadingRule.BACKSLASHES)
             && (isTraining
                 || Stream.concat(
                         Stream.of(schema.target().classes()),
@@ -87,24 +87,21 @@ public final class TableFormatGuess {
       throw new DataException(file.name() + " is empty; at least one row of numbers is needed");
     }
     // With a schema, the categories of the model decide whether NA is one.
-    boolean hasOwnMissingMark = isTraining && reading.has(Change.OWN_MISSING_MARKS);
+    boolean hasOwnMissingMark = isTraining && reading.has(ReadingRule.OWN_MISSING_MARKS);
     if (JsonLines.isLikely(head)) {
       return JsonLines.format(file, isTraining, hasOwnMissingMark, warnings);
     }
-    if (reading.has(Change.ARFF) && Arff.isLikely(head)) {
+    if (reading.has(ReadingRule.ARFF) && Arff.isLikely(head)) {
       return Arff.format(file, hasOwnMissingMark, warnings);
     }
     boolean hasBackslashes =
-        reading.has(Change.BACKSLASHES)
+        reading.has(ReadingRule.BACKSLASHES)
             && (file.scannedLines() > 0 || head.contains("\\\""))
             && BackslashQuotes.areIn(file);
     boolean isHive =
-        reading.has(Change.BACKSLASHES)
+        reading.has(ReadingRule.BACKSLASHES)
             && head.lines().limit(2).allMatch(line -> line.indexOf(Separator.HIVE.mark()) >= 0);
-    Quoting quoting =
-        hasBackslashes
-            ? Quoting.SPARK
-            : isHive && reading.has(Change.HIVE_QUOTES) ? Quoting.HIVE : Quoting.RFC_4180;
+    Quoting quoting = hasBackslashes ? Quoting.SPARK : isHive ? Quoting.HIVE : Quoting.RFC_4180;
     head = quoting == Quoting.RFC_4180 ? head : head(quoting);
     // The guesses take NA for a missing value, and would take a first row with other text for a
     // header.
@@ -125,21 +122,19 @@ public final class TableFormatGuess {
     NumberText numbers = options.numbers(decimalComma);
     List<String> names = names(guess, titles, numbers);
     NonSamples nonSamples =
-        reading.has(Change.NON_SAMPLE_ROWS) && !names.isEmpty()
+        reading.has(ReadingRule.NON_SAMPLE_ROWS) && !names.isEmpty()
             ? NonSamples.below(guess.rows().subList(titles, guess.rows().size()), numbers, warnings)
             : NonSamples.NONE;
     int separatorLines = declared == null ? 0 : 1;
     return new TableFormat(
-        reading.has(Change.CHECKED_QUOTES)
+        reading.has(ReadingRule.CHECKED_QUOTES)
             ? new CheckedQuotes(guess.separator(), quoting, hasHiveNulls)
             : guess.separator(),
         decimalComma,
         titles + separatorLines,
         guess.columns(),
         lastColumn(guess),
-        reading.has(Change.UNIQUE_COLUMN_NAMES) || !isTraining
-            ? ColumnNames.unique(names, warnings)
-            : names,
+        ColumnNames.unique(names, warnings),
         guess.rows().get(titles).line() + separatorLines,
         warnings.stream().map(Note::of).toList(),
         nonSamples,
@@ -169,8 +164,7 @@ public final class TableFormatGuess {
         if (length < HEAD_CHARS) {
           return head.toString();
         }
-      } while (reading.has(Change.LONG_HEAD)
-          && lines < (head.length() < LONG_HEAD_CHARS ? HEAD_LINES : 2));
+      } while (lines < (head.length() < LONG_HEAD_CHARS ? HEAD_LINES : 2));
     }
     return end == 0 ? head.toString() : head.substring(0, end);
   }
@@ -215,7 +209,7 @@ public final class TableFormatGuess {
     int commas = 0;
     int points = 0;
     String unclear = null;
-    boolean countsGrouped = reading.has(Change.GROUPED_DECIMALS);
+    boolean countsGrouped = reading.has(ReadingRule.GROUPED_DECIMALS);
     for (SampleRow row : guess.rows()) {
       for (String cell : row.cells()) {
         if (COMMA_THOUSANDS.matcher(cell).matches() || POINT_THOUSANDS.matcher(cell).matches()) {
@@ -293,7 +287,8 @@ public final class TableFormatGuess {
     List<SampleRow> alike = new ArrayList<>(List.of(first));
     // Repetitions of a header would make its names look like values of their columns.
     boolean mayRepeat =
-        reading.has(Change.NON_SAMPLE_ROWS) && Set.copyOf(first.cells()).size() == first.size();
+        reading.has(ReadingRule.NON_SAMPLE_ROWS)
+            && Set.copyOf(first.cells()).size() == first.size();
     rows.stream()
         .skip(1)
         .filter(row -> row.size() == first.size())

@@ -3,7 +3,7 @@ package dev.starling.data.table.format;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Parallel;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.parquet.ParquetType;
 import dev.starling.data.table.block.ColumnBlock;

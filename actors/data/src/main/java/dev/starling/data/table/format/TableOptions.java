@@ -1,9 +1,9 @@
 package dev.starling.data.table.format;
 
-import dev.starling.change.Change;
 import dev.starling.data.DateOrder;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ public record TableOptions(
   }
 
   public NumberText numbers(boolean decimalComma) {
-    return reading.has(Change.OTHER_MINUS_SIGNS)
+    return reading.has(ReadingRule.OTHER_MINUS_SIGNS)
         ? NumberText.withAnyMinus(decimalComma)
         : new NumberText(decimalComma);
   }

@@ -1,8 +1,8 @@
 package dev.starling.data.table.survey;
 
-import dev.starling.change.Change;
 import dev.starling.data.BinaryText;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.preprocessing.SampleBlock;
@@ -191,7 +191,9 @@ public final class ColumnSurvey {
     if (text.isEmpty() || (hasMarkers && NumberText.isMissingNumber(text))) {
       return NumberText.isMissing(text) ? Kind.MISSING : Kind.MISSING_NUMBER;
     }
-    if (hasMarkers && reading.has(Change.WORDS_FOR_MISSING) && NumberText.isWordForMissing(text)) {
+    if (hasMarkers
+        && reading.has(ReadingRule.WORDS_FOR_MISSING)
+        && NumberText.isWordForMissing(text)) {
       return Kind.WORD_FOR_MISSING;
     }
     return Double.isNaN(NumberText.parseBoolean(text)) ? Kind.TEXT : Kind.BOOLEAN;
@@ -312,7 +314,7 @@ public final class ColumnSurvey {
     boolean areRare =
         (textCells <= 2 && 50 * textCells <= numeric)
             || (distinctNumbers > FEW_NUMBERS && 10 * textCells <= numeric);
-    if (reading.has(Change.TYPOS_AMONG_FEW_NUMBERS) && textCells > 0 && areRare) {
+    if (reading.has(ReadingRule.TYPOS_AMONG_FEW_NUMBERS) && textCells > 0 && areRare) {
       return true;
     }
     // A few repeating numbers may be categories, such as 0, 1, 2 and 3+.

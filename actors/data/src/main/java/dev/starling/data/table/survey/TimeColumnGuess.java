@@ -1,9 +1,9 @@
 package dev.starling.data.table.survey;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DateOrder;
-import dev.starling.data.ReadingVersion;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.table.block.Column;
 import java.io.DataInputStream;
 import java.io.DataOutput;
@@ -27,7 +27,7 @@ public final class TimeColumnGuess {
 
   TimeColumnGuess(ReadingVersion reading) {
     this.reading = reading;
-    isGivenUp = !reading.has(Change.DATES);
+    isGivenUp = !reading.has(ReadingRule.DATES);
   }
 
   /**

@@ -2,8 +2,8 @@ package dev.starling.data.table.survey;
 
 import dev.starling.data.BinaryText;
 import dev.starling.data.DateOrder;
-import dev.starling.data.ReadingVersion;
 import dev.starling.data.TimeFeatures;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.table.block.Column;
 import java.io.DataInputStream;
 import java.io.DataOutput;

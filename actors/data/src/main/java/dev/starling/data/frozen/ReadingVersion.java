@@ -1,21 +1,20 @@
-package dev.starling.data;
+package dev.starling.data.frozen;
 
-import dev.starling.change.Behaviour;
-import dev.starling.change.Change;
+import dev.starling.data.DataException;
+import dev.starling.data.SourceSpec;
 
 /**
- * The version of the rules by which tables and LIBSVM files are parsed, split and preprocessed. A
- * stored run names its version in {@code data.reading}, so that it keeps its results. Code that
- * changes the result for a file that an earlier version accepted must ask for a {@link Change}.
+ * The set of {@link ReadingRule}s by which tables and LIBSVM files are parsed, split and
+ * preprocessed. A stored run names its version in {@code data.reading}.
  *
- * @param number the value of {@code data.reading}; never to be compared
+ * @param number the value of {@code data.reading}
  */
 public record ReadingVersion(int number) {
   /** The name of the source option. */
   public static final String OPTION = "reading";
 
-  /** The version of new runs, and of a source without the option. */
-  public static final ReadingVersion LATEST = new ReadingVersion(Behaviour.LATEST.defaultReading());
+  /** The version of new runs, and of a source without the option. It has every rule. */
+  public static final ReadingVersion LATEST = new ReadingVersion(7);
 
   /**
    * Returns the version that {@code source} asks for.
@@ -31,13 +30,13 @@ public record ReadingVersion(int number) {
     return new ReadingVersion(number);
   }
 
-  /** Returns the last version without a change. */
-  public static ReadingVersion before(Change change) {
-    return new ReadingVersion(Behaviour.introducing(change).defaultReading() - 1);
+  /** Returns the last version without a rule. */
+  public static ReadingVersion before(ReadingRule rule) {
+    return new ReadingVersion(rule.since - 1);
   }
 
-  public boolean has(Change change) {
-    return change.isInReading(number);
+  public boolean has(ReadingRule rule) {
+    return number >= rule.since;
   }
 
   /** Returns the value of the source option; empty for the latest version, which needs none. */
