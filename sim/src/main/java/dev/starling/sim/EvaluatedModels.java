@@ -1,6 +1,7 @@
 package dev.starling.sim;
 
 import dev.starling.learning.Learner;
+import dev.starling.learning.stage.StageProtocol;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 
@@ -30,7 +31,7 @@ final class EvaluatedModels implements AutoCloseable {
       return learner.model();
     }
     int offset = 0;
-    int member = learner.passes().orElseThrow().place().firstOfCluster();
+    int member = StageProtocol.passesOf(learner).orElseThrow().place().firstOfCluster();
     while (offset < whole.length()) {
       ParameterVector stage = cluster.learner(member).parameters();
       whole.copyFrom(offset, part.wrap(stage, 0, stage.length()));

@@ -10,6 +10,7 @@ import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.stage.MicroBatchScheduler;
+import dev.starling.learning.stage.StageProtocol;
 import dev.starling.measure.BatchLoss;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
@@ -144,7 +145,9 @@ public final class VirtualCluster implements AutoCloseable {
     for (VirtualSlot learnerSlot : slots) {
       if (!learnerSlot.isAbsent()) {
         int passes =
-            learnerSlot.learner().passes().map(MicroBatchScheduler::longestMessage).orElse(0);
+            StageProtocol.passesOf(learnerSlot.learner())
+                .map(MicroBatchScheduler::longestMessage)
+                .orElse(0);
         longest = Math.max(longest, Math.max(learnerSlot.learner().parameters().length(), passes));
       }
     }

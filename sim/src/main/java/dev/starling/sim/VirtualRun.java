@@ -5,6 +5,7 @@ import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.stage.MicroBatchScheduler;
+import dev.starling.learning.stage.StageProtocol;
 import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.ModelDistance;
 import dev.starling.measure.NodeReport;
@@ -268,7 +269,7 @@ public final class VirtualRun {
         evaluate(learner, state, assembly.data().validation()),
         evaluate(learner, state, assembly.data().test()),
         Fingerprint.of(learner.model()),
-        learner.passes().map(MicroBatchScheduler::meanDelay).orElse(Double.NaN));
+        StageProtocol.passesOf(learner).map(MicroBatchScheduler::meanDelay).orElse(Double.NaN));
   }
 
   private Evaluation evaluate(Learner learner, LearnerState state, DataSet part) {

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.algorithm.registry.LearnerContext;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
@@ -128,7 +129,8 @@ final class VirtualSlot implements LearnerEffects {
 
   void occupy(Learner fresh) {
     learner = fresh;
-    fresh.sendMetricsTo(cluster::onMetric);
+    LearnerContext.of(fresh.optimizer())
+        .ifPresent(context -> context.sendMetricsTo(cluster::onMetric));
     placedNs = cluster.nowNs();
     host.take(fresh);
     host.record(log);

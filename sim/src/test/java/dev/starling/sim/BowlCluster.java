@@ -3,6 +3,8 @@ package dev.starling.sim;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.Learner;
+import dev.starling.learning.SharedParts;
+import dev.starling.learning.method.GossipMethods;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.measure.StalenessSummary;
@@ -58,7 +60,13 @@ final class BowlCluster implements AutoCloseable {
                 @Override
                 public Learner newLearner(int id, int incarnation) {
                   return new Learner(
-                      id, settings.apply(id), tasks[id], topology, seed, incarnation);
+                      id,
+                      settings.apply(id),
+                      tasks[id],
+                      topology,
+                      seed,
+                      incarnation,
+                      new SharedParts(GossipMethods::create));
                 }
 
                 @Override

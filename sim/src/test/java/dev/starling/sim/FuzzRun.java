@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.baseline.Fingerprint;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.SharedParts;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
+import dev.starling.learning.method.GossipMethods;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
@@ -36,7 +38,14 @@ final class FuzzRun implements AutoCloseable {
             plan.settings().updates().pace().isPaced(),
             0,
             (id, incarnation) ->
-                new Learner(id, plan.settings(), task, topology, plan.seed(), incarnation),
+                new Learner(
+                    id,
+                    plan.settings(),
+                    task,
+                    topology,
+                    plan.seed(),
+                    incarnation,
+                    new SharedParts(GossipMethods::create)),
             plan.options());
     witnesses = new FuzzWitness[plan.learners()];
     boolean staysOut =

@@ -1,11 +1,6 @@
 package dev.starling.algorithm;
 
-import dev.starling.algorithm.compress.Compressors;
-import dev.starling.algorithm.robust.Attacks;
-import dev.starling.algorithm.robust.RobustRule;
-import dev.starling.algorithm.robust.RobustRules;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The algorithm of a run with the values of its settings, as checked and completed by the registry.
@@ -14,9 +9,9 @@ import java.util.Optional;
  * @param name the registered name, or {@code class:NAME}
  * @param timing carried here so that a node can read a run's description without the user's class
  * @param values in the order of their declaration
- * @param mixing the aggregation rule: see {@link RobustRules}
- * @param compression see {@link Compressors}
- * @param attack what a Byzantine learner sends in place of its model: see {@link Attacks}
+ * @param mixing the aggregation rule: see {@code RobustRules}
+ * @param compression see {@code Compressors}
+ * @param attack what a Byzantine learner sends in place of its model: see {@code Attacks}
  */
 public record AlgorithmSettings(
     String name,
@@ -37,10 +32,18 @@ public record AlgorithmSettings(
   /** The beginning of the name of a user's algorithm, before the name of its class. */
   public static final String CLASS_PREFIX = "class:";
 
+  /** The {@link #mixing} that averages by the graph's weights. */
+  public static final String MEAN = "mean";
+
+  /** The {@link #compression} that sends whole models. */
+  public static final String UNCOMPRESSED = "none";
+
+  /** The {@link #attack} of a learner that sends its true model. */
+  public static final String HONEST = "";
+
   /** Gossip without compression. */
   public static final AlgorithmSettings GOSSIP =
-      new AlgorithmSettings(
-          "gossip", Timing.GOSSIP, List.of(), RobustRules.NONE, Compressors.NONE, Attacks.NONE);
+      new AlgorithmSettings("gossip", Timing.GOSSIP, List.of(), MEAN, UNCOMPRESSED, HONEST);
 
   public AlgorithmSettings {
     values = List.copyOf(values);
@@ -94,11 +97,6 @@ public record AlgorithmSettings(
   /** Returns a copy for a Byzantine learner. */
   public AlgorithmSettings attacking(String newAttack) {
     return new AlgorithmSettings(name, timing, values, mixing, compression, newAttack);
-  }
-
-  /** Returns the rule named by {@link #mixing}; empty for averaging by the graph's weights. */
-  public Optional<RobustRule> robustRule() {
-    return RobustRules.parse(mixing);
   }
 
   /** The value of the {@link Setting} of that name. */

@@ -31,6 +31,11 @@ public interface Optimizer extends AutoCloseable {
   /** Multiplies a decoupled weight decay by a factor in [0, 1], until the next call. */
   default void scaleDecay(double factor) {}
 
+  /** Returns whether the learner skips its steps in the current update, which still counts. */
+  default boolean isIdle() {
+    return false;
+  }
+
   /** Clears the state after the model has been replaced. */
   void reset();
 

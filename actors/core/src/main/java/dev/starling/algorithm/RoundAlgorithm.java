@@ -1,6 +1,7 @@
 package dev.starling.algorithm;
 
 import dev.starling.algorithm.robust.RobustRule;
+import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.topology.MixingRounds;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ public abstract class RoundAlgorithm extends LocalAlgorithm {
 
   protected RoundAlgorithm(RoundSetup setup) {
     super(setup.settings(), setup.local(), setup.parameters(), setup.seed());
-    rule = setup.settings().robustRule();
+    rule = RobustRules.parse(setup.settings().mixing());
   }
 
   /**
@@ -71,11 +72,6 @@ public abstract class RoundAlgorithm extends LocalAlgorithm {
    * again would repeat the first rounds, and never reach the later ones if changes are frequent.
    */
   public boolean hasSchedule() {
-    return false;
-  }
-
-  /** Returns whether the learner skips its steps in the current round. The update still counts. */
-  public boolean isIdle() {
     return false;
   }
 

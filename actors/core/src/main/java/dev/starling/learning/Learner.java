@@ -1,7 +1,6 @@
 package dev.starling.learning;
 
-import dev.starling.algorithm.custom.Metric;
-import dev.starling.algorithm.registry.LearnerContext;
+import dev.starling.algorithm.Optimizer;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameView;
@@ -19,7 +18,6 @@ import dev.starling.learning.mixing.ReturnSilence;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.LearnerSettings;
-import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -27,8 +25,7 @@ import dev.starling.params.TensorSpans;
 import dev.starling.topology.Topology;
 import dev.starling.version.VersionVector;
 import java.util.BitSet;
-import java.util.Optional;
-import java.util.function.ObjDoubleConsumer;
+import java.util.function.LongConsumer;
 
 /**
  * One learner as a pure state machine: it trains its model on its local data on one clock, pushes
@@ -65,13 +62,11 @@ public final class Learner implements LearnerView, AutoCloseable {
   private final ReturnSilence silence;
   private final GossipProtocol protocol;
 
-  private final Optional<MicroBatchScheduler> passes;
-
   /** Null if the current model is evaluated. */
   private final ModelAverage average;
 
-  /** Null unless the algorithm is a user's class. */
-  private final LearnerContext customContext;
+  /** Null unless the algorithm reads the time. */
+  private final LongConsumer algorithmClock;
 
   private LearnerState state = LearnerState.CREATED;
 
@@ -118,7 +113,6 @@ public final class Learner implements LearnerView, AutoCloseable {
     this.id = id;
     this.settings = shared.like(settings);
     parts = LearnerParts.assemble(id, this.settings, task, topology, seed, incarnation, shared);
-    passes = task.passes();
     // Cached from the parts to save one pointer load per access.
     theta = parts.theta();
     versions = parts.versions();
@@ -131,7 +125,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     peers = parts.peers();
     silence = parts.silence();
     protocol = parts.protocol();
-    customContext = parts.customContext();
+    algorithmClock = parts.method().elapsedNs();
     average = ModelAverage.of(this.settings, currentModel());
   }
 
@@ -397,13 +391,6 @@ public final class Learner implements LearnerView, AutoCloseable {
     gossip.follow(plan, nowNs, effects);
   }
 
-  /** Passes the values that a user's algorithm records from now on to {@code sink}. */
-  public void sendMetricsTo(ObjDoubleConsumer<Metric> sink) {
-    if (customContext != null) {
-      customContext.sendMetricsTo(sink);
-    }
-  }
-
   /** Stops the clocks. The model no longer changes, and every frame is rejected. */
   public void stop(long nowNs) {
     if (state != LearnerState.CLOSED) {
@@ -514,12 +501,13 @@ public final class Learner implements LearnerView, AutoCloseable {
     return protocol.sequence();
   }
 
-  /**
-   * Returns the micro-batch scheduler of a pipeline stage; empty if the learner holds a whole
-   * model.
-   */
-  public Optional<MicroBatchScheduler> passes() {
-    return passes;
+  /** Returns the optimizer or algorithm that takes the learner's steps. */
+  public Optimizer optimizer() {
+    return parts.method().optimizer();
+  }
+
+  public GossipProtocol protocol() {
+    return protocol;
   }
 
   /** Returns the number of the learner's own updates in θ, across all incarnations. */
@@ -582,13 +570,9 @@ public final class Learner implements LearnerView, AutoCloseable {
     return peers;
   }
 
-  GossipProtocol protocol() {
-    return protocol;
-  }
-
   private void showTime(long nowNs) {
-    if (customContext != null) {
-      customContext.setElapsedNs(updates.elapsedNs(nowNs));
+    if (algorithmClock != null) {
+      algorithmClock.accept(updates.elapsedNs(nowNs));
     }
   }
 

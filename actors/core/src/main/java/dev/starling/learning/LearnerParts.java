@@ -7,19 +7,8 @@ import dev.starling.algorithm.Averaging;
 import dev.starling.algorithm.DriftLimit;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.PrimalAveraging;
-import dev.starling.algorithm.RoundAlgorithm;
-import dev.starling.algorithm.RoundSetup;
-import dev.starling.algorithm.async.AsyncAlgorithm;
-import dev.starling.algorithm.async.AsyncSetup;
-import dev.starling.algorithm.async.CompressedPush;
-import dev.starling.algorithm.registry.AlgorithmRegistry;
-import dev.starling.algorithm.registry.LearnerContext;
 import dev.starling.change.Change;
 import dev.starling.gossiprate.CapacityController;
-import dev.starling.learning.async.AsyncProtocol;
-import dev.starling.learning.async.CompressedPushProtocol;
-import dev.starling.learning.async.CustomPushProtocol;
-import dev.starling.learning.exchange.ExchangeProtocol;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.learning.mixing.FirstModels;
@@ -31,13 +20,8 @@ import dev.starling.learning.mixing.MixedModel;
 import dev.starling.learning.mixing.ModelCheck;
 import dev.starling.learning.mixing.ReturnSilence;
 import dev.starling.learning.mixing.UpdateRateEstimator;
-import dev.starling.learning.push.PushProtocol;
-import dev.starling.learning.push.SecondMomentGossip;
-import dev.starling.learning.round.RoundsProtocol;
-import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.VersionSettings;
-import dev.starling.learning.stage.StageProtocol;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -47,8 +31,6 @@ import dev.starling.topology.Topology;
 import dev.starling.version.Origins;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
-import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The components of a learner, with their wiring and serialization: θ and its version vector, the
@@ -73,7 +55,7 @@ record LearnerParts(
     IncomingMoves moves,
     AdamOptimizer sharedAdam,
     DivergenceGuard guard,
-    LearnerContext customContext) {
+    GossipMethod method) {
 
   /**
    * Creates the components of a new learner. {@link Learner}'s constructors describe the
@@ -101,11 +83,7 @@ record LearnerParts(
     DivergenceGuard guard = shared.guard(settings.divergence());
     Streams streams = new Streams(seed, (long) incarnation << Integer.SIZE | id);
     LivePeers peers =
-        new LivePeers(
-            id,
-            topology,
-            task.passes().map(passes -> passes.place().likeStages(topology.size())),
-            streams.named("peers"));
+        new LivePeers(id, topology, task.replicas(topology.size()), streams.named("peers"));
     int readers = settings.gossip().readersPerEvent();
     GossipProcess gossip =
         new GossipProcess(
@@ -119,12 +97,25 @@ record LearnerParts(
             readers);
 
     Averaging averaging = averagingOf(settings, task, topology, shared);
-    Method method =
-        method(settings, task, seed, incarnation, topology, versions, peers, shared, averaging);
+    Optimizer local = settings.optimizer().create(task.parameters());
+    GossipMethod method =
+        shared.method(
+            new GossipMethod.Setup(
+                settings,
+                task,
+                local,
+                averaging,
+                topology,
+                peers,
+                versions,
+                shared.pushBlocks(),
+                seed,
+                incarnation));
     ParameterVector theta =
         initialised(task, RandomStream.named(seed, "init", settings.commonInit() ? 0 : id));
     averaging.resetTo(theta);
-    StalenessBound bound = new StalenessBound(settings, topology.size(), versions, peers);
+    StalenessBound bound =
+        new StalenessBound(settings, topology.size(), method.mixingPeriod(), versions, peers);
     UpdateTimer timer =
         new UpdateTimer(
             new UpdateClock(settings.updates().pace(), streams.named("update-clock")),
@@ -185,14 +176,12 @@ record LearnerParts(
         peers,
         firstModels,
         silence,
-        task.passes()
-            .<GossipProtocol>map(passes -> new StageProtocol(protocol, passes, model))
-            .orElse(protocol),
+        task.extend(protocol, model),
         averaging,
         new IncomingMoves(model, updates, task.runningVariances()),
         averaging.tracksPeers() && method.optimizer() instanceof AdamOptimizer adam ? adam : null,
         guard,
-        LearnerContext.of(method.optimizer()).orElse(null));
+        method);
   }
 
   void save(StateWriter out, long nowNs) {
@@ -266,113 +255,6 @@ record LearnerParts(
         shared::giveBack);
   }
 
-  /** Creates the optimizer or algorithm of a learner, paired with the protocol that serves it. */
-  private static Method method(
-      LearnerSettings settings,
-      LocalTask task,
-      long seed,
-      int incarnation,
-      Topology topology,
-      VersionVector versions,
-      LivePeers peers,
-      SharedParts shared,
-      Averaging averaging) {
-    GossipSettings gossip = settings.gossip();
-    Optimizer local = settings.optimizer().create(task.parameters());
-    Optional<AdamOptimizer> sharedAdam =
-        averaging.tracksPeers() && local instanceof AdamOptimizer adam
-            ? Optional.of(adam)
-            : Optional.empty();
-    return switch (gossip.protocol()) {
-      case PUSH ->
-          new Method(
-              local,
-              false,
-              model ->
-                  withSecondMoment(
-                      new PushProtocol(
-                          settings.slotCount(), shared.pushBlocks(), model, incarnation),
-                      sharedAdam,
-                      model,
-                      SecondMomentGossip.PERIOD));
-      case EXCHANGE ->
-          new Method(local, false, model -> new ExchangeProtocol(gossip, model, incarnation));
-      case COMPRESSED_PUSH -> {
-        CompressedPush push =
-            new CompressedPush(
-                asyncSetup(gossip, local, task, seed, incarnation, topology, versions), averaging);
-        yield new Method(
-            push,
-            false,
-            model ->
-                withSecondMoment(
-                    new CompressedPushProtocol(settings, push, peers, model, incarnation),
-                    sharedAdam,
-                    model,
-                    SecondMomentGossip.COMPRESSED_PERIOD));
-      }
-      case CUSTOM_PUSH -> {
-        AsyncAlgorithm algorithm =
-            AlgorithmRegistry.create(
-                asyncSetup(gossip, local, task, seed, incarnation, topology, versions));
-        yield new Method(
-            algorithm,
-            false,
-            model -> new CustomPushProtocol(settings, algorithm, peers, model, incarnation));
-      }
-      case ASYNCHRONOUS -> {
-        AsyncAlgorithm algorithm =
-            AlgorithmRegistry.create(
-                asyncSetup(gossip, local, task, seed, incarnation, topology, versions));
-        yield new Method(
-            algorithm,
-            algorithm.correctsForSpeed(),
-            model -> new AsyncProtocol(settings, algorithm, peers, model, incarnation));
-      }
-      case ROUNDS -> {
-        RoundAlgorithm algorithm =
-            AlgorithmRegistry.create(
-                new RoundSetup(
-                    gossip.algorithm().orElseThrow(),
-                    local,
-                    task.parameters(),
-                    seed,
-                    versions.owner(),
-                    topology,
-                    task.layers()));
-        yield new Method(
-            algorithm,
-            false,
-            model -> new RoundsProtocol(gossip, algorithm, topology, peers, model));
-      }
-    };
-  }
-
-  private static GossipProtocol withSecondMoment(
-      GossipProtocol pushes, Optional<AdamOptimizer> adam, MixedModel model, int period) {
-    return adam.isPresent() ? new SecondMomentGossip(pushes, adam.get(), model, period) : pushes;
-  }
-
-  private static AsyncSetup asyncSetup(
-      GossipSettings gossip,
-      Optimizer local,
-      LocalTask task,
-      long seed,
-      int incarnation,
-      Topology topology,
-      VersionVector versions) {
-    return new AsyncSetup(
-        gossip.algorithm().orElseThrow(),
-        local,
-        task.parameters(),
-        seed,
-        versions.owner(),
-        incarnation,
-        topology,
-        (learner, version) -> Version.behind(version, versions.of(learner)),
-        task.layers());
-  }
-
   private static ParameterVector initialised(LocalTask task, RandomStream random) {
     ParameterVector fresh = ParameterVector.allocate(task.parameters());
     try {
@@ -383,17 +265,6 @@ record LearnerParts(
       throw fault;
     }
   }
-
-  /**
-   * A learner's optimizer and communication protocol.
-   *
-   * @param correctsForSpeed whether the algorithm needs no learning-rate correction for unequal
-   *     learner speeds
-   */
-  private record Method(
-      Optimizer optimizer,
-      boolean correctsForSpeed,
-      Function<MixedModel, GossipProtocol> protocol) {}
 
   /** The random streams of one incarnation of a learner. */
   private record Streams(long seed, long id) {

@@ -1,13 +1,15 @@
 package dev.starling.learning;
 
 import dev.starling.learning.mixing.FirstDraws;
-import dev.starling.learning.stage.MicroBatchScheduler;
+import dev.starling.learning.mixing.GossipProtocol;
+import dev.starling.learning.mixing.MixedModel;
 import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.params.TensorSpans;
 import dev.starling.random.RandomStream;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -89,9 +91,20 @@ public interface LocalTask {
     return new FirstDraws();
   }
 
-  /** Returns the micro-batch scheduler if the learner is a pipeline stage; empty by default. */
-  default Optional<MicroBatchScheduler> passes() {
+  /**
+   * Returns the learners whose θ has the same meaning as this one's, and can be mixed with it;
+   * empty, the default, if all have.
+   */
+  default Optional<BitSet> replicas(int learners) {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the learner's protocol: {@code gossip}, which a task that sends messages of its own
+   * wraps.
+   */
+  default GossipProtocol extend(GossipProtocol gossip, MixedModel model) {
+    return gossip;
   }
 
   /** Returns the gradient of the last batch, without weight decay. Callers must not keep it. */

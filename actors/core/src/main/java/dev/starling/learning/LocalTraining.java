@@ -3,7 +3,6 @@ package dev.starling.learning;
 import dev.starling.algorithm.Averaging;
 import dev.starling.algorithm.DriftCorrection;
 import dev.starling.algorithm.Optimizer;
-import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.change.Change;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.learning.settings.Anneal;
@@ -114,7 +113,7 @@ final class LocalTraining implements AutoCloseable {
    * @return the loss before the step
    */
   double step(ParameterVector theta, long step, boolean endsUpdate) {
-    if (optimizer instanceof RoundAlgorithm algorithm && algorithm.isIdle()) {
+    if (optimizer.isIdle()) {
       return lastLoss;
     }
     task.beforeStep(step, decouplesDecay);

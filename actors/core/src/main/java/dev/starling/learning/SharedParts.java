@@ -7,6 +7,7 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.params.ParameterVector;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Objects shared by the learners of one thread. A single instance stays in the CPU cache, whereas a
@@ -19,6 +20,21 @@ public final class SharedParts {
   private final Map<DivergenceSettings, DivergenceGuard> guards = new HashMap<>();
 
   private final Map<Integer, Scratch> scratch = new HashMap<>();
+  private final Function<GossipMethod.Setup, GossipMethod> methods;
+
+  /** Creates the parts for learners that push or exchange uncompressed models. */
+  public SharedParts() {
+    this(GossipMethod::of);
+  }
+
+  /** Creates the parts for learners whose algorithms {@code methods} creates. */
+  public SharedParts(Function<GossipMethod.Setup, GossipMethod> methods) {
+    this.methods = methods;
+  }
+
+  GossipMethod method(GossipMethod.Setup setup) {
+    return methods.apply(setup);
+  }
 
   /** Lends a vector that is valid during one input only; end the loan with {@link #giveBack}. */
   ParameterVector borrowScratch(int length) {

@@ -1,7 +1,5 @@
 package dev.starling.learning;
 
-import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.mixing.LivePeers;
@@ -65,14 +63,19 @@ final class StalenessBound {
   /** Own updates since the last move between machines; negative before the first move. */
   private long updatesSinceMove = -1;
 
-  StalenessBound(LearnerSettings settings, int learners, VersionVector versions, LivePeers peers) {
+  StalenessBound(
+      LearnerSettings settings,
+      int learners,
+      int mixingPeriod,
+      VersionVector versions,
+      LivePeers peers) {
     this.versions = versions;
     this.peers = peers;
     isLive = peers::contains;
     isLiveNeighbour = learner -> plan.isNeighbour(learner) && peers.contains(learner);
     hasUpdateLimit = settings.updates().limit() > 0;
     skipsUpdates = settings.objective().frequency() < 1;
-    versionAge = versionAge(settings, learners);
+    versionAge = versionAge(settings, learners, mixingPeriod);
     // A diverged learner that stays out would hold up all others for good.
     int lead = settings.divergence().restartsFromPush() ? settings.updates().lead() : 0;
     leadUpdates = (int) Math.ceil(lead * versionAge);
@@ -145,16 +148,13 @@ final class StalenessBound {
   /**
    * Returns the age in updates; 0 for rounds and fixed rates, where versions do not show a lead.
    */
-  private static double versionAge(LearnerSettings settings, int learners) {
-    AlgorithmSettings algorithm = settings.gossip().algorithm().orElse(AlgorithmSettings.GOSSIP);
+  private static double versionAge(LearnerSettings settings, int learners, int mixingPeriod) {
     double target = settings.capacity().target();
     return switch (settings.gossip().protocol()) {
       case ROUNDS -> 0;
       case PUSH, EXCHANGE, COMPRESSED_PUSH, CUSTOM_PUSH -> target == 0 ? 0 : Math.max(1, target);
       // The staleness law of pushes: H(n − 1) over the messages per update, which are at least one.
-      case ASYNCHRONOUS ->
-          Math.max(1, StalenessLaw.harmonic(learners - 1))
-              * AlgorithmRegistry.get(algorithm.name()).mixingPeriod(algorithm);
+      case ASYNCHRONOUS -> Math.max(1, StalenessLaw.harmonic(learners - 1)) * mixingPeriod;
     };
   }
 }

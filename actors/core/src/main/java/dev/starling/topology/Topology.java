@@ -10,6 +10,11 @@ package dev.starling.topology;
  */
 public interface Topology {
 
+  /** Returns the complete graph, on which every learner may push to every other. */
+  static Topology complete(int learners) {
+    return new CompleteTopology(learners);
+  }
+
   /** Returns the number of learners, at least 1. */
   int size();
 

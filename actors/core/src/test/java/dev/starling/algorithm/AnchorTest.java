@@ -3,11 +3,9 @@ package dev.starling.algorithm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.StateBuffer;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -243,7 +241,9 @@ class AnchorTest {
 
   private static Anchor anchor(double maxDrift) {
     AlgorithmSettings settings =
-        AlgorithmRegistry.get("anchored-gossip").configure(Map.of("max-drift", "" + maxDrift));
+        GossipAlgorithmSettings.of(
+            AlgorithmSettings.ANCHORED_GOSSIP,
+            new AlgorithmSettings.Value(DriftLimit.MAX_DRIFT.name(), maxDrift));
     return anchor(settings, new DriftLimit(settings, 1, MIN_RATE_FACTOR));
   }
 

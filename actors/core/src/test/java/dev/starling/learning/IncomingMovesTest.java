@@ -7,7 +7,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
-import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,13 +18,7 @@ class IncomingMovesTest {
   private final RecordedEffects effects = new RecordedEffects();
   private final TestFrame frame = new TestFrame().push(1, 0, 1).sourceVersion(7).integral(0.1);
   private final Learner learner =
-      new Learner(
-          0,
-          LearnerSettings.defaults(),
-          new Normalized(),
-          Topologies.parse("complete", 3, 1),
-          1,
-          0);
+      new Learner(0, LearnerSettings.defaults(), new Normalized(), Topology.complete(3), 1, 0);
 
   @BeforeEach
   void start() {

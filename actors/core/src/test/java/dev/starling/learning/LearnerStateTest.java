@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.GossipAlgorithmSettings;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.Offer;
@@ -16,13 +17,11 @@ import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.params.ParameterVector;
-import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import dev.starling.version.Version;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +33,7 @@ class LearnerStateTest {
   private static final long SECOND = 1_000_000_000L;
   private static final int TAU = 3;
   private static final int PARAMETERS = 5;
-  private static final Topology TOPOLOGY = Topologies.parse("complete", 4, SEED);
+  private static final Topology TOPOLOGY = Topology.complete(4);
 
   private final NoisyTask task = new NoisyTask(PARAMETERS);
   private final TestFrame frame = new TestFrame();
@@ -310,7 +309,7 @@ class LearnerStateTest {
             .withCapacity(CapacitySettings.Law.closedLoop(1));
     if (shape == Shape.PRIMAL) {
       return settings.withGossip(
-          GossipSettings.anchoredPush(AlgorithmRegistry.get("primal-gossip").configure(Map.of())));
+          GossipSettings.anchoredPush(GossipAlgorithmSettings.of(AlgorithmSettings.PRIMAL_GOSSIP)));
     }
     return shape == Shape.EXCHANGE ? settings.withGossip(GossipSettings.EXCHANGE) : settings;
   }

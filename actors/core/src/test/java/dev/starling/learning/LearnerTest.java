@@ -15,7 +15,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
-import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
 import dev.starling.version.Version;
 import java.util.BitSet;
 import java.util.function.LongUnaryOperator;
@@ -172,7 +172,7 @@ class LearnerTest {
 
   @Test
   void shouldHaveNoGossipClockInANetworkOfOne() {
-    learner = new Learner(0, SETTINGS, task, Topologies.parse("complete", 1, SEED), SEED, 0);
+    learner = new Learner(0, SETTINGS, task, Topology.complete(1), SEED, 0);
     learner.start(0, effects);
     learner.onStep(0, effects);
     assertThat(effects.gossipAtNs).isEqualTo(-1);
@@ -332,8 +332,7 @@ class LearnerTest {
 
   @Test
   void shouldRefuseAPlaceOutsideItsTopology() {
-    assertThatThrownBy(
-            () -> new Learner(3, SETTINGS, task, Topologies.parse("complete", 3, 1), 1, 0))
+    assertThatThrownBy(() -> new Learner(3, SETTINGS, task, Topology.complete(3), 1, 0))
         .hasMessage("learner 3 of a topology of 3 learners");
   }
 
@@ -343,18 +342,12 @@ class LearnerTest {
   }
 
   private Learner fresh(LearnerSettings settings, int incarnation) {
-    return new Learner(0, settings, task, Topologies.parse("complete", 3, SEED), SEED, incarnation);
+    return new Learner(0, settings, task, Topology.complete(3), SEED, incarnation);
   }
 
   private static float startOf(int id, LocalTask task, boolean commonInit) {
     try (Learner one =
-        new Learner(
-            id,
-            SETTINGS.withCommonInit(commonInit),
-            task,
-            Topologies.parse("complete", 3, SEED),
-            SEED,
-            0)) {
+        new Learner(id, SETTINGS.withCommonInit(commonInit), task, Topology.complete(3), SEED, 0)) {
       return one.parameters().get(0);
     }
   }

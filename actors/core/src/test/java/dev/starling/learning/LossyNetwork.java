@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Learners in virtual time whose frames are lost, doubled, and delayed at random, so that they
@@ -28,6 +29,7 @@ public final class LossyNetwork implements AutoCloseable {
   public final Learner[] learners;
 
   private final long seed;
+  private final Supplier<SharedParts> parts;
   private final Topology topology;
   private final LearnerSettings settings;
   private final IntFunction<? extends LocalTask> tasks;
@@ -48,7 +50,9 @@ public final class LossyNetwork implements AutoCloseable {
       long seed,
       Topology topology,
       LearnerSettings settings,
-      IntFunction<? extends LocalTask> tasks) {
+      IntFunction<? extends LocalTask> tasks,
+      Supplier<SharedParts> parts) {
+    this.parts = parts;
     this.seed = seed;
     this.topology = topology;
     this.settings = settings;
@@ -59,7 +63,7 @@ public final class LossyNetwork implements AutoCloseable {
     learners = new Learner[topology.size()];
     slots = new Slot[learners.length];
     for (int i = 0; i < learners.length; i++) {
-      learners[i] = new Learner(i, settings, tasks.apply(i), topology, seed, 0);
+      learners[i] = new Learner(i, settings, tasks.apply(i), topology, seed, 0, parts.get());
       slots[i] = new Slot(i);
     }
     memory = ParameterVector.allocate(learners[0].parameters().length());
@@ -109,7 +113,8 @@ public final class LossyNetwork implements AutoCloseable {
   public void replace(int learner, BitSet live) {
     learners[learner].close();
     slots[learner] = new Slot(learner);
-    learners[learner] = new Learner(learner, settings, tasks.apply(learner), topology, seed, 1);
+    learners[learner] =
+        new Learner(learner, settings, tasks.apply(learner), topology, seed, 1, parts.get());
     tell(learner, live);
     learners[learner].awaitModel(0, nowNs, nowNs, slots[learner]);
   }

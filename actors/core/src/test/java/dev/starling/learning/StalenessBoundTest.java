@@ -11,7 +11,7 @@ import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.params.ParameterVector;
-import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -147,7 +147,7 @@ class StalenessBoundTest {
   }
 
   private void started(LearnerSettings settings, int learners) {
-    learner = new Learner(0, settings, task, Topologies.parse("complete", learners, SEED), SEED, 0);
+    learner = new Learner(0, settings, task, Topology.complete(learners), SEED, 0);
     learner.start(0, effects);
   }
 

@@ -7,7 +7,7 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.params.ParameterVector;
-import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,7 +90,7 @@ class StepProgressTest {
                 new OptimizerSettings(
                     new StepSchedule(StepSchedule.Shape.COSINE, INITIAL, HORIZON, 0), 0, 0)),
         task,
-        Topologies.parse("complete", 3, SEED),
+        Topology.complete(3),
         SEED,
         incarnation);
   }

@@ -2,14 +2,18 @@ package dev.starling.run;
 
 import dev.starling.data.DataSet;
 import dev.starling.learning.LocalTask;
+import dev.starling.learning.mixing.GossipProtocol;
+import dev.starling.learning.mixing.MixedModel;
 import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.learning.stage.StagePlace;
+import dev.starling.learning.stage.StageProtocol;
 import dev.starling.learning.stage.StageSamples;
 import dev.starling.model.DenseRows;
 import dev.starling.model.NetworkStage;
 import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -77,8 +81,13 @@ final class StagedTask implements LocalTask {
   }
 
   @Override
-  public Optional<MicroBatchScheduler> passes() {
-    return Optional.of(passes);
+  public Optional<BitSet> replicas(int learners) {
+    return Optional.of(passes.place().likeStages(learners));
+  }
+
+  @Override
+  public GossipProtocol extend(GossipProtocol gossip, MixedModel model) {
+    return new StageProtocol(gossip, passes, model);
   }
 
   @Override

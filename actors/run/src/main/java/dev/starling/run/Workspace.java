@@ -2,6 +2,7 @@ package dev.starling.run;
 
 import dev.starling.data.DataSet;
 import dev.starling.learning.SharedParts;
+import dev.starling.learning.method.GossipMethods;
 import dev.starling.model.Batch;
 import dev.starling.model.ClippedGradientSum;
 import dev.starling.model.Evaluation;
@@ -30,7 +31,7 @@ public final class Workspace implements AutoCloseable {
   /** Allocated lazily, because only DP-SGD needs it. */
   private ClippedGradientSum clippedSum;
 
-  private final SharedParts sharedParts = new SharedParts();
+  private final SharedParts sharedParts = new SharedParts(GossipMethods::create);
 
   /**
    * Creates a workspace for whole models.

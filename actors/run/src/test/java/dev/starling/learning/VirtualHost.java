@@ -4,6 +4,7 @@ import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
+import dev.starling.learning.method.GossipMethods;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.random.RandomStream;
@@ -77,7 +78,15 @@ public final class VirtualHost implements AutoCloseable {
     slots = new Slot[count];
     for (int i = 0; i < count; i++) {
       tasks[i] = task.apply(i);
-      learners[i] = new Learner(i, settings.apply(i), tasks[i], topology, seed, 0);
+      learners[i] =
+          new Learner(
+              i,
+              settings.apply(i),
+              tasks[i],
+              topology,
+              seed,
+              0,
+              new SharedParts(GossipMethods::create));
       slots[i] = new Slot(i, learners[i].versions().count());
     }
     Origins origins = learners[0].versions().origins();
@@ -123,7 +132,15 @@ public final class VirtualHost implements AutoCloseable {
       StateBuffer state = new StateBuffer();
       learners[i].save(state, nowNs);
       learners[i].close();
-      learners[i] = new Learner(i, settings, tasks[i], topology, seed, incarnation);
+      learners[i] =
+          new Learner(
+              i,
+              settings,
+              tasks[i],
+              topology,
+              seed,
+              incarnation,
+              new SharedParts(GossipMethods::create));
       learners[i].onRestored(state.rewind(), nowNs, slots[i]);
     }
   }

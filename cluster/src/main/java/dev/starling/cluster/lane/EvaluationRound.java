@@ -5,6 +5,7 @@ import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.stage.MicroBatchScheduler;
+import dev.starling.learning.stage.StageProtocol;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ScoredModels;
 import dev.starling.model.Evaluation;
@@ -86,7 +87,7 @@ final class EvaluationRound implements Runnable {
             evaluation.loss(),
             evaluation.accuracy(),
             slot.isQuarantined(),
-            learner.passes().map(MicroBatchScheduler::meanDelay).orElse(Double.NaN),
+            StageProtocol.passesOf(learner).map(MicroBatchScheduler::meanDelay).orElse(Double.NaN),
             slot.host().best()));
   }
 }

@@ -1,6 +1,7 @@
 package dev.starling.algorithm.async;
 
 import dev.starling.algorithm.robust.RobustRule;
+import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -25,7 +26,7 @@ final class NeighbourModels implements SavedPart {
   NeighbourModels(AsyncSetup setup) {
     row = setup.topology().rounds().row(setup.self(), 0);
     newest = new PeerVectors(setup.parameters());
-    rule = setup.settings().robustRule();
+    rule = RobustRules.parse(setup.settings().mixing());
   }
 
   void set(int neighbour, Contents message) {

@@ -49,9 +49,10 @@ import java.util.stream.Stream;
  * formulas n is the number of learners, H is {@code sync-period}, and fanout is the number of peers
  * that {@code fanout-fraction} selects.
  */
-public final class ResearchAlgorithms implements AlgorithmFamily {
-  @Override
-  public List<AlgorithmSpec> algorithms() {
+final class ResearchAlgorithms {
+  private ResearchAlgorithms() {}
+
+  static List<AlgorithmSpec> all() {
     return Stream.concat(asynchronousOnes().stream(), synchronousOnes().stream()).toList();
   }
 

@@ -12,7 +12,9 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.LossyNetwork;
 import dev.starling.learning.QuadraticTask;
+import dev.starling.learning.SharedParts;
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.method.GossipMethods;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -67,7 +69,12 @@ class AsyncChaosTest {
         live.set(i);
       }
       try (LossyNetwork network =
-          new LossyNetwork(seed, Topologies.parse(graph, count, seed), settings, tasks::get)) {
+          new LossyNetwork(
+              seed,
+              Topologies.parse(graph, count, seed),
+              settings,
+              tasks::get,
+              () -> new SharedParts(GossipMethods::create))) {
         network.runUntil(5 * SECOND);
         loseAndBringBack(seed % count, network, live);
         network.runUntil(15 * SECOND);

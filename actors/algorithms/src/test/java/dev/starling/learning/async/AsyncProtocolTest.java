@@ -8,12 +8,14 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.QuadraticTask;
 import dev.starling.learning.RecordedEffects;
+import dev.starling.learning.SharedParts;
 import dev.starling.learning.TestFrame;
 import dev.starling.learning.TestFrames;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
+import dev.starling.learning.method.GossipMethods;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
@@ -68,7 +70,8 @@ class AsyncProtocolTest {
   void shouldTakeAsManyMessagesAtOnceAsItHasSlots() {
     int senders = 20;
     Topology graph = Topologies.parse("complete", senders + 1, 1);
-    try (Learner learner = new Learner(0, SETTINGS, task, graph, 1, 0);
+    try (Learner learner =
+            new Learner(0, SETTINGS, task, graph, 1, 0, new SharedParts(GossipMethods::create));
         ParameterVector model = ParameterVector.allocate(PARAMETERS)) {
       learner.start(0, effects[0]);
       model.fill(8);
@@ -142,7 +145,14 @@ class AsyncProtocolTest {
 
   private void make(int learner, LearnerSettings settings, int incarnation) {
     learners[learner] =
-        new Learner(learner, settings, task, Topologies.parse("complete", 2, 1), 1, incarnation);
+        new Learner(
+            learner,
+            settings,
+            task,
+            Topologies.parse("complete", 2, 1),
+            1,
+            incarnation,
+            new SharedParts(GossipMethods::create));
   }
 
   /** Delivers what {@code source} is sending to the other. */

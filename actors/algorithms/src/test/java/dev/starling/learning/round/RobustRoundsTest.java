@@ -8,6 +8,7 @@ import dev.starling.algorithm.RoundMixing;
 import dev.starling.algorithm.SgdOptimizer;
 import dev.starling.algorithm.TestSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.learning.TestFrame;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.params.ParameterVector;
@@ -38,7 +39,8 @@ class RobustRoundsTest {
     RoundMembers members = new RoundMembers(0, complete, peers, algorithm);
     float[] models = {0, 0.1f, 0.25f, 0.3f, 10};
     TestFrame frame = new TestFrame();
-    try (RoundSum sum = new RoundSum(1, LEARNERS, algorithm.attack(), krum.robustRule());
+    try (RoundSum sum =
+            new RoundSum(1, LEARNERS, algorithm.attack(), RobustRules.parse(krum.mixing()));
         ParameterVector model = ParameterVector.allocate(1)) {
       sum.begin(members.row(false, 0), members, RoundMixing.ofModels(RoundMixing.Among.NEIGHBOURS));
       for (int source = 1; source < LEARNERS; source++) {

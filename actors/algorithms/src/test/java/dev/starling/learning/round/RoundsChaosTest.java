@@ -9,6 +9,8 @@ import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.LossyNetwork;
 import dev.starling.learning.QuadraticTask;
+import dev.starling.learning.SharedParts;
+import dev.starling.learning.method.GossipMethods;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
@@ -123,7 +125,9 @@ class RoundsChaosTest {
         tasks.add(new QuadraticTask(i, 1, PARAMETERS));
         live.set(i);
       }
-      network = new LossyNetwork(seed, topology, settings, tasks::get);
+      network =
+          new LossyNetwork(
+              seed, topology, settings, tasks::get, () -> new SharedParts(GossipMethods::create));
     }
 
     /** One learner stops, and the others hear of it one after the other. */

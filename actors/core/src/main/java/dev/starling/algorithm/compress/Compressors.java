@@ -1,5 +1,6 @@
 package dev.starling.algorithm.compress;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 /** Creates compressors by name. To add one, write its class and register it here. */
 public final class Compressors {
   /** No compression. */
-  public static final String NONE = "none";
+  public static final String NONE = AlgorithmSettings.UNCOMPRESSED;
 
   /** Adaptive compression: each push is quantized to as few bits as its link requires. */
   public static final String ADAPTIVE = "adaptive";

@@ -8,7 +8,6 @@ import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.AsyncSetup;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /**
@@ -22,13 +21,7 @@ import java.util.stream.Stream;
  */
 public final class AlgorithmRegistry {
   private static final List<AlgorithmSpec> BUILT_IN =
-      Stream.concat(
-              Stream.of(new GossipAlgorithms()),
-              ServiceLoader.load(AlgorithmFamily.class, AlgorithmFamily.class.getClassLoader())
-                  .stream()
-                  .map(ServiceLoader.Provider::get))
-          .flatMap(family -> family.algorithms().stream())
-          .toList();
+      Stream.concat(GossipAlgorithms.all().stream(), ResearchAlgorithms.all().stream()).toList();
 
   private AlgorithmRegistry() {}
 

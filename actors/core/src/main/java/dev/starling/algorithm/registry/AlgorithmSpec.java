@@ -333,7 +333,7 @@ public final class AlgorithmSpec {
   public AlgorithmSpec requireFits(Topology topology, AlgorithmSettings values) {
     graph.check(topology, name);
     constraint.accept(values);
-    boolean isRobust = values.robustRule().isPresent();
+    boolean isRobust = RobustRules.parse(values.mixing()).isPresent();
     if (isRobust && !has(Capability.ROBUST_MIXING)) {
       throw new IllegalArgumentException(
           "algorithm.mixing = %s needs models that are mixed at once, as with swift or dsgd; %s"

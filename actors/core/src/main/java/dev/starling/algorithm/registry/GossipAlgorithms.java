@@ -13,9 +13,10 @@ import dev.starling.algorithm.PrimalAveraging;
 import java.util.List;
 
 /** Declares the algorithms that the learner runs itself; n is the number of learners. */
-final class GossipAlgorithms implements AlgorithmFamily {
-  @Override
-  public List<AlgorithmSpec> algorithms() {
+final class GossipAlgorithms {
+  private GossipAlgorithms() {}
+
+  static List<AlgorithmSpec> all() {
     return List.of(
         gossip("gossip", "pushes the model to a random peer, which mixes it in")
             .from("Mitra and Ulukus, arXiv 2404.19749")

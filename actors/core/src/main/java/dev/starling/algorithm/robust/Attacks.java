@@ -1,5 +1,6 @@
 package dev.starling.algorithm.robust;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import java.util.regex.Matcher;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 /** Creates Byzantine attacks by name. */
 public final class Attacks {
   /** The attack name of an honest learner. */
-  public static final String NONE = "";
+  public static final String NONE = AlgorithmSettings.HONEST;
 
   private static final Pattern NAMED = Pattern.compile("([a-z-]+)(?::(\\d{1,6}(?:\\.\\d{1,6})?))?");
 

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.robust;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,7 +10,7 @@ import java.util.function.IntFunction;
 /** Creates aggregation rules by name. To add a rule, write its class and register it here. */
 public final class RobustRules {
   /** Plain averaging with the graph's weights. */
-  public static final String NONE = "mean";
+  public static final String NONE = AlgorithmSettings.MEAN;
 
   /** The only registered rule that is not Byzantine-robust. */
   private static final String TRUSTING = "same-spread";

@@ -1,6 +1,8 @@
 package dev.starling.learning.push;
 
 import dev.starling.algorithm.AdamOptimizer;
+import dev.starling.algorithm.Averaging;
+import dev.starling.algorithm.Optimizer;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
@@ -46,17 +48,27 @@ public final class SecondMomentGossip implements GossipProtocol {
 
   private boolean isSendingMoment;
 
-  /**
-   * @param pushes a protocol that pushes on the gossip clock; owned by this object from now on
-   * @param adam borrowed
-   */
-  public SecondMomentGossip(
+  private SecondMomentGossip(
       GossipProtocol pushes, AdamOptimizer adam, MixedModel model, int period) {
     this.pushes = pushes;
     this.adam = adam;
     this.model = model;
     this.period = period;
     validator = new FrameValidator(model.versions(), model.parameters());
+  }
+
+  /**
+   * Returns {@code pushes}, extended if the learner steps with Adam and its averaging tracks the
+   * peers.
+   *
+   * @param pushes a protocol that pushes on the gossip clock; owned by the result
+   * @param local borrowed
+   */
+  public static GossipProtocol around(
+      GossipProtocol pushes, Averaging averaging, Optimizer local, MixedModel model, int period) {
+    return averaging.tracksPeers() && local instanceof AdamOptimizer adam
+        ? new SecondMomentGossip(pushes, adam, model, period)
+        : pushes;
   }
 
   @Override

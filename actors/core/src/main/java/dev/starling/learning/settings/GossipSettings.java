@@ -1,8 +1,6 @@
 package dev.starling.learning.settings;
 
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.RoundAlgorithm;
-import dev.starling.algorithm.async.AsyncAlgorithm;
 import java.util.Optional;
 
 /**
@@ -103,9 +101,9 @@ public record GossipSettings(
     PUSH,
     /** Both learners average their models, which preserves the sum; the mixing weight must be ½. */
     EXCHANGE,
-    /** Synchronous rounds: all learners mix after each update. See {@link RoundAlgorithm}. */
+    /** Synchronous rounds: all learners mix after each update. See {@code RoundAlgorithm}. */
     ROUNDS,
-    /** Each learner sends after its updates and never waits. See {@link AsyncAlgorithm}. */
+    /** Each learner sends after its updates and never waits. See {@code AsyncAlgorithm}. */
     ASYNCHRONOUS,
     /** Push gossip that sends compressed differences instead of models. */
     COMPRESSED_PUSH,

@@ -1,5 +1,6 @@
 package dev.starling.learning.stage;
 
+import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
@@ -17,6 +18,7 @@ import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.version.VersionVector;
+import java.util.Optional;
 
 /**
  * The protocol of a learner that holds one pipeline stage. Activations and gradients go to the
@@ -47,6 +49,16 @@ public final class StageProtocol implements GossipProtocol {
     this.model = model;
     check = new FrameValidator(model.versions(), passes.longestMessage());
     sender = new StageSender(passes);
+  }
+
+  /**
+   * Returns the micro-batch scheduler of a pipeline stage; empty if the learner holds a whole
+   * model.
+   */
+  public static Optional<MicroBatchScheduler> passesOf(Learner learner) {
+    return learner.protocol() instanceof StageProtocol stage
+        ? Optional.of(stage.passes)
+        : Optional.empty();
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LocalTask;
 import dev.starling.learning.LossyNetwork;
+import dev.starling.learning.SharedParts;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.settings.GossipSettings;
@@ -17,7 +18,7 @@ import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
-import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -94,7 +95,7 @@ class ExchangeChaosTest {
         tasks.add(new GaussianTask());
       }
       network =
-          new LossyNetwork(seed, Topologies.parse("complete", count, seed), settings, tasks::get);
+          new LossyNetwork(seed, Topology.complete(count), settings, tasks::get, SharedParts::new);
       starts = sum();
     }
 

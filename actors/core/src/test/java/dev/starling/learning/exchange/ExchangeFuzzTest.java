@@ -13,7 +13,7 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.random.RandomStream;
-import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.agrona.UnsafeApi;
@@ -120,8 +120,7 @@ class ExchangeFuzzTest {
 
   private Learner started(QuadraticTask task, long seed) {
     Learner learner =
-        new Learner(
-            0, LearnerSettings.defaults(), task, Topologies.parse("complete", 3, seed), seed, 0);
+        new Learner(0, LearnerSettings.defaults(), task, Topology.complete(3), seed, 0);
     learner.start(0, effects);
     return learner;
   }

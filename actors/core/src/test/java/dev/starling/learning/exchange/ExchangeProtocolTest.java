@@ -18,7 +18,7 @@ import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
-import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
 import dev.starling.version.Version;
 import java.util.BitSet;
 import org.junit.jupiter.api.AfterEach;
@@ -42,7 +42,7 @@ class ExchangeProtocolTest {
 
   ExchangeProtocolTest() {
     for (int i = 0; i < 3; i++) {
-      learners[i] = new Learner(i, SETTINGS, task, Topologies.parse("complete", 3, 1), 1, 0);
+      learners[i] = new Learner(i, SETTINGS, task, Topology.complete(3), 1, 0);
       effects[i] = new RecordedEffects();
       learners[i].start(0, effects[i]);
     }
@@ -262,7 +262,7 @@ class ExchangeProtocolTest {
   @Test
   void shouldGrantAnExchangeToALearnerThatHasComeBack() {
     learners[0].close();
-    learners[0] = new Learner(0, SETTINGS, task, Topologies.parse("complete", 3, 1), 1, 2);
+    learners[0] = new Learner(0, SETTINGS, task, Topology.complete(3), 1, 2);
     learners[0].start(0, effects[0]);
     learners[1].versions().raise(new long[] {Version.of(2, 0), 0, 0});
     onlyPeers(0, 1);

@@ -15,7 +15,7 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.params.ParameterVector;
-import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,8 +34,7 @@ class ModelCheckTest {
   private final RecordedEffects effects = new RecordedEffects();
   private final TestFrame frame = new TestFrame();
   private final ParameterVector peerModel = ParameterVector.allocate(PARAMETERS);
-  private final Learner learner =
-      new Learner(0, SETTINGS, task, Topologies.parse("complete", 3, 1), 1, 0);
+  private final Learner learner = new Learner(0, SETTINGS, task, Topology.complete(3), 1, 0);
 
   @AfterEach
   void freeMemory() {

@@ -10,7 +10,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.params.ParameterVector;
-import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
 import dev.starling.version.Version;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,9 +31,7 @@ class IncomingFramesTest {
 
   @BeforeEach
   void start() {
-    learner =
-        new Learner(
-            0, LearnerSettings.defaults(), task, Topologies.parse("complete", LEARNERS, 1), 1, 0);
+    learner = new Learner(0, LearnerSettings.defaults(), task, Topology.complete(LEARNERS), 1, 0);
     learner.start(0, effects);
     counters = learner.counters();
     model.fill(8);
