@@ -11,6 +11,7 @@
   <modules>
     <module>actors/core</module>
     <module>actors/algorithms</module>
+    <module>actors/group</module>
     <module>actors/data</module>
     <module>actors/ml</module>
     <module>actors/run</module>
@@ -123,6 +124,11 @@
       <dependency>
         <groupId>dev.starling</groupId>
         <artifactId>starling-algorithms</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
+        <artifactId>starling-group</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>starling-algorithms</artifactId>
   <name>Starling algorithms</name>
-  <description>The synchronous and asynchronous research algorithms.</description>
+  <description>The algorithms beyond the kernel's, with their protocols, compressors, robust rules and graphs.</description>
 
   <dependencies>
     <dependency>
@@ -29,4 +29,22 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Test fixtures that the tests of higher modules use. -->
+            <id>fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>starling-core</artifactId>
   <name>Starling core</name>
-  <description>The learner as a state machine, its algorithms, topologies and gossip-rate control, and its actor.</description>
+  <description>The kernel: the learner as a state machine, its actor, pushes and exchanges, rate control and versions.</description>
 
   <dependencies>
     <dependency>

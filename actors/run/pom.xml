@@ -21,10 +21,15 @@
       <artifactId>starling-data</artifactId>
     </dependency>
     <dependency>
-      <!-- AlgorithmRegistry finds them as a service. -->
       <groupId>dev.starling</groupId>
       <artifactId>starling-algorithms</artifactId>
-      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.starling</groupId>
+      <artifactId>starling-algorithms</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.starling</groupId>
