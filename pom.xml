@@ -84,9 +84,6 @@
     <commons-codec.version>1.19.0</commons-codec.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
-    <!-- Compressed with Zstandard's long window, ND4J's native library takes less than half the space in the
-         archive. -->
-    <zstd.version>1.5.7-6</zstd.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <!-- The RDP accountant is built on Commons Math, because Google's privacy library has no accountant in Java.
@@ -108,7 +105,6 @@
     <!-- The build of ND4J that goes beside the generic one; empty for none. -->
     <nd4j.extension>-avx2</nd4j.extension>
     <archive.format>tar.gz</archive.format>
-    <zstd.platform>linux_amd64</zstd.platform>
 
     <!-- Aeron and Akka reach into the JDK; every JVM that runs Starling, tests included, gets these. -->
     <starling.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -Dorg.bytedeco.javacpp.maxphysicalbytes=0</starling.jvm.flags>
@@ -285,17 +281,6 @@
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>${xz.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.luben</groupId>
-        <artifactId>zstd-jni</artifactId>
-        <version>${zstd.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.luben</groupId>
-        <artifactId>zstd-jni</artifactId>
-        <version>${zstd.version}</version>
-        <classifier>${zstd.platform}</classifier>
       </dependency>
       <dependency>
         <groupId>org.apache.parquet</groupId>
@@ -759,7 +744,6 @@
         <platform.os>windows</platform.os>
         <nd4j.extension />
         <archive.format>zip</archive.format>
-        <zstd.platform>win_amd64</zstd.platform>
       </properties>
     </profile>
     <profile>
@@ -773,7 +757,6 @@
         <platform.name>${javacpp.platform}</platform.name>
         <nd4j.extension />
         <archive.format>tar.gz</archive.format>
-        <zstd.platform>linux_amd64</zstd.platform>
       </properties>
     </profile>
     <profile>
@@ -798,7 +781,6 @@
       </activation>
       <properties>
         <archive.format>zip</archive.format>
-        <zstd.platform>win_amd64</zstd.platform>
       </properties>
     </profile>
     <profile>

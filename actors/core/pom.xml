@@ -49,12 +49,6 @@
       <artifactId>agrona</artifactId>
     </dependency>
     <dependency>
-      <!-- Only the archive holds compressed libraries. -->
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-typed_${scala.binary}</artifactId>
       <optional>true</optional>

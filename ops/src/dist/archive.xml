@@ -15,22 +15,6 @@
     <fileSet>
       <directory>${dist.directory}/lib</directory>
       <outputDirectory>lib</outputDirectory>
-      <excludes>
-        <exclude>nd4j-native-${nd4j.version}-linux-x86_64*.jar</exclude>
-        <exclude>nd4j-native-${nd4j.version}-windows-x86_64.jar</exclude>
-        <exclude>zstd-jni-*.jar</exclude>
-      </excludes>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
-    <fileSet>
-      <!-- In place of the jars excluded above; empty for other platforms. -->
-      <directory>${dist.directory}/compressed</directory>
-      <outputDirectory>lib</outputDirectory>
-      <includes>
-        <include>nd4j-native-${nd4j.version}-*.jar</include>
-        <include>zstd-jni-${zstd.version}-*.jar</include>
-      </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -134,7 +134,6 @@ class ArchiveIT {
         .isEmpty();
     assertThat(
             globs.stream()
-                .filter(glob -> isLinuxX86() || !glob.equals("zstd-jni"))
                 .filter(glob -> libraries.stream().noneMatch(name -> matches(glob, name))))
         .as("libraries in NOTICE that the archive does not hold")
         .isEmpty();
@@ -171,9 +170,9 @@ class ArchiveIT {
   }
 
   @Test
-  void shouldBeAtMost180Megabytes() throws IOException {
+  void shouldBeAtMost280Megabytes() throws IOException {
     assertThat(Files.size(Installation.archive(Loader.getPlatform())))
-        .isLessThanOrEqualTo(180_000_000);
+        .isLessThanOrEqualTo(280_000_000);
   }
 
   /** With {@code UseAVX=1} HotSpot reports a processor without AVX2. */

@@ -26,7 +26,7 @@ final class BenchPlot {
 
   private BenchPlot() {}
 
-  static String svg(Machine machine, List<ComparisonResult> results) {
+  static String svg(BenchEnvironment machine, List<ComparisonResult> results) {
     StringBuilder body = new StringBuilder();
     int y = MARGIN + HEAD;
     text(body, MARGIN, MARGIN + 14, "starling bench · " + machine.processor(), "bold");

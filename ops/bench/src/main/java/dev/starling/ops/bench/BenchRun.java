@@ -74,7 +74,7 @@ public final class BenchRun {
       PrintStream out)
       throws IOException {
     Files.createDirectories(folder);
-    Machine machine = Machine.here();
+    BenchEnvironment machine = BenchEnvironment.here();
     StringBuilder table = new StringBuilder();
     StringBuilder csv = new StringBuilder(BenchTable.csvHead());
     List<ComparisonResult> results = new ArrayList<>();

@@ -71,7 +71,7 @@ public final class NodeBenchmark implements Benchmark {
   }
 
   private static Contender node(
-      String name, RunDescription run, ToDoubleFunction<NodeRun.Done> figure) {
+      String name, RunDescription run, ToDoubleFunction<MeasuredNode.Done> figure) {
     return new Contender() {
       private String note = "";
 
@@ -82,8 +82,8 @@ public final class NodeBenchmark implements Benchmark {
 
       @Override
       public double measure(double seconds) {
-        try (NodeRun node = NodeRun.start(run, 1)) {
-          NodeRun.Done done = node.during(seconds);
+        try (MeasuredNode node = MeasuredNode.start(run, 1)) {
+          MeasuredNode.Done done = node.during(seconds);
           note = String.format(Locale.ROOT, "%.2f pushes per step", pushesPerStep(done));
           return figure.applyAsDouble(done);
         }
@@ -96,7 +96,7 @@ public final class NodeBenchmark implements Benchmark {
     };
   }
 
-  private static double pushesPerStep(NodeRun.Done done) {
+  private static double pushesPerStep(MeasuredNode.Done done) {
     return (double) done.pushes() / done.steps();
   }
 

@@ -20,13 +20,13 @@ import java.util.concurrent.TimeUnit;
  * @param commit Git commit of the source tree that the program runs from; {@code unknown} outside
  *     one
  */
-record Machine(String processor, String system, String java, String kernels, String commit) {
+record BenchEnvironment(String processor, String system, String java, String kernels, String commit) {
   private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
   private static final String UNKNOWN = "unknown";
   private static final long MAX_GIT_SECONDS = 5;
 
-  static Machine here() {
-    return new Machine(
+  static BenchEnvironment here() {
+    return new BenchEnvironment(
         Runtime.getRuntime().availableProcessors() + " × " + processorName(),
         property("os.name") + " " + property("os.version") + " " + property("os.arch"),
         property("java.version") + " (" + property("java.vendor") + ")",
@@ -60,13 +60,13 @@ record Machine(String processor, String system, String java, String kernels, Str
   }
 
   private static String commitOfTree() {
-    return tree().map(Machine::describe).orElse(UNKNOWN);
+    return tree().map(BenchEnvironment::describe).orElse(UNKNOWN);
   }
 
   private static Optional<Path> tree() {
     try {
       Path code =
-          Path.of(Machine.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+          Path.of(BenchEnvironment.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       return Optional.ofNullable(code.getParent());
     } catch (URISyntaxException | SecurityException noFile) {
       return Optional.empty();

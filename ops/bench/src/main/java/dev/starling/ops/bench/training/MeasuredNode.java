@@ -20,7 +20,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * A run on a complete node in this JVM, with sharded learners, lanes and a media driver. Used by
  * one thread.
  */
-final class NodeRun implements AutoCloseable {
+final class MeasuredNode implements AutoCloseable {
   private static final String LANE = "lane-";
   private static final long MAX_START_MINUTES = 1;
   private static final long MAX_END_SECONDS = 10;
@@ -32,7 +32,7 @@ final class NodeRun implements AutoCloseable {
   private final ClusterNode node;
   private final String run;
 
-  private NodeRun(ClusterNode node, String run) {
+  private MeasuredNode(ClusterNode node, String run) {
     this.node = node;
     this.run = run;
   }
@@ -48,10 +48,10 @@ final class NodeRun implements AutoCloseable {
       double seconds, long steps, long updates, long pushes, long laneBytes, long allBytes) {}
 
   /** Starts a node and the run, and blocks until the learners' clocks are running. */
-  static NodeRun start(RunDescription run, int lanes) {
+  static MeasuredNode start(RunDescription run, int lanes) {
     NodeSettings settings = NodeSettings.singleNode("bench", "127.0.0.1").lanes(lanes).build();
-    NodeRun started =
-        new NodeRun(ClusterNode.start(settings, Throwable::printStackTrace), run.id());
+    MeasuredNode started =
+        new MeasuredNode(ClusterNode.start(settings, Throwable::printStackTrace), run.id());
     try {
       started.node.submit(run, started.events::add);
       RunEvent begun = started.events.poll(MAX_START_MINUTES, TimeUnit.MINUTES);
