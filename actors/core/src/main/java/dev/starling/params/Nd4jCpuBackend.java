@@ -1,11 +1,7 @@
 package dev.starling.params;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
-import java.io.File;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.URL;
-import java.nio.file.Path;
 import java.util.Properties;
 import org.bytedeco.javacpp.Loader;
 import org.nd4j.linalg.cpu.nativecpu.CpuBackend;
@@ -24,7 +20,6 @@ public final class Nd4jCpuBackend extends CpuBackend {
   /** The extension by which ND4J's preset means its generic build. */
   private static final String GENERIC = "-";
 
-
   /** Precedes ND4J's own CPU backend, but not a GPU backend. */
   @Override
   public int getPriority() {
@@ -36,13 +31,11 @@ public final class Nd4jCpuBackend extends CpuBackend {
     // JavaCPP reads this object at each load.
     Properties javacpp = Loader.loadProperties();
     // The user's own choice wins.
-if (javacpp.getProperty("platform").equals("linux-x86_64") && !hasAvx2()) {
-javacpp.putIfAbsent(EXTENSION, GENERIC);
-}
-return super.isAvailable();
+    if (javacpp.getProperty("platform").equals("linux-x86_64") && !hasAvx2()) {
+      javacpp.putIfAbsent(EXTENSION, GENERIC);
+    }
+    return super.isAvailable();
   }
-
-
 
   /** Asks HotSpot, which reads CPUID; {@code /proc/cpuinfo} shows the host under an emulator. */
   private static boolean hasAvx2() {

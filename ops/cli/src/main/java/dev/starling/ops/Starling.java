@@ -3,7 +3,6 @@ package dev.starling.ops;
 import dev.starling.ops.launch.FullHeap;
 import dev.starling.ops.launch.LogLevels;
 import dev.starling.ops.launch.Signals;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.DnsCache;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
@@ -31,9 +30,6 @@ import picocli.CommandLine.ScopeType;
     name = "starling",
     header = "Asynchronous gossip learning: learners that train together without a server.",
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = HelpCommand.class,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "STARLING_JAVA_OPTS passes options to Java, such as -Xmx4g. STARLING_CLASSPATH"
@@ -116,6 +112,8 @@ public final class Starling implements Runnable {
   static CommandLine commandLine(Console console, Interruption interruption, Set<String> words) {
     Starling root = new Starling(console);
     CommandLine starling = new CommandLine(root);
+    Subcommands.addStandardOptions(starling);
+    starling.addSubcommand(new HelpCommand());
     Subcommands subcommands = new Subcommands(console, interruption);
     subcommands.addTo(starling, words);
     OneLineErrors errors = new OneLineErrors(subcommands);
@@ -126,18 +124,17 @@ public final class Starling implements Runnable {
     starling.setExecutionExceptionHandler(errors);
     starling.setExecutionStrategy(parsed -> root.execute(parsed));
     starling.setUsageHelpWidth(HELP_COLUMNS);
-    for (CommandLine each : starling.getSubcommands().values()) {
-      each.getCommandSpec()
-          .usageMessage()
-          .exitCodeListHeading("%nExit codes:%n")
-          .exitCodeList(ExitCode.list());
-    }
-    starling
+    listExitCodes(starling);
+    starling.getSubcommands().values().forEach(Starling::listExitCodes);
+    return starling;
+  }
+
+  private static void listExitCodes(CommandLine command) {
+    command
         .getCommandSpec()
         .usageMessage()
         .exitCodeListHeading("%nExit codes:%n")
         .exitCodeList(ExitCode.list());
-    return starling;
   }
 
   private int execute(CommandLine.ParseResult parsed) {

@@ -26,6 +26,7 @@ import dev.starling.ops.command.TopologyCommand;
 import dev.starling.ops.command.TrainCommand;
 import dev.starling.ops.options.TrainHelp;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.process.Versions;
 import dev.starling.ops.terminal.Console;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,7 @@ final class Subcommands {
 
     CommandLine whole() {
       CommandLine line = new CommandLine(command.get());
+      addStandardOptions(line);
       if (makesRuns) {
         TrainHelp.addTo(line);
       }
@@ -143,6 +145,15 @@ final class Subcommands {
         .findFirst()
         .map(found -> found.getValue() + " of 'starling " + found.getKey() + "'")
         .orElse("");
+  }
+
+  /** Adds {@code --help} and {@code --version} to a command and to its own subcommands. */
+  static void addStandardOptions(CommandLine command) {
+    command
+        .getCommandSpec()
+        .mixinStandardHelpOptions(true)
+        .versionProvider(() -> Versions.lines().toArray(String[]::new));
+    command.getSubcommands().values().forEach(Subcommands::addStandardOptions);
   }
 
   private static String nearestIfInstalled(String bare, Subcommand command) {

@@ -20,7 +20,8 @@ import java.util.concurrent.TimeUnit;
  * @param commit Git commit of the source tree that the program runs from; {@code unknown} outside
  *     one
  */
-record BenchEnvironment(String processor, String system, String java, String kernels, String commit) {
+record BenchEnvironment(
+    String processor, String system, String java, String kernels, String commit) {
   private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
   private static final String UNKNOWN = "unknown";
   private static final long MAX_GIT_SECONDS = 5;
@@ -66,7 +67,8 @@ record BenchEnvironment(String processor, String system, String java, String ker
   private static Optional<Path> tree() {
     try {
       Path code =
-          Path.of(BenchEnvironment.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+          Path.of(
+              BenchEnvironment.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       return Optional.ofNullable(code.getParent());
     } catch (URISyntaxException | SecurityException noFile) {
       return Optional.empty();

@@ -1,7 +1,6 @@
 package dev.starling.ops.command;
 
 import dev.starling.config.AlgorithmKeys;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.text.AlgorithmsText;
@@ -23,8 +22,6 @@ import picocli.CommandLine.Parameters;
           + " implementations of papers.",
       ""
     },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

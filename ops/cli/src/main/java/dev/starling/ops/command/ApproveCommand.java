@@ -2,7 +2,6 @@ package dev.starling.ops.command;
 
 import dev.starling.data.text.TextCell;
 import dev.starling.federation.SiteRequest;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import dev.starling.site.Approvals;
@@ -30,8 +29,6 @@ import picocli.CommandLine.Parameters;
           + " need not be restarted. An approval holds for the shown terms only, and for one day.",
       ""
     },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

@@ -1,7 +1,6 @@
 package dev.starling.ops.command;
 
 import dev.starling.ops.bench.BenchRun;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import java.io.IOException;
@@ -30,8 +29,6 @@ import picocli.CommandLine.Parameters;
           + " of two cores, two JVMs, two machines (with root) and PyTorch (if installed).",
       ""
     },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {"", "Examples:", "  starling bench", "  starling bench virtual-time --rounds 9"})
 public final class BenchCommand implements Callable<Integer> {
   private static final String LIST = "list";

@@ -5,7 +5,6 @@ import dev.starling.cluster.tls.CertificateRequest;
 import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.Subject;
 import dev.starling.cluster.tls.TlsSettings;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import java.nio.file.Path;
@@ -31,8 +30,6 @@ import picocli.CommandLine.Parameters;
       ""
     },
     synopsisSubcommandLabel = "COMMAND",
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",
@@ -72,9 +69,7 @@ public final class CertificateCommand {
 
   @Command(
       name = "authority",
-      header = "Creates a certificate authority: DIR/ca.key and DIR/ca.pem.",
-      mixinStandardHelpOptions = true,
-      versionProvider = VersionLines.class)
+      header = "Creates a certificate authority: DIR/ca.key and DIR/ca.pem.")
   int authority(
       @Parameters(paramLabel = "DIR", description = "Directory of the new authority.")
           Path directory,
@@ -95,9 +90,7 @@ public final class CertificateCommand {
   @Command(
       name = "request",
       header = "Makes a key, DIR/tls.key, and a request to sign, DIR/tls.csr.",
-      description = {"", "An existing key is kept, so the same command starts a renewal.", ""},
-      mixinStandardHelpOptions = true,
-      versionProvider = VersionLines.class)
+      description = {"", "An existing key is kept, so the same command starts a renewal.", ""})
   int request(
       @Parameters(paramLabel = "DIR", description = "Directory of the site or the submitter.")
           Path directory,
@@ -123,9 +116,7 @@ public final class CertificateCommand {
         "--name and --role state what the authority grants; a request for anything else is"
             + " refused. Compare the printed fingerprint with the requester's.",
         ""
-      },
-      mixinStandardHelpOptions = true,
-      versionProvider = VersionLines.class)
+      })
   int sign(
       @Parameters(
               paramLabel = "FILE",

@@ -1,7 +1,6 @@
 package dev.starling.ops.command;
 
 import dev.starling.metrics.MetricsSeries;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ComparedRuns;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.ComparisonPage;
@@ -48,8 +47,6 @@ import picocli.CommandLine.Spec;
           + " the submitter's or a site's directory, get a table of their own and no plot.",
       ""
     },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

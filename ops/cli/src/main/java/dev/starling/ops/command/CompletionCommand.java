@@ -1,6 +1,5 @@
 package dev.starling.ops.command;
 
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import java.util.concurrent.Callable;
@@ -13,8 +12,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = CompletionCommand.NAME,
     header = "Prints a shell completion script for bash and zsh.",
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

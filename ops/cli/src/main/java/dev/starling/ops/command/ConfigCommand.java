@@ -1,7 +1,6 @@
 package dev.starling.ops.command;
 
 import dev.starling.config.ConfigReference;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.text.AlgorithmsText;
@@ -18,9 +17,7 @@ import picocli.CommandLine.Command;
           + " keys that you want to change to your own file for 'starling train --config"
           + " FILE', or set single keys with --set.",
       ""
-    },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class)
+    })
 public final class ConfigCommand implements Callable<Integer> {
   private final Console console;
 

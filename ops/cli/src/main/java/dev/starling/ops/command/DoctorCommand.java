@@ -17,7 +17,6 @@ import dev.starling.ops.doctor.Finding.Level;
 import dev.starling.ops.doctor.MachineReader;
 import dev.starling.ops.doctor.PeerChecks;
 import dev.starling.ops.doctor.PlannedNode;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.nodes.LocalAddress;
 import dev.starling.ops.options.AdvertiseOptions;
 import dev.starling.ops.options.ClusterOption;
@@ -50,8 +49,6 @@ import picocli.CommandLine.Option;
       ""
     },
     abbreviateSynopsis = true,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

@@ -7,7 +7,6 @@ import dev.starling.data.Target;
 import dev.starling.data.source.DataSource;
 import dev.starling.data.text.TextCell;
 import dev.starling.model.Curvature;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
 import dev.starling.ops.predict.ColumnImportances;
@@ -51,8 +50,6 @@ import picocli.CommandLine.Spec;
           + " scaling and classes.",
       ""
     },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

@@ -1,6 +1,5 @@
 package dev.starling.ops.command;
 
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.experiment.ExperimentRun;
 import dev.starling.ops.report.experiment.ResultsPage;
@@ -38,8 +37,6 @@ import picocli.CommandLine.Parameters;
           + " interrupted experiment resumes when it is started again.",
       ""
     },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Keys of an experiment file:",

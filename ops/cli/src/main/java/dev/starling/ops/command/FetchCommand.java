@@ -1,7 +1,6 @@
 package dev.starling.ops.command;
 
 import dev.starling.cluster.node.JvmFlags;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.sites.SitesOutput;
@@ -27,8 +26,6 @@ import picocli.CommandLine.Parameters;
       ""
     },
     abbreviateSynopsis = true,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Example:",

@@ -5,7 +5,6 @@ import dev.starling.cluster.node.JvmFlags;
 import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.local.LocalCluster;
 import dev.starling.ops.local.LocalTrainer;
 import dev.starling.ops.options.TrainOptions;
@@ -35,8 +34,6 @@ import picocli.CommandLine.Option;
       ""
     },
     abbreviateSynopsis = true,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

@@ -11,7 +11,6 @@ import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.ops.doctor.AvailableMemory;
 import dev.starling.ops.launch.ParentWatch;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.member.LayoutJson;
 import dev.starling.ops.member.MemberEvents;
 import dev.starling.ops.options.OptionNames;
@@ -48,9 +47,7 @@ import picocli.CommandLine.Spec;
           + " docs/formats.md points to the protocol for clients in other languages.",
       ""
     },
-    abbreviateSynopsis = true,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class)
+    abbreviateSynopsis = true)
 public final class MemberCommand implements Callable<Integer> {
   private static final String AUTO = "auto";
 

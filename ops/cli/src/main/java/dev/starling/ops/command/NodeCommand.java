@@ -23,7 +23,6 @@ import dev.starling.keys.Keys;
 import dev.starling.ops.launch.LogLevels;
 import dev.starling.ops.launch.ParentWatch;
 import dev.starling.ops.launch.Signals;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.local.LocalJvm;
 import dev.starling.ops.local.LocalParent;
 import dev.starling.ops.nodes.JitWarmUp;
@@ -73,8 +72,6 @@ import picocli.CommandLine.Spec;
       ""
     },
     abbreviateSynopsis = true,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

@@ -6,7 +6,6 @@ import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.source.DataSource;
 import dev.starling.data.source.PredictionInputs;
 import dev.starling.data.text.TextCell;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.predict.DecimalMark;
 import dev.starling.ops.predict.OutputFile;
 import dev.starling.ops.predict.PredictionFormat;
@@ -47,8 +46,6 @@ import picocli.CommandLine.Parameters;
           + " apostrophe.",
       ""
     },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

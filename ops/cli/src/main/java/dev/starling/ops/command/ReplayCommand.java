@@ -2,7 +2,6 @@ package dev.starling.ops.command;
 
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.results.BehaviourVersion;
@@ -44,9 +43,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Exits with code 0 if everything matches, and 1 otherwise.",
       ""
-    },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class)
+    })
 public final class ReplayCommand implements Callable<Integer> {
   private static final String VIRTUAL = "virtual";
   private static final String INTERRUPTED = "interrupted";

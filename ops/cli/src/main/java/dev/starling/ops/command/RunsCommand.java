@@ -1,6 +1,5 @@
 package dev.starling.ops.command;
 
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.WebOption;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
@@ -49,8 +48,6 @@ import picocli.CommandLine.ScopeType;
       ""
     },
     synopsisSubcommandLabel = "[COMMAND]",
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",
@@ -97,11 +94,7 @@ public final class RunsCommand implements Callable<Integer> {
   }
 
   /** Prints the results of one run as they were printed at its end. */
-  @Command(
-      name = "show",
-      header = "Prints the summary of a stored run.",
-      mixinStandardHelpOptions = true,
-      versionProvider = VersionLines.class)
+  @Command(name = "show", header = "Prints the summary of a stored run.")
   int show(
       @Parameters(
               paramLabel = "RUN",
@@ -162,9 +155,7 @@ public final class RunsCommand implements Callable<Integer> {
   /** Removes the directories of runs. */
   @Command(
       name = "rm",
-      header = "Deletes runs, including their models and all other files in their directories.",
-      mixinStandardHelpOptions = true,
-      versionProvider = VersionLines.class)
+      header = "Deletes runs, including their models and all other files in their directories.")
   int remove(
       @Parameters(
               paramLabel = "RUN",

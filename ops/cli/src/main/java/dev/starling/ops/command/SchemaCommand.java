@@ -14,7 +14,6 @@ import dev.starling.data.schema.SiteTables;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.text.TextCell;
 import dev.starling.keys.Keys;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
 import dev.starling.ops.process.ExitCode;
@@ -58,8 +57,6 @@ import picocli.CommandLine.Spec;
           + " does this command use the network.",
       ""
     },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

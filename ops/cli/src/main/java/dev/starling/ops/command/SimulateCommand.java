@@ -1,7 +1,6 @@
 package dev.starling.ops.command;
 
 import dev.starling.config.RunCommand;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.TrainOptions;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
@@ -35,8 +34,6 @@ import picocli.CommandLine.Mixin;
       ""
     },
     abbreviateSynopsis = true,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",

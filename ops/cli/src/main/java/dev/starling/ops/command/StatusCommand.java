@@ -2,7 +2,6 @@ package dev.starling.ops.command;
 
 import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.nodes.StatusJson;
 import dev.starling.ops.nodes.StatusText;
 import dev.starling.ops.nodes.WatchedCluster;
@@ -24,9 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     header = "Shows the nodes of a cluster and the progress of its run.",
-    abbreviateSynopsis = true,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class)
+    abbreviateSynopsis = true)
 public final class StatusCommand implements Callable<Integer> {
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 

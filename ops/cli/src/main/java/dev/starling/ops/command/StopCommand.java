@@ -4,7 +4,6 @@ import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.nodes.LeavingNode;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.process.ExitCode;
@@ -33,9 +32,7 @@ import picocli.CommandLine.Option;
           + " only its own certificate a site.",
       ""
     },
-    abbreviateSynopsis = true,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class)
+    abbreviateSynopsis = true)
 public final class StopCommand implements Callable<Integer> {
   private final Console console;
 

@@ -1,7 +1,6 @@
 package dev.starling.ops.command;
 
 import dev.starling.config.RunConfig;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.GraphPlot;
 import dev.starling.ops.report.Plot;
@@ -40,8 +39,6 @@ import picocli.CommandLine.Parameters;
           + " Train on it with 'starling train --topology GRAPH'.",
       ""
     },
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Edge files:",

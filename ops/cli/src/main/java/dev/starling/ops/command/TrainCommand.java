@@ -20,7 +20,6 @@ import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
 import dev.starling.keys.Keys;
-import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
 import dev.starling.ops.options.TlsOptions;
@@ -72,8 +71,6 @@ import picocli.CommandLine.Option;
       ""
     },
     abbreviateSynopsis = true,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",
