@@ -24,13 +24,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A {@link SharedModel} in a file that a trainer in another process maps too: the header, and then
  * several regions, each on a page boundary. The package {@code dev.starling.ops.member} specifies
- * both versions of the file.
+ * the file.
  */
 public final class SharedFile implements AutoCloseable {
   public static final int VERSION = 2;
 
-  /** The bytes "STRGRP" and 0, which the version follows. */
-  private static final long MAGIC = 0x5052_4752_5453L;
+  /** The bytes "STRGRP", 0 and the version. */
+  private static final long MAGIC = 0x5052_4752_5453L | (long) VERSION << 56;
 
   private static final int PAGE_BYTES = 4096;
   private static final int MIB = 1 << 20;
@@ -39,20 +39,17 @@ public final class SharedFile implements AutoCloseable {
   private static final int NODE_BYTE = 2;
 
   private final FileChannel channel;
-  private final int version;
   private final ModelShape shape;
 
   /** The byte offset of each region, followed by the size of the file. */
   private final long[] offsets;
 
   private SharedModel model;
-  private Runnable standIn = () -> {};
 
-  private SharedFile(FileChannel channel, int version, ModelShape shape) {
+  private SharedFile(FileChannel channel, ModelShape shape) {
     this.channel = channel;
-    this.version = version;
     this.shape = shape;
-    long[] sizes = version == 1 ? sizesOfVersion1(shape) : sizesOfQueues(shape);
+    long[] sizes = sizesOfQueues(shape);
     offsets = new long[sizes.length + 1];
     offsets[0] = SharedModel.HEADER_BYTES;
     for (int i = 0; i < sizes.length; i++) {
@@ -74,29 +71,20 @@ public final class SharedFile implements AutoCloseable {
     return (long) FragmentQueue.slotsFor(capacity) * FragmentQueue.RECORD_BYTES;
   }
 
-  /** Returns the bytes of the weights of both inboxes, of θ, and of both inboxes. */
-  private static long[] sizesOfVersion1(ModelShape shape) {
-    long weights = (long) shape.blocks() * Float.BYTES;
-    long model = weights * SharedModel.BLOCK_LENGTH;
-    return new long[] {weights, weights, model, model, model};
-  }
-
   /**
    * Maps the file of an earlier node of the same trainer, or else sizes an empty file and reserves
    * all of its pages, so that no access can raise SIGBUS.
    *
-   * @param version the version that the trainer reads: 1 or {@value #VERSION}
    * @param availableBytes the memory that the machine can spare
    * @throws IllegalArgumentException if the file holds anything else, or another node uses it
    * @throws NodeException if the memory or the space does not suffice
    */
-  public static SharedFile open(Path path, int version, TensorLayout layout, long availableBytes) {
+  public static SharedFile open(Path path, TensorLayout layout, long availableBytes) {
     SharedFile file = null;
     try {
       file =
           new SharedFile(
               FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE),
-              version,
               layout.shape());
       file.attach(path, layout, availableBytes);
       return file;
@@ -123,40 +111,18 @@ public final class SharedFile implements AutoCloseable {
       reserve(availableBytes);
     }
     AtomicBuffer header = new UnsafeBuffer(map(0, SharedModel.HEADER_BYTES));
-    if (version == 1) {
-      model = SharedModel.allocate(header, shape, layout.spans());
-      int length = shape.blocks() * SharedModel.BLOCK_LENGTH;
-      standIn =
-          new Version1Trainer(
-              model,
-              channel,
-              vector(2, length),
-              List.of(vector(3, length), vector(4, length)),
-              List.of(vector(0, shape.blocks()), vector(1, shape.blocks())));
-    } else {
-      model =
-          new SharedModel(
-              header,
-              shape,
-              layout.spans(),
-              queue(0, shape.inboxCapacity()),
-              queue(2, shape.outboxCapacity()));
-    }
+    model = new SharedModel(header, shape, layout.spans(), queue(0, shape.inboxCapacity()), queue(2, shape.outboxCapacity()));
     if (isNew) {
       model.initialise(layout);
-      model.set(HeaderWord.MAGIC, magic());
+      model.set(HeaderWord.MAGIC, MAGIC);
     }
-  }
-
-  private long magic() {
-    return MAGIC | (long) version << 56;
   }
 
   private boolean holds(TensorLayout layout) throws IOException {
     ByteBuffer words = ByteBuffer.allocate(2 * Long.BYTES).order(ByteOrder.nativeOrder());
     return channel.size() == bytes()
         && channel.read(words, 0) == words.capacity()
-        && words.getLong(HeaderWord.MAGIC.index() * Long.BYTES) == magic()
+        && words.getLong(HeaderWord.MAGIC.index() * Long.BYTES) == MAGIC
         && words.getLong(HeaderWord.LAYOUT.index() * Long.BYTES) == layout.hash();
   }
 
@@ -187,20 +153,15 @@ public final class SharedFile implements AutoCloseable {
     }
   }
 
-  /** Returns the node's own memory: its mirror, one request, and the queues of version 1. */
+  /** Returns the node's own memory: its mirror and one request. */
   private long nodeBytes() {
-    long queues = version == 1 ? (long) shape.inboxCapacity() + shape.outboxCapacity() : 0;
-    return (queues + shape.length() + shape.window()) * Float.BYTES;
+    return ((long) shape.length() + shape.window()) * Float.BYTES;
   }
 
   private FragmentQueue queue(int region, int capacity) throws IOException {
     return new FragmentQueue(
         new UnsafeBuffer(map(offsets[region], recordBytes(capacity))),
-        vector(region + 1, capacity));
-  }
-
-  private ParameterVector vector(int region, int length) throws IOException {
-    return ParameterVector.over(map(offsets[region], (long) length * Float.BYTES));
+        ParameterVector.over(map(offsets[region + 1], (long) capacity * Float.BYTES)));
   }
 
   private ByteBuffer map(long offset, long bytes) throws IOException {
@@ -211,19 +172,7 @@ public final class SharedFile implements AutoCloseable {
     return model;
   }
 
-  public int version() {
-    return version;
-  }
-
-  /** Returns the work that the node must do in each cycle on behalf of the trainer. */
-  public Runnable standIn() {
-    return standIn;
-  }
-
-  /**
-   * Returns the byte offset of a region. Version 2 has the inbox's records and values, and the
-   * outbox's. Version 1 has the weights of both inboxes, θ, and both inboxes.
-   */
+  /** Returns the byte offset of a region: the inbox's records and values, then the outbox's. */
   public long offsetOf(int region) {
     return offsets[region];
   }

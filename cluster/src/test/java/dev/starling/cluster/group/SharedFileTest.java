@@ -42,8 +42,8 @@ class SharedFileTest {
 
   /** Inbox: 8 models and 156 slots. Outbox: 2 models and 64 slots. A model has 5,008 values. */
   @Test
-  void shouldLayOutVersion2AsDocumented() throws IOException {
-    try (SharedFile file = SharedFile.open(path, 2, LAYOUT, Long.MAX_VALUE);
+  void shouldLayOutTheFileAsDocumented() throws IOException {
+    try (SharedFile file = SharedFile.open(path, LAYOUT, Long.MAX_VALUE);
         ExternalLearner node = new ExternalLearner(file.model());
         ParameterVector move = ParameterVector.allocate(3)) {
       move.fill(2.5f);
@@ -75,50 +75,17 @@ class SharedFileTest {
     assertThat(bytes.getFloat(45 * PAGE + 42 * 4)).isEqualTo(2.5f);
   }
 
-  /** The offsets are those of the released nodes, which had only this version. */
   @Test
-  void shouldLayOutVersion1AsBefore() throws IOException {
-    try (SharedFile file = SharedFile.open(path, 1, LAYOUT, Long.MAX_VALUE);
-        ExternalLearner node = new ExternalLearner(file.model());
-        ParameterVector move = ParameterVector.allocate(1)) {
-      assertThat(offsetsOf(file, 5))
-          .containsExactly(PAGE, 2 * PAGE, 3 * PAGE, 11 * PAGE, 19 * PAGE);
-      write(3 * PAGE + 4_097 * 4, ByteBuffer.allocate(4).order(ORDER).putFloat(0, 2.5f));
-      write(13 * 8, ByteBuffer.allocate(8).order(ORDER).putLong(0, 1));
-      file.model().set(HeaderWord.STEPS, 7);
-
-      move.fill(1);
-      node.mirror().add(4_097, new ParameterView().wrap(move, 0, 1));
-      node.mirror().flush();
-      file.standIn().run();
-    }
-
-    ByteBuffer bytes = contents();
-    assertThat(Files.readAllBytes(path))
-        .hasSize(3 * PAGE + 3 * 32_768)
-        .startsWith('S', 'T', 'R', 'G', 'R', 'P', 0, 1);
-    assertThat(bytes.getLong(9 * 8)).isEqualTo(7);
-    assertThat(words(bytes, 16 * 8, 2)).as("FILLED").containsExactly(0, 1);
-    assertThat(bytes.getFloat(2 * PAGE)).as("the weight of the first block").isZero();
-    float weight = bytes.getFloat(2 * PAGE + 4);
-    assertThat((1 - weight) * 2.5f + weight * bytes.getFloat(19 * PAGE + 4_097 * 4))
-        .isEqualTo(3.5f);
-  }
-
-  @ParameterizedTest(name = "version {0}")
-  @ValueSource(ints = {1, 2})
-  void shouldKeepTheFileForARestartedNodeOfTheSameModelAndOwner(int version) throws IOException {
-    try (SharedFile file = SharedFile.open(path, version, LAYOUT, Long.MAX_VALUE)) {
+  void shouldKeepTheFileForARestartedNodeOfTheSameModelAndOwner() throws IOException {
+    try (SharedFile file = SharedFile.open(path, LAYOUT, Long.MAX_VALUE)) {
       file.model().set(HeaderWord.STEPS, 7);
       write(file.bytes() - 1, ByteBuffer.wrap(new byte[] {1}));
     }
     byte[] before = Files.readAllBytes(path);
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> SharedFile.open(path, version, TensorLayout.ofVector(5_001), 0));
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> SharedFile.open(path, 3 - version, LAYOUT, 0));
-    try (SharedFile file = SharedFile.open(path, version, LAYOUT, 0)) {
+        .isThrownBy(() -> SharedFile.open(path, TensorLayout.ofVector(5_001), 0));
+    try (SharedFile file = SharedFile.open(path, LAYOUT, 0)) {
       assertThat(file.model().get(HeaderWord.STEPS)).isEqualTo(7);
     }
     assertThat(path).hasBinaryContent(before);
@@ -131,19 +98,18 @@ class SharedFileTest {
     Files.writeString(path, "notes");
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> SharedFile.open(path, 2, LAYOUT, Long.MAX_VALUE))
+        .isThrownBy(() -> SharedFile.open(path, LAYOUT, Long.MAX_VALUE))
         .withMessageContaining("must be empty");
     assertThat(path).hasContent("notes");
   }
 
-  @ParameterizedTest(name = "version {0}")
-  @CsvSource({"1, 1420", "2, 315"})
-  void shouldRefuseAModelBeyondTheAvailableMemory(int version, int fileMib) {
+  @Test
+  void shouldRefuseAModelBeyondTheAvailableMemory() {
     TensorLayout large = TensorLayout.ofVector(124_000_000);
 
-    assertThatThrownBy(() -> SharedFile.open(path, version, large, 512 << 20))
+    assertThatThrownBy(() -> SharedFile.open(path, large, 512 << 20))
         .isInstanceOf(NodeException.class)
-        .hasMessageContainingAll("file needs " + fileMib + " MiB", "512 MiB are available");
+        .hasMessageContainingAll("file needs 315 MiB", "512 MiB are available");
     assertThat(path).isEmptyFile();
   }
 

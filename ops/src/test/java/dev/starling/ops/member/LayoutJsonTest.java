@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.starling.learning.external.ModelShape;
+import dev.starling.learning.external.TensorLayout;
 import dev.starling.random.RandomStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -23,25 +24,17 @@ class LayoutJsonTest {
   void shouldReadOneLineAndLeaveTheRest() throws IOException {
     InputStream input = new ByteArrayInputStream(bytes(LAYOUT + "\nx"));
 
-    assertThat(LayoutJson.read(input).layout().description())
+    assertThat(LayoutJson.read(input).description())
         .containsExactly("w [2, 3] float32", "mask [17] (copied)", "b [] ab12 (frozen)");
     assertThat(input.read()).isEqualTo('x');
   }
 
   @Test
   void shouldPlaceCopiedTensorsAfterTheMixedOnes() throws IOException {
-    LayoutJson model = LayoutJson.read(new ByteArrayInputStream(bytes(LAYOUT)));
+    TensorLayout layout = LayoutJson.read(new ByteArrayInputStream(bytes(LAYOUT)));
 
-    assertThat(model.version()).isEqualTo(2);
-    assertThat(model.layout().offsets()).containsExactly(0, 16, 48);
-    assertThat(model.layout().shape()).isEqualTo(new ModelShape(16, 48));
-  }
-
-  @Test
-  void shouldTakeALayoutWithoutAVersionForVersion1() throws IOException {
-    byte[] line = bytes("{'tensors':[{'name':'w','shape':[1]}]}");
-
-    assertThat(LayoutJson.read(new ByteArrayInputStream(line)).version()).isOne();
+    assertThat(layout.offsets()).containsExactly(0, 16, 48);
+    assertThat(layout.shape()).isEqualTo(new ModelShape(16, 48));
   }
 
   @ParameterizedTest
@@ -51,17 +44,18 @@ class LayoutJsonTest {
       value = {
         "\"\" | must be one line of JSON",
         "{'tensors': | is not JSON",
-        "{'version':3,'tensors':[]} | version 3 of the shared file, but this node knows versions 1",
-        "{'version':0,'tensors':[]} | version 0 of the shared file",
-        "{'version':'2','tensors':[]} | of the shared file",
-        "{'tensors':[],'copied':[{'name':'m','shape':[1]}]} | no trainable parameters",
-        "{'tensors':[],'copied':'m'} | must have an array as",
-        "{'tensors':[],'frozen':7} | must have an array as",
-        "{'tensors':[]} | no trainable parameters",
-        "{'tensors':[{'name':'w'}]} | for tensor 0",
-        "{'tensors':[{'name':'w','shape':[1.5]}]} | no integer",
-        "{'tensors':[{'name':'w','shape':[-1]}]} | negative size",
-        "{'tensors':[{'name':'w','shape':[30000,30000]}]} | 900,000,000 parameters"
+        "{'version':3,'tensors':[]} | install the node that came with the client",
+        "{'version':1,'tensors':[]} | install the node that came with the client",
+        "{'version':'2','tensors':[]} | the version of the shared file",
+        "{'tensors':[]} | the version of the shared file",
+        "{'version':2,'tensors':[],'copied':[{'name':'m','shape':[1]}]} | no trainable parameters",
+        "{'version':2,'tensors':[],'copied':'m'} | must have an array as",
+        "{'version':2,'tensors':[],'frozen':7} | must have an array as",
+        "{'version':2,'tensors':[]} | no trainable parameters",
+        "{'version':2,'tensors':[{'name':'w'}]} | for tensor 0",
+        "{'version':2,'tensors':[{'name':'w','shape':[1.5]}]} | no integer",
+        "{'version':2,'tensors':[{'name':'w','shape':[-1]}]} | negative size",
+        "{'version':2,'tensors':[{'name':'w','shape':[30000,30000]}]} | 900,000,000 parameters"
       })
   void shouldSayWhatIsWrong(String line, String problem) {
     assertThatIllegalArgumentException()
@@ -76,7 +70,7 @@ class LayoutJsonTest {
       byte[] line = bytes(LAYOUT);
       line[random.nextInt(line.length)] = (byte) random.nextInt(256);
       try {
-        assertThat(LayoutJson.read(new ByteArrayInputStream(line)).layout().shape().blocks())
+        assertThat(LayoutJson.read(new ByteArrayInputStream(line)).shape().blocks())
             .as("seed %d", seed)
             .isPositive();
       } catch (IllegalArgumentException refused) {

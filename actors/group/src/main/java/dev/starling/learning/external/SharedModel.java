@@ -37,23 +37,15 @@ public record SharedModel(
 
   /** Allocates the memory for a trainer in this JVM whose tensors lie at other offsets. */
   public static SharedModel allocate(TensorLayout layout, TensorSpans tensors) {
+    ModelShape shape = layout.shape();
     SharedModel model =
-        allocate(
+        new SharedModel(
             new UnsafeBuffer(BufferUtil.allocateDirectAligned(HEADER_BYTES, Long.BYTES)),
-            layout.shape(),
-            tensors);
-    model.initialise(layout);
-    return model;
-  }
-
-  /** Allocates the queues for a header that exists. */
-  public static SharedModel allocate(AtomicBuffer header, ModelShape shape, TensorSpans tensors) {
-    return new SharedModel(
-        header,
-        shape,
-        tensors,
+            shape, tensors,
         FragmentQueue.allocate(shape.inboxCapacity()),
         FragmentQueue.allocate(shape.outboxCapacity()));
+    model.initialise(layout);
+    return model;
   }
 
   /** Sets the words of a new header that do not start at 0. */

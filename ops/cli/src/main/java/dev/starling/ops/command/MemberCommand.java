@@ -195,20 +195,19 @@ public final class MemberCommand implements Callable<Integer> {
     }
   }
 
-  private void serve(GroupSettings settings, LayoutJson model) {
-    TensorLayout layout = model.layout();
+  private void serve(GroupSettings settings, TensorLayout layout) {
     interruption.answerWith(() -> stopped.complete(null));
     ParentWatch.start(System.in, interruption);
     if (parent != null) {
       ParentWatch.start(parent, interruption);
     }
     try (SharedFile shared =
-            SharedFile.open(file, model.version(), layout, AvailableMemory.bytes());
+            SharedFile.open(file, layout, AvailableMemory.bytes());
         ClusterPage page =
             web.address().map(address -> ClusterPage.ofGroup(address, group)).orElse(null)) {
       shared.model().set(HeaderWord.OUTER_GAIN, hasOuterGain ? 1 : 0);
       events.mapped(shared, layout);
-      try (GroupNode node = GroupNode.start(settings, layout, shared.model(), shared.standIn())) {
+      try (GroupNode node = GroupNode.start(settings, layout, shared.model(), () -> {})) {
         if (page != null) {
           settings.tls().ifPresent(page::exportExpiryOf);
           page.follow(node::status, run -> {});

@@ -12,20 +12,18 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The line of JSON with which a trainer describes its model.
- *
- * @param version of the shared file that the trainer reads
- */
-public record LayoutJson(int version, TensorLayout layout) {
+/** Reads the line of JSON with which a trainer describes its model. */
+public final class LayoutJson {
   private static final int MAX_BYTES = 16 << 20;
+
+  private LayoutJson() {}
 
   /**
    * Reads the first line of {@code input}, and nothing beyond it.
    *
    * @throws IllegalArgumentException if the line is no valid layout
    */
-  public static LayoutJson read(InputStream input) throws IOException {
+  public static TensorLayout read(InputStream input) throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int next = input.read(); next >= 0 && next != '\n'; next = input.read()) {
       if (line.size() == MAX_BYTES) {
@@ -47,18 +45,13 @@ public record LayoutJson(int version, TensorLayout layout) {
       throw invalid("must be one line of JSON with the array \"tensors\"");
     }
     JsonNode version = root.path("version");
-    boolean isKnown =
-        version.isInt() && version.intValue() >= 1 && version.intValue() <= SharedFile.VERSION;
-    if (!version.isMissingNode() && !isKnown) {
+    if (!version.isInt() || version.intValue() != SharedFile.VERSION) {
       throw invalid(
-          ("asks for version %s of the shared file, but this node knows versions 1 to %d: install"
-                  + " the node that came with the client")
-              .formatted(version, SharedFile.VERSION));
+          "must have \"version\": %d, the version of the shared file that this node writes: install the node that came with the client"
+              .formatted(SharedFile.VERSION));
     }
-    return new LayoutJson(
-        version.asInt(1),
-        new TensorLayout(
-            tensors(root, "tensors"), tensors(root, "copied"), tensors(root, "frozen")));
+    return new TensorLayout(
+            tensors(root, "tensors"), tensors(root, "copied"), tensors(root, "frozen"));
   }
 
   private static List<Tensor> tensors(JsonNode root, String key) {

@@ -22,22 +22,12 @@ public final class MemberEvents {
 
   /** Tells where everything lies in the shared file. */
   public void mapped(SharedFile file, TensorLayout layout) {
-    ObjectNode json = event("mapped").put("version", file.version()).put("bytes", file.bytes());
+    ObjectNode json = event("mapped").put("version", SharedFile.VERSION).put("bytes", file.bytes());
     int[] offsets = Arrays.copyOf(layout.offsets(), layout.offsets().length - 1);
-    if (file.version() == 1) {
-      json.put("blocks", layout.shape().blocks())
-          .put("blockLength", SharedModel.BLOCK_LENGTH)
-          .put("parameters", file.offsetOf(2));
-      json.putArray("inboxes").add(file.offsetOf(3)).add(file.offsetOf(4));
-      json.putArray("weights").add(file.offsetOf(0)).add(file.offsetOf(1));
-      ArrayNode tensors = json.putArray("tensors");
-      Arrays.stream(offsets).forEach(at -> tensors.add(file.offsetOf(2) + (long) at * Float.BYTES));
-    } else {
       Arrays.stream(offsets).forEach(json.putArray("offsets")::add);
       json.put("length", layout.shape().length());
       describe(json.putObject("inbox"), file, 0, file.model().inbox());
       describe(json.putObject("outbox"), file, 2, file.model().outbox());
-    }
     print(json);
   }
 

@@ -141,36 +141,6 @@
  * A record of the outbox that is posted with record[3] = 1 asks for the weights themselves, and a
  * peer's model or the consensus replaces both.
  *
- * <h2>Version 1</h2>
- *
- * <p>A client that leaves {@code version} out of the layout gets a file of version 1, and can be in
- * one group with clients of version 2. Its {@code mapped} event has {@code version}, {@code bytes},
- * {@code blocks}, {@code blockLength}, and the byte offsets {@code parameters} (θ), {@code inboxes}
- * (two), {@code weights} (two) and {@code tensors} (one per tensor, within θ). θ and each inbox are
- * float32[{@code blocks}, {@code blockLength}] in the file, and each inbox has one float32 weight
- * per block. The client keeps θ up to date, from before it sets {@code LOADED}, and uses three
- * other words instead of 15, 18 to 22, 30, 31 and 45:
- *
- * <ul>
- *   <li>13, {@code ACTIVE} (written by the client): the inbox that the node fills, 0 or 1
- *   <li>16, 17, {@code FILLED} (written by both): per inbox, under its lock: nonzero while the
- *       inbox holds something
- * </ul>
- *
- * <p>The client applies an inbox just before each optimizer step and while it waits for the node,
- * and never waits for a lock. The lock of inbox i is the POSIX record lock of byte i.
- *
- * <pre>
- * if FILLED[ACTIVE] and not FILLED[1 − ACTIVE]:  ACTIVE ← 1 − ACTIVE
- * i ← 1 − ACTIVE
- * if FILLED[i] and try_lock(i):
- *     for each block b:  θ[b] ← (1 − weights[i][b])·θ[b] + weights[i][b]·inboxes[i][b]
- *     FILLED[i] ← 0
- *     unlock(i)
- * </pre>
- *
- * <p>A weight of 1 must copy the block, so that it also replaces a NaN.
- *
  * <p>Words that a later release has added to the header are 0 for a client that does not know them,
  * and such a client works as before.
  */
