@@ -48,8 +48,7 @@ public sealed interface Answer extends SiteMessage {
    *     budget
    * @param peers the names that the site's policy accepts as peers
    * @param minSites the least number of sites that its policy accepts
-   * @param verifies whether the site checks its peers' claims and its own files, which Starling 0.4
-   *     does not
+   * @param verifies always true; a submitter of 0.7 warns of a site that does not send it
    * @param withholdsLosses whether the site would tell no validation loss; only for {@code tabular}
    */
   record Holdings(

@@ -8,7 +8,7 @@ public sealed interface LinkMessage extends SiteMessage {
    * The first message in each direction. Its form must stay the same in every protocol.
    *
    * @param protocol the sender's {@link SiteCodec#PROTOCOL}
-   * @param version the sender's version text, for error messages only
+   * @param version the sender's release, such as {@code 0.7.0}
    * @param name the sender's name, which counts only if there are no certificates
    * @param address at which the sender accepts connections; empty unless it is a site
    */

@@ -180,8 +180,7 @@ final class MeanAgreement {
   }
 
   /**
-   * Asks one peer at a time for the decided mean, for a proposal that awaits this site's vote, or
-   * for the mean behind an unsigned vote.
+   * Asks one peer at a time for the decided mean, or for a proposal that awaits this site's vote.
    */
   void fetchMean(boolean hasFinalModel, long nowNs) {
     if (decision().isPresent()
@@ -213,8 +212,7 @@ final class MeanAgreement {
         || (answers.containsKey(peer.name) && answers.get(peer.name).mix().sites().equals(vote))) {
       return false;
     }
-    return (wantsProposal && vote.contains(site.name()) && isHigher(vote))
-        || (vote.contains(peer.name) && !votes.signs(peer.name));
+    return wantsProposal && vote.contains(site.name()) && isHigher(vote);
   }
 
   /** Returns whether the site has not voted, or has voted for a mean that can never be decided. */

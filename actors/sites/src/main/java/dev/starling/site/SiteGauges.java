@@ -5,9 +5,8 @@ package dev.starling.site;
  * command. An unknown number is NaN.
  *
  * <p>The other metrics of a site, for updates, traffic and diverged learners, cover all sites that
- * it hears; a site of Starling 0.4 does not report that it has diverged. A site's validation loss
- * and accuracy are its own, and exist only while it holds out rows and releases scores. {@code
- * starling status} shows no staleness and no scores.
+ * it hears. A site's validation loss and accuracy are its own, and exist only while it holds out
+ * rows and releases scores. {@code starling status} shows no staleness and no scores.
  *
  * @param stalenessUpdates the mean staleness of the pushes that it has lately received
  * @param stalenessSteps the same in SGD steps

@@ -107,6 +107,10 @@ final class SiteRun implements AutoCloseable {
     ticketSha256 = AuditLog.sha256(header.ticket());
     splitSeed = saved.splitSeed() == 0 ? site.seeds().getAsLong() : saved.splitSeed();
     this.saved = saved.withSplitSeed(splitSeed);
+    if (saved.votes().isEmpty() && !saved.vote().sites().isEmpty()) {
+      // The files of Starling 0.4 hold a vote without its signature.
+      this.saved = this.saved.withVotes(List.of(SignedVote.of(site, ticketSha256, saved.vote())));
+    }
     files = new RunFiles(site.disk(), id());
     run = admitted.map(AdmittedRun::run).orElseGet(header::describe);
     model = header.describeModel(site.version());

@@ -16,7 +16,7 @@ import java.util.List;
  * @param hasMean whether it has the decided mean
  * @param endCause why the training ended: a {@link RunEnd#label}; empty while it goes on
  * @param fault set in the phase {@link Phase#FAULT}
- * @param hasDiverged whether its model is no longer finite; Starling 0.4 does not say
+ * @param hasDiverged whether its model is no longer finite
  * @param marks one, if the run pools its validation losses
  */
 @RecordBuilder

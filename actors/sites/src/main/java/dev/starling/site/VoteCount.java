@@ -11,9 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Counts the votes for the means of a run that a site can verify. A vote counts if its voter has
- * signed it, whoever passes it on, or if the voter itself has sent the mean, which is all that
- * Starling 0.4 can do. A vote stays valid after its voter has moved on, because a voter only leaves
- * a mean that can never be decided. Used by one thread.
+ * signed it, whoever passes it on. A vote stays valid after its voter has moved on, because a voter
+ * only leaves a mean that can never be decided. Used by one thread.
  */
 final class VoteCount {
   private final Site site;
@@ -27,16 +26,14 @@ final class VoteCount {
   private final Map<String, Received> received = new TreeMap<>();
 
   /**
-   * @param isSendersVote whether the sender has voted for the mean, and has not just adopted it
    * @param votes the valid ones that came with the mean
    */
-  private record Received(
-      FinalMix mean, String sha256, boolean isSendersVote, List<SignedVote> votes) {}
+  private record Received(FinalMix mean, String sha256, List<SignedVote> votes) {}
 
   /**
    * A mean with enough votes.
    *
-   * @param votes those of the other sites that are signed, and so convince a third site
+   * @param votes the signed votes of the other sites, which convince a third site
    */
   record Decision(FinalMix mean, List<SignedVote> votes) {}
 
@@ -56,11 +53,6 @@ final class VoteCount {
     }
   }
 
-  /** Returns whether a peer signs its votes, so that its mean need not be fetched to count them. */
-  boolean signs(String peer) {
-    return announced.containsKey(peer);
-  }
-
   /** Takes a mean that may be released, with the votes that come with it. */
   void onMean(RunPeer from, RunMessage.Mean message) {
     FinalMix mean = message.mix();
@@ -71,8 +63,7 @@ final class VoteCount {
             .limit(mean.sites().size())
             .filter(vote -> vote.isAuthentic(site.signatures(), ticketSha256))
             .toList();
-    boolean isSendersVote = !message.isDecided() || from.state().vote().equals(mean.sites());
-    received.put(from.name, new Received(mean, sha256, isSendersVote, votes));
+    received.put(from.name, new Received(mean, sha256, votes));
   }
 
   /**
@@ -96,12 +87,6 @@ final class VoteCount {
         .filter(vote -> vote.meanSha256().equals(sha256) && mean.sites().contains(vote.site()))
         .forEach(vote -> signed.put(vote.site(), vote));
     Set<String> voters = new HashSet<>(signed.keySet());
-    received.forEach(
-        (sender, each) -> {
-          if (each.isSendersVote && each.sha256.equals(sha256)) {
-            voters.add(sender);
-          }
-        });
     if (sha256.equals(ownSha256)) {
       voters.add(site.name());
     }

@@ -141,11 +141,11 @@ class SiteTrustTest {
         .isEqualTo(site("c").model());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"a", "c", "a b"})
-  void shouldCountTheVotesOfSitesThatSignNone(String unsigned) {
+  @Test
+  void shouldCountNoUnsignedVoteAndSignOneThatItHasStoredUnsigned() {
     submit("abc", "");
-    for (String name : unsigned.split(" ", -1)) {
+    List<String> names = List.of("a", "b", "c");
+    for (String name : names) {
       site(name).alterMessage =
           (to, message) ->
               List.of(
@@ -158,6 +158,15 @@ class SiteTrustTest {
     }
 
     clock.run(13);
+    assertThat(submitter.means()).isEmpty();
+
+    for (String name : names) {
+      site(name).crash();
+      site(name).disk.edit("runs/run/state.json", SiteTrustTest::ofRelease);
+      site(name).alterMessage = (to, message) -> List.of(message);
+      site(name).start();
+    }
+    clock.run(10);
 
     assertThat(submitter.means()).hasSize(3);
   }

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AtomicBuffer;
@@ -111,7 +110,13 @@ public final class SharedFile implements AutoCloseable {
       reserve(availableBytes);
     }
     AtomicBuffer header = new UnsafeBuffer(map(0, SharedModel.HEADER_BYTES));
-    model = new SharedModel(header, shape, layout.spans(), queue(0, shape.inboxCapacity()), queue(2, shape.outboxCapacity()));
+    model =
+        new SharedModel(
+            header,
+            shape,
+            layout.spans(),
+            queue(0, shape.inboxCapacity()),
+            queue(2, shape.outboxCapacity()));
     if (isNew) {
       model.initialise(layout);
       model.set(HeaderWord.MAGIC, MAGIC);

@@ -17,8 +17,7 @@ import org.slf4j.LoggerFactory;
  * <p>A site refuses a link with an excluded site in either direction, and dials no address that
  * such a site names. The refused site logs why, and keeps trying. If all others exclude it, a run
  * goes on without it and names it, unless {@code --only-sites} asks for it. A site whose own {@code
- * peers} exclude all others has no link, so a run neither asks nor names it. A site of Starling 0.4
- * has no such filter, and keeps an expelled site known to the submitter.
+ * peers} exclude all others has no link, so a run neither asks nor names it.
  */
 final class PeerFilter {
   private static final Logger LOG = LoggerFactory.getLogger(PeerFilter.class);

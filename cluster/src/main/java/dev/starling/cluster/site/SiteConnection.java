@@ -28,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -50,6 +51,9 @@ final class SiteConnection implements AutoCloseable {
 
   /** A JVM that has just started on a loaded machine takes long for its first handshake. */
   private static final int HANDSHAKE_MS = 30_000;
+
+  /** These releases have the same protocol number, but lack some of its checks and messages. */
+  private static final Pattern UNSUPPORTED_RELEASE = Pattern.compile("0\\.[4-6]\\..*");
 
   private static final int CHUNK_BYTES = 16 << 10;
   private static final byte[] GREETING =
@@ -123,6 +127,12 @@ final class SiteConnection implements AutoCloseable {
                   hello.protocol(),
                   self.version(),
                   SiteCodec.PROTOCOL),
+          null);
+    }
+    if (UNSUPPORTED_RELEASE.matcher(hello.version()).matches()) {
+      throw new MisfitException(
+          "%s has Starling %s, and this is Starling %s, which needs 0.7 or later: upgrade the older one"
+              .formatted(other, RefusedException.quote(hello.version()), self.version()),
           null);
     }
     if (!hello.cluster().equals(self.cluster())) {
@@ -201,7 +211,7 @@ final class SiteConnection implements AutoCloseable {
     try {
       JoinProbe.require(address, self.credentials().settings(), CONNECT_MS);
       return new MisfitException(
-          "the node at %s is not a site, or has Starling 0.3 or older: a site starts with --site DIR. From other nodes, fetch results with: starling train --resume RUN_DIR --cluster HOST"
+          "the node at %s is not a site: a site starts with --site DIR. From other nodes, fetch results with: starling train --resume RUN_DIR --cluster HOST"
               .formatted(address),
           fault);
     } catch (SiteFoundException isSite) {

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -229,8 +230,13 @@ class SiteNodeTest {
     }
   }
 
-  @Test
-  void shouldNameBothVersionsIfTheProtocolsDiffer() throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "2, 9.0, with site protocol 2, 1.0 with protocol 1",
+    "1, 0.6.0, and this is Starling 1.0, needs 0.7 or later"
+  })
+  void shouldNameBothVersionsIfTheOtherSideIsTooNewOrTooOld(
+      int protocol, String version, String theirs, String ours) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         SiteClient client = new SiteClient(Party.ofCommand(alice, "1.0", CLUSTER))) {
       HostPort address = new HostPort(LOOPBACK, server.getLocalPort());
@@ -240,8 +246,7 @@ class SiteNodeTest {
       try (Socket later = north.secure(server.accept(), false)) {
         byte[] hello =
             SiteCodec.encode(
-                new LinkMessage.Hello(
-                    SiteCodec.PROTOCOL + 1, "9.0", CLUSTER, "north", address.toString()));
+                new LinkMessage.Hello(protocol, version, CLUSTER, "north", address.toString()));
         DataOutputStream out = new DataOutputStream(later.getOutputStream());
         out.writeBytes(SiteFoundException.PROTOCOL_NAME);
         out.writeInt(hello.length);
@@ -249,10 +254,7 @@ class SiteNodeTest {
 
         assertThatExceptionOfType(CompletionException.class)
             .isThrownBy(found::join)
-            .withMessageContainingAll(
-                "'9.0' with site protocol " + (SiteCodec.PROTOCOL + 1),
-                "1.0 with protocol " + SiteCodec.PROTOCOL,
-                "upgrade");
+            .withMessageContainingAll("'" + version + "'", theirs, ours, "upgrade");
       }
     }
   }

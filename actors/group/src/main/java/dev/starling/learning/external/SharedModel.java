@@ -41,9 +41,10 @@ public record SharedModel(
     SharedModel model =
         new SharedModel(
             new UnsafeBuffer(BufferUtil.allocateDirectAligned(HEADER_BYTES, Long.BYTES)),
-            shape, tensors,
-        FragmentQueue.allocate(shape.inboxCapacity()),
-        FragmentQueue.allocate(shape.outboxCapacity()));
+            shape,
+            tensors,
+            FragmentQueue.allocate(shape.inboxCapacity()),
+            FragmentQueue.allocate(shape.outboxCapacity()));
     model.initialise(layout);
     return model;
   }

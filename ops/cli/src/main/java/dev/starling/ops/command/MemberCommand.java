@@ -201,8 +201,7 @@ public final class MemberCommand implements Callable<Integer> {
     if (parent != null) {
       ParentWatch.start(parent, interruption);
     }
-    try (SharedFile shared =
-            SharedFile.open(file, layout, AvailableMemory.bytes());
+    try (SharedFile shared = SharedFile.open(file, layout, AvailableMemory.bytes());
         ClusterPage page =
             web.address().map(address -> ClusterPage.ofGroup(address, group)).orElse(null)) {
       shared.model().set(HeaderWord.OUTER_GAIN, hasOuterGain ? 1 : 0);

@@ -51,7 +51,7 @@ public final class LayoutJson {
               .formatted(SharedFile.VERSION));
     }
     return new TensorLayout(
-            tensors(root, "tensors"), tensors(root, "copied"), tensors(root, "frozen"));
+        tensors(root, "tensors"), tensors(root, "copied"), tensors(root, "frozen"));
   }
 
   private static List<Tensor> tensors(JsonNode root, String key) {

@@ -1,11 +1,9 @@
 package dev.starling.ops.member;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.group.SharedFile;
 import dev.starling.learning.external.FragmentQueue;
-import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.ops.process.Failure;
 import java.io.PrintStream;
@@ -24,10 +22,10 @@ public final class MemberEvents {
   public void mapped(SharedFile file, TensorLayout layout) {
     ObjectNode json = event("mapped").put("version", SharedFile.VERSION).put("bytes", file.bytes());
     int[] offsets = Arrays.copyOf(layout.offsets(), layout.offsets().length - 1);
-      Arrays.stream(offsets).forEach(json.putArray("offsets")::add);
-      json.put("length", layout.shape().length());
-      describe(json.putObject("inbox"), file, 0, file.model().inbox());
-      describe(json.putObject("outbox"), file, 2, file.model().outbox());
+    Arrays.stream(offsets).forEach(json.putArray("offsets")::add);
+    json.put("length", layout.shape().length());
+    describe(json.putObject("inbox"), file, 0, file.model().inbox());
+    describe(json.putObject("outbox"), file, 2, file.model().outbox());
     print(json);
   }
 

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,7 +19,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -189,14 +187,6 @@ final class SiteGroup {
                   faults.put(site, SitesText.fault(answer));
                 }
               });
-      if (question instanceof Question.Survey && selection.names().isEmpty()) {
-        expelled(sites.keySet(), answers)
-            .ifPresent(
-                site -> {
-                  Stream.of(answers, open, faults).forEach(bySite -> bySite.remove(site));
-                  leaveOutExpelled(site);
-                });
-      }
       boolean isEnough = selection.minSites() > 0 && answers.size() >= required;
       if (isEnough || SystemNanoClock.INSTANCE.nanoTime() - untilNs > 0) {
         open.forEach((site, answer) -> faults.put(site, SitesText.fault(answer)));
@@ -218,33 +208,6 @@ final class SiteGroup {
       waiting.retainAll(open.keySet());
       new SleepingMillisIdleStrategy(RETRY_MS).idle();
     }
-  }
-
-  /**
-   * Returns a site that all the others, at least two, exclude from their {@code peers}. Only a site
-   * of Starling 0.4 keeps a link with such a site, and so brings it into a request.
-   */
-  static Optional<String> expelled(Set<String> names, Map<String, ? extends Answer> answers) {
-    return names.stream()
-        .filter(site -> names.size() > 2)
-        .filter(
-            site ->
-                names.stream()
-                    .allMatch(other -> other.equals(site) || excludes(answers.get(other), site)))
-        .findFirst();
-  }
-
-  private static boolean excludes(Answer answer, String site) {
-    return answer instanceof Answer.Holdings held && !SiteRequest.includes(held.peers(), site);
-  }
-
-  private void leaveOutExpelled(String site) {
-    SiteFault fault =
-        new SiteFault(SiteFault.REFUSED, "rule peers: it is excluded by all other sites");
-    sites.remove(site);
-    leftOut.put(site, fault);
-    required -= selection.minSites() > 0 ? 0 : 1;
-    output.warn("site " + site + " does not take part: " + fault.text());
   }
 
   /** Puts a question to all sites that are still in, and repeats it while none can be reached. */

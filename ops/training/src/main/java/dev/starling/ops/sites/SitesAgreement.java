@@ -95,12 +95,6 @@ final class SitesAgreement {
   private void draft() {
     leaveOutMisfits();
     warnings.clear();
-    holdings.forEach(
-        (site, held) -> {
-          if (!held.verifies()) {
-            warnings.add(SitesText.lacksChecks(site));
-          }
-        });
     schema = declared.orElseGet(this::merge);
     Map<String, String> defaults = new TreeMap<>(linearModel(schema));
     defaults.putAll(budget());

@@ -37,9 +37,9 @@ import java.util.stream.Stream;
  * Turns the last answers of a run's sites into the submitter's run directory and summary.
  *
  * <p>A line {@code unverified} names a check that was not possible: the run had no certificates,
- * the mean has only two sites, a report was written by Starling 0.4, or the final models differ. If
- * they differ after few pushes, a warning suggests a lower {@code --update-rate}, because the mean
- * of models that have not mixed can be no better than chance.
+ * the mean has only two sites, a site has stored its report under Starling 0.4, or the final models
+ * differ. If they differ after few pushes, a warning suggests a lower {@code --update-rate},
+ * because the mean of models that have not mixed can be no better than chance.
  */
 final class SitesResults {
   /** Pushes per site after which models agree, unless their rows keep them apart. */
@@ -320,9 +320,6 @@ final class SitesResults {
           name, Optional.empty(), Optional.of(part), fault, statedRows.getOrDefault(name, 0));
     }
     outcome.warnings().forEach(warning -> output.warn("site " + name + ": " + warning));
-    if (!outcome.verifies()) {
-      output.warn(SitesText.lacksChecks(name));
-    }
     SiteReport report = outcome.report();
     if (!choice.holders().contains(name)
         && (outcome.mean().isReleased() || choice.chosen().isPresent())) {

@@ -78,15 +78,6 @@ final class SitesText {
     return (sites.size() == 1 ? "site " : "sites ") + String.join(", ", sites);
   }
 
-  /** Returns the warning about a site that does not verify. */
-  static String lacksChecks(String site) {
-    return "site "
-        + site
-        + " has Starling 0.4, and lacks these checks: it takes one peer's word for a quorum, for the"
-        + " decided mean and for an old request; it signs no votes; it does not check a proposed mean or its"
-        + " stored model; and it links with sites that its policy excludes. Its owner should upgrade it";
-  }
-
   /** Returns the line about the plateau and the best model. */
   static String ending(LearningCurve curve) {
     String plateau =

@@ -77,7 +77,7 @@ class SitesResultsTest {
               List.of(),
               view,
               Map.of(),
-              !isOfRelease,
+              true,
               "",
               List.of());
       answers.put(site, new SitesFollower.Latest(outcome, view, 0));
@@ -158,14 +158,13 @@ class SitesResultsTest {
   }
 
   @Test
-  void shouldSayWhichChecksASiteOfTheLastReleaseLacks() throws IOException {
+  void shouldSayThatAnOldReportDoesNotNameItsModel() throws IOException {
     hold("ab", "abc", mean("abc", false), false);
     hold("c", "abc", mean("abc", false), true);
 
     JsonNode json = sitesJson();
 
     assertThat(json.get("heldBy")).hasSize(3);
-    assertThat(json.get("warnings")).singleElement().asString().contains("site c has Starling 0.4");
     assertThat(json.get("unverified")).singleElement().asString().contains("site c: a report of");
   }
 
