@@ -11,12 +11,12 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.starling.keys.Keys;
 import dev.starling.learning.Learner;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.measure.StalenessSummary;
 import java.time.Clock;
 import java.util.Arrays;
-import java.util.regex.Pattern;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -26,11 +26,6 @@ import org.agrona.concurrent.SystemNanoClock;
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
 class ArchitectureTest {
   private static final String HOUSE = "dev.starling.";
-
-  private static final Pattern VERSION_NUMBER =
-      Pattern.compile(
-          "[.](Behaviour|ReadingVersion)[.](number|defaultReading|equals)"
-              + "|[.]Change[.](isInReading|compareTo|ordinal)|[.]Keys[.](BEHAVIOUR|READING)$");
 
   /** Where learners run and frames travel. */
   private static final String[] DATA_PLANE = {
@@ -44,21 +39,16 @@ class ArchitectureTest {
   @ArchTest static final ArchRule randomShouldSeeNothingOfOurs = mayOnlySee("random");
   @ArchTest static final ArchRule platformShouldSeeNothingOfOurs = mayOnlySee("platform");
 
-  @ArchTest static final ArchRule changesShouldSeeNothingOfOurs = mayOnlySee("change");
-
-  /** Code that can reach neither a version's number nor its key has to ask for a change by name. */
+  /** Other code takes the rules of reading from the run, and never chooses former ones. */
   @ArchTest
-  static final ArchRule versionNumbersShouldBeComparedOnlyByTheTableOfChanges =
+  static final ArchRule onlyTheMigrationShouldSelectFormerRules =
       noClasses()
           .that()
-          .resideOutsideOfPackage(HOUSE + "change")
-          .and()
-          .haveNameNotMatching(".*[.](ReadingVersion|VersionKeys|Keys|Settings)")
+          .resideOutsideOfPackages(HOUSE + "stored", HOUSE + "config", HOUSE + "keys")
           .should()
-          .accessTargetWhere(
-              DescribedPredicate.describe(
-                  "the target is a version number",
-                  access -> VERSION_NUMBER.matcher(access.getTarget().getFullName()).find()));
+          .accessField(Keys.class, "READING")
+          .orShould()
+          .accessField(Keys.class, "SPLIT_BINS");
 
   @ArchTest static final ArchRule paramsShouldSeeOnlyThePlatform = mayOnlySee("params", "platform");
 
@@ -279,9 +269,7 @@ class ArchitectureTest {
   }
 
   private static ArchRule mayOnlySee(String room, String... below) {
-    String[] allowed = new String[below.length + 2];
-    // Any package may ask for a change.
-    allowed[below.length + 1] = HOUSE + "change";
+    String[] allowed = new String[below.length + 1];
     allowed[0] = HOUSE + room + "..";
     Arrays.setAll(below, i -> HOUSE + below[i] + "..");
     System.arraycopy(below, 0, allowed, 1, below.length);

@@ -107,7 +107,7 @@ class RoundsOnNodesTest {
     words.addAll(
         List.of(
             "--set",
-            "algorithm.every=4",
+            "algorithm.sync-period=4",
             "--set",
             "output.report=false",
             "--no-bounds",

@@ -3,6 +3,7 @@ package dev.starling.ops;
 import static dev.starling.ops.Federation.json;
 import static dev.starling.ops.Federation.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.federation.Benefit;
 import dev.starling.federation.ScoreHistogram;
@@ -121,12 +122,13 @@ class RunsAmongSitesTest {
   }
 
   @Test
-  void shouldNotLetARunAmongSitesMakeThePartOfANameAmbiguous() throws IOException {
+  void shouldFindARunAmongSitesByAPartOfItsNameLikeAnyOther() throws IOException {
     Path ordinary = Files.createDirectory(folder.resolve("20261120-093000-seed7"));
     Files.createFile(ordinary.resolve("metrics-columns.csv"));
 
-    assertThat(new RunStore(folder).find("seed7")).isEqualTo(ordinary);
-    assertThat(new RunStore(folder).findToRemove("20261120")).isEqualTo(ordinary);
+    assertThatThrownBy(() -> new RunStore(folder).find("seed7"))
+        .hasMessageContaining("matches 2 runs");
+    assertThat(new RunStore(folder).find("093000")).isEqualTo(ordinary);
     assertThat(new RunStore(folder).find("071500")).isEqualTo(ofSite);
   }
 

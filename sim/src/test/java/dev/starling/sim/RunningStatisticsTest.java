@@ -77,8 +77,7 @@ class RunningStatisticsTest {
   @ParameterizedTest
   @CsvSource({"exchange, 6", "push, 2"})
   @Tag("long")
-  void shouldSurviveQuantizationExceptInAStoredRun(String betweenMachines, long seed)
-      throws IOException {
+  void shouldSurviveQuantization(String betweenMachines, long seed) throws IOException {
     String run =
         "algorithm.name=anchored-gossip data.source=digits data.split=iid run.learners=3"
             + " run.updates=300 machines.count=3 machines.bandwidth=[3e5]"
@@ -86,9 +85,8 @@ class RunningStatisticsTest {
 
     double centred = worstAccuracyWithOffset(0, run);
     double latest = worstAccuracyWithOffset(OFFSET, run);
-    double stored = worstAccuracyWithOffset(OFFSET, run + " run.behaviour=7");
 
-    assertThat(latest).isCloseTo(centred, within(0.02)).isGreaterThan(stored + 0.2);
+    assertThat(latest).isCloseTo(centred, within(0.02));
   }
 
   /**

@@ -55,7 +55,5 @@ class UnevenLearnersTest {
     long unreached = Configured.run(uneven + "clock.lead=1000").parameterHash();
 
     assertThat(Configured.run(uneven + noBound).parameterHash()).isEqualTo(unreached);
-    assertThat(Configured.run(uneven + noBound + " run.behaviour=5").parameterHash())
-        .isNotEqualTo(unreached);
   }
 }

@@ -101,7 +101,7 @@ class ValidatedRunTest {
     VirtualOutcome outcome =
         simulate(
             "run.learners=8 run.model=logistic run.seconds=0.2 steps.batch=1024 run.keep-best=on"
-                + " run.behaviour=7 churn.mean-up=20ms churn.mean-down=2ms data.source="
+                + " churn.mean-up=20ms churn.mean-down=2ms data.source="
                 + file);
 
     assertThat(outcome.measured().validation().stream().map(score -> score.best().updates()))

@@ -31,11 +31,10 @@ import java.util.Optional;
 public class ChocoSgd extends RoundAlgorithm {
   public static final Setting CONSENSUS_LR =
       Setting.ofDouble(
-              "consensus-lr",
-              1,
-              "(0, inf)",
-              "γ: size of the step towards the neighbours' models. Lower it if models diverge.")
-          .withAlias("outer-size");
+          "consensus-lr",
+          1,
+          "(0, inf)",
+          "γ: size of the step towards the neighbours' models. Lower it if models diverge.");
 
   private final ParameterVector known = vector();
   private final ParameterVector neighbours = vector();

@@ -28,24 +28,21 @@ import java.util.List;
  */
 public final class DiLoCo extends RoundAlgorithm {
   public static final Setting OUTER_LR =
-      Setting.ofDouble("outer-lr", 0.7, "(0, inf)", "η: learning rate of the outer step.")
-          .withAlias("outer-size");
+      Setting.ofDouble("outer-lr", 0.7, "(0, inf)", "η: learning rate of the outer step.");
 
   public static final Setting OUTER_MOMENTUM =
       Setting.ofDouble("outer-momentum", 0.9, "[0, 1)", "μ: Nesterov momentum of the outer step.");
 
   public static final Setting LOCAL_WEIGHT =
       Setting.ofDouble(
-              "local-weight",
-              0,
-              "[0, 1)",
-              "α: weight of the learner's own model when it takes the global one. At 0 the updates of an overlap are lost.")
-          .withAlias("own-share");
+          "local-weight",
+          0,
+          "[0, 1)",
+          "α: weight of the learner's own model when it takes the global one. At 0 the updates of an overlap are lost.");
 
   public static final Setting FRAGMENT_FRACTION =
       Setting.ofDouble(
-              "fragment-fraction", 0.25, "(0, 1]", "Fraction of the model that is sent at a time.")
-          .withAlias("share");
+          "fragment-fraction", 0.25, "(0, 1]", "Fraction of the model that is sent at a time.");
 
   private final int every;
   private final float size;

@@ -18,11 +18,10 @@ import java.util.BitSet;
 public final class EpidemicLearning extends RoundAlgorithm {
   public static final Setting FANOUT_FRACTION =
       Setting.ofDouble(
-              "fanout-fraction",
-              0.1,
-              "(0, 1]",
-              "Fraction of the other learners that get the model in a round; at least one does.")
-          .withAlias("share");
+          "fanout-fraction",
+          0.1,
+          "(0, 1]",
+          "Fraction of the other learners that get the model in a round; at least one does.");
 
   private final AlgorithmSettings settings;
   private final long seed;

@@ -21,8 +21,7 @@ import java.util.stream.IntStream;
 public final class ImplicitGossip extends RoundAlgorithm {
   public static final Setting PARTICIPATION =
       Setting.ofDouble(
-              "participation", 0.5, "(0, 1]", "Probability that a learner takes part in a round.")
-          .withAlias("share");
+          "participation", 0.5, "(0, 1]", "Probability that a learner takes part in a round.");
 
   public static final Setting MIN_PARTICIPATION =
       Setting.ofDouble(
@@ -30,7 +29,6 @@ public final class ImplicitGossip extends RoundAlgorithm {
               0.5,
               "(0, 1]",
               "That probability for the first learner; it changes linearly to participation for the last.")
-          .withAlias("least-share")
           .withFallback(PARTICIPATION);
 
   private static final SharedDraws<int[]> DRAWN = new SharedDraws<>();

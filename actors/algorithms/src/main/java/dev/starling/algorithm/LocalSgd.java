@@ -24,16 +24,14 @@ import java.util.List;
  */
 public final class LocalSgd extends RoundAlgorithm {
   public static final Setting SYNC_PERIOD =
-      Setting.ofInt("sync-period", 6, "[1, inf)", "H: updates between two global averages.")
-          .withAlias("every");
+      Setting.ofInt("sync-period", 6, "[1, inf)", "H: updates between two global averages.");
 
   public static final Setting OVERLAP =
       Setting.ofInt(
-              "overlap-updates",
-              0,
-              "[0, inf)",
-              "Updates made while models are in transit; below the updates between two averages. 0 waits for the average.")
-          .withAlias("overlap");
+          "overlap-updates",
+          0,
+          "[0, inf)",
+          "Updates made while models are in transit; below the updates between two averages. 0 waits for the average.");
 
   private final int every;
   private final int overlap;

@@ -21,8 +21,7 @@ import java.util.List;
  */
 public final class QuasiGlobalMomentum extends RoundAlgorithm {
   public static final Setting MOMENTUM =
-      Setting.ofDouble("momentum", 0.9, "[0, 1)", "β of the quasi-global momentum.")
-          .withAlias("outer-momentum");
+      Setting.ofDouble("momentum", 0.9, "[0, 1)", "β of the quasi-global momentum.");
 
   private final float momentum;
   private final ParameterVector way = vector();

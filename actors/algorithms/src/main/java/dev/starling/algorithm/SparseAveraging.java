@@ -20,11 +20,10 @@ import java.util.List;
 public final class SparseAveraging extends RoundAlgorithm {
   public static final Setting FRAGMENTS =
       Setting.ofInt(
-              "fragments",
-              20,
-              "[1, inf)",
-              "Fragments into which the model is cut; one is averaged after each update.")
-          .withAlias("every");
+          "fragments",
+          20,
+          "[1, inf)",
+          "Fragments into which the model is cut; one is averaged after each update.");
 
   private final List<List<RoundMixing>> parts = new ArrayList<>();
   private final long seed;

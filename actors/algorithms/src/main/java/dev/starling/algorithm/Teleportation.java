@@ -25,11 +25,10 @@ import java.util.function.UnaryOperator;
 public final class Teleportation extends RoundAlgorithm {
   public static final Setting ACTIVE_FRACTION =
       Setting.ofDouble(
-              "active-fraction",
-              0.5,
-              "(0, 1]",
-              "Fraction of the learners that hold a model in a round.")
-          .withAlias("share");
+          "active-fraction",
+          0.5,
+          "(0, 1]",
+          "Fraction of the learners that hold a model in a round.");
 
   private final double share;
   private final long seed;

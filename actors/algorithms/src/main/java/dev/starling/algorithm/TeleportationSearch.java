@@ -27,8 +27,7 @@ import java.util.stream.Stream;
 public final class TeleportationSearch extends RoundAlgorithm {
   public static final Setting SEARCH_ROUNDS =
       Setting.ofInt(
-              "search-rounds", 50, "[1, inf)", "T: rounds of each of the two phases of the search.")
-          .withAlias("every");
+          "search-rounds", 50, "[1, inf)", "T: rounds of each of the two phases of the search.");
 
   private final int length;
   private final long seed;

@@ -1,7 +1,5 @@
 package dev.starling.algorithm;
 
-import dev.starling.change.Behaviour;
-import dev.starling.change.Change;
 import dev.starling.params.AnchorKernels;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
@@ -195,12 +193,12 @@ public final class Anchor implements Averaging {
   }
 
   @Override
-  public void followExchanges(int updateLength, int machineLearners, Behaviour behaviour) {
+  public void followExchanges(int updateLength, int machineLearners) {
     boolean exchanges = updateLength > 0;
     boolean isAlone = exchanges && machineLearners == 1;
     allowLag(updateLength);
-    shareMoves(exchanges && behaviour.has(Change.SHARED_MOVES) ? machineLearners : 1);
-    allowDrift(isAlone && behaviour.has(Change.DRIFT_FOLLOWS_STALENESS) ? updateLength : 1);
+    shareMoves(exchanges ? machineLearners : 1);
+    allowDrift(isAlone ? updateLength : 1);
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.starling.algorithm;
 
-import dev.starling.change.Behaviour;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
@@ -49,7 +48,7 @@ public interface Averaging extends AutoCloseable {
    * @param updateLength the configured updates that count as one; 0 without exchanges
    * @param machineLearners the learners on this machine
    */
-  default void followExchanges(int updateLength, int machineLearners, Behaviour behaviour) {}
+  default void followExchanges(int updateLength, int machineLearners) {}
 
   /** Sets the staleness that the gossip rate or the link gives. */
   default void expectStaleness(double steps) {}

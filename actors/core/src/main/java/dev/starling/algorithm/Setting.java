@@ -18,7 +18,6 @@ public final class Setting {
   private final double defaultValue;
   private final Interval range;
   private final String help;
-  private final String alias;
   private final Setting fallback;
 
   private Setting(
@@ -27,7 +26,6 @@ public final class Setting {
       double defaultValue,
       Interval range,
       String help,
-      String alias,
       Setting fallback) {
     if (!NAME.matcher(name).matches() || AlgorithmSettings.COMMON_KEYS.contains(name)) {
       throw new IllegalArgumentException(
@@ -39,7 +37,6 @@ public final class Setting {
     this.defaultValue = defaultValue;
     this.range = range;
     this.help = help;
-    this.alias = alias;
     this.fallback = fallback;
     if (!range.contains(defaultValue)) {
       throw new IllegalArgumentException(
@@ -55,7 +52,7 @@ public final class Setting {
    * @param help one or more sentences for {@code starling algorithms}
    */
   public static Setting ofInt(String name, int defaultValue, String range, String help) {
-    return new Setting(name, true, defaultValue, interval(name, range), help, null, null);
+    return new Setting(name, true, defaultValue, interval(name, range), help, null);
   }
 
   /**
@@ -66,22 +63,17 @@ public final class Setting {
    * @param help one or more sentences for {@code starling algorithms}
    */
   public static Setting ofDouble(String name, double defaultValue, String range, String help) {
-    return new Setting(name, false, defaultValue, interval(name, range), help, null, null);
+    return new Setting(name, false, defaultValue, interval(name, range), help, null);
   }
 
   /** Returns a copy with another default. */
   public Setting withDefault(double value) {
-    return new Setting(name, isInteger, value, range, help, alias, fallback);
+    return new Setting(name, isInteger, value, range, help, fallback);
   }
 
   /** Returns a copy that takes the value of {@code other} unless it is set itself. */
   public Setting withFallback(Setting other) {
-    return new Setting(name, isInteger, defaultValue, range, help, alias, other);
-  }
-
-  /** Returns a copy that also accepts the key of earlier releases, such as {@code every}. */
-  public Setting withAlias(String legacyName) {
-    return new Setting(name, isInteger, defaultValue, range, help, legacyName, fallback);
+    return new Setting(name, isInteger, defaultValue, range, help, other);
   }
 
   public String name() {
@@ -94,10 +86,6 @@ public final class Setting {
 
   public String help() {
     return help;
-  }
-
-  public Optional<String> alias() {
-    return Optional.ofNullable(alias);
   }
 
   public Optional<Setting> fallback() {

@@ -1,6 +1,5 @@
 package dev.starling.gossiprate;
 
-import dev.starling.change.Behaviour;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -20,7 +19,6 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  *     the learners down; infinite for no bound
  * @param relievesLanes whether that controller also slows down learners that share a lane, to keep
  *     their models fresh; see "Shared lanes" at {@link ExchangeController}
- * @param behaviour the version of that controller's rules
  */
 @RecordBuilder
 public record ControlSettings(
@@ -32,8 +30,7 @@ public record ControlSettings(
     boolean isIid,
     boolean exchanges,
     double maxStaleness,
-    boolean relievesLanes,
-    Behaviour behaviour) {
+    boolean relievesLanes) {
 
   /** With non-IID data, longer updates let the machines drift apart, which costs accuracy. */
   public static final int MAX_NON_IID_LENGTH = 4;
@@ -67,32 +64,18 @@ public record ControlSettings(
         isIid,
         false,
         Double.POSITIVE_INFINITY,
-        false,
-        Behaviour.LATEST);
+        false);
   }
 
   /** Returns the settings of an {@link ExchangeController} that may lengthen updates freely. */
   public static ControlSettings ofExchange(
       boolean choosesBits, int maxUpdateLength, double maxStaleness) {
     return new ControlSettings(
-        true,
-        choosesBits,
-        maxUpdateLength,
-        false,
-        true,
-        false,
-        true,
-        maxStaleness,
-        false,
-        Behaviour.LATEST);
+        true, choosesBits, maxUpdateLength, false, true, false, true, maxStaleness, false);
   }
 
   public ControlSettings relievingLanes() {
     return ControlSettingsBuilder.builder(this).relievesLanes(true).build();
-  }
-
-  public ControlSettings withBehaviour(Behaviour version) {
-    return ControlSettingsBuilder.builder(this).behaviour(version).build();
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.starling.gossiprate;
 
 import dev.starling.algorithm.compress.SliceQuantizer;
-import dev.starling.change.Change;
 import dev.starling.gossiprate.NodeChoice.Bottleneck;
 import java.util.function.IntToDoubleFunction;
 
@@ -84,9 +83,6 @@ public final class ExchangeController implements NodeController {
 
   /** Share of the time with an exchange in progress above which the link limits the rate. */
   private static final double SATURATED = 0.8;
-
-  /** Share of the time with an exchange in progress below which the former rules try 32 bits. */
-  private static final double AMPLE = 0.15;
 
   /**
    * Each step replaces a thousandth of Adam's second moment by local gradients, and machines whose
@@ -251,8 +247,7 @@ public final class ExchangeController implements NodeController {
     if (choosesBits && measured.exchanges() > 0) {
       double load = exchangeRate * exchangeSeconds;
       double nsPerByte = NS_PER_SECOND * exchangeSeconds / modelBytes.applyAsDouble(bits);
-      if (!quantization.savesTime(nsPerByte)
-          || (load < AMPLE && lacks(Change.QUANTIZED_IDLE_LINKS))) {
+      if (!quantization.savesTime(nsPerByte)) {
         bits = Float.SIZE;
       } else if (load > SATURATED) {
         bits = MIN_BITS;
@@ -306,10 +301,7 @@ public final class ExchangeController implements NodeController {
           Double.NaN);
     }
     int length = Math.max(cpuLength, linkLength());
-    double assumedSeconds =
-        lacks(Change.CAPPED_UNMEASURED_STALENESS)
-            ? unmeasuredSeconds
-            : Math.min(MAX_UNMEASURED_SECONDS, unmeasuredSeconds);
+    double assumedSeconds = Math.min(MAX_UNMEASURED_SECONDS, unmeasuredSeconds);
     double seconds = Double.isNaN(stalenessSeconds) ? assumedSeconds : stalenessSeconds;
     double maxRate = maxRate(Math.max(seconds, 1 / NS_PER_SECOND));
     double localPushes =
@@ -324,14 +316,8 @@ public final class ExchangeController implements NodeController {
         updateRate > SATURATED * maxRate,
         length > cpuLength ? linkBytesPerSecond : Double.POSITIVE_INFINITY,
         target,
-        lacks(Change.FREQUENT_SECOND_MOMENT) ? Long.MAX_VALUE : SECOND_MOMENT_STEPS,
-        bits == Float.SIZE || lacks(Change.FOUR_BIT_REPLIES)
-            ? bits
-            : SliceQuantizer.DIFFERENCE_BITS);
-  }
-
-  private boolean lacks(Change change) {
-    return !settings.behaviour().has(change);
+        SECOND_MOMENT_STEPS,
+        bits == Float.SIZE ? bits : SliceQuantizer.DIFFERENCE_BITS);
   }
 
   /** Returns the updates per second that a learner may make while models are this old. */

@@ -384,9 +384,7 @@ public final class Learner implements LearnerView, AutoCloseable {
   public void onPlan(GossipPlan plan, long nowNs, LearnerEffects effects) {
     peers.follow(plan);
     int updateLength = plan.isLocal() ? plan.updateLength() : 0;
-    parts
-        .averaging()
-        .followExchanges(updateLength, plan.neighbours().length, settings.updates().behaviour());
+    parts.averaging().followExchanges(updateLength, plan.neighbours().length);
     updates.follow(plan);
     gossip.follow(plan, nowNs, effects);
   }

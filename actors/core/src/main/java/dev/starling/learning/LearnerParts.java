@@ -7,7 +7,6 @@ import dev.starling.algorithm.Averaging;
 import dev.starling.algorithm.DriftLimit;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.PrimalAveraging;
-import dev.starling.change.Change;
 import dev.starling.gossiprate.CapacityController;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.DivergenceGuard;
@@ -163,9 +162,7 @@ record LearnerParts(
     GossipProtocol protocol = method.protocol().apply(model);
     return new LearnerParts(
         theta,
-        settings.updates().behaviour().has(Change.QUANTIZED_BY_TENSOR)
-            ? task.tensors()
-            : TensorSpans.UNKNOWN,
+        task.tensors(),
         versions,
         counters,
         rates,

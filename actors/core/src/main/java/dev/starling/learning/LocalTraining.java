@@ -3,7 +3,6 @@ package dev.starling.learning;
 import dev.starling.algorithm.Averaging;
 import dev.starling.algorithm.DriftCorrection;
 import dev.starling.algorithm.Optimizer;
-import dev.starling.change.Change;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.Objective;
@@ -165,9 +164,7 @@ final class LocalTraining implements AutoCloseable {
   }
 
   private double plainMoveWeight(double moveRate) {
-    return !updateSettings.behaviour().has(Change.CORRECTION_FOLLOWS_LENGTH)
-        ? 1
-        : DriftCorrection.weightInRun(moveRate, runUpdates * updateSettings.stepsPerUpdate());
+    return DriftCorrection.weightInRun(moveRate, runUpdates * updateSettings.stepsPerUpdate());
   }
 
   void resetCorrection() {

@@ -3,7 +3,6 @@ package dev.starling.gossiprate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import dev.starling.change.Behaviour;
 import dev.starling.gossiprate.NodeChoice.Bottleneck;
 import dev.starling.random.RandomStream;
 import java.util.stream.IntStream;
@@ -59,33 +58,27 @@ class ExchangeControllerTest {
   }
 
   @Test
-  void shouldSendTheSecondMomentByStepsExceptInAStoredRun() {
+  void shouldSendTheSecondMomentBySteps() {
     assertThat(placed(DEFAULT).choice().secondMomentSteps()).isEqualTo(32);
-    assertThat(placed(DEFAULT.withBehaviour(new Behaviour(5))).choice().secondMomentSteps())
-        .isEqualTo(Long.MAX_VALUE);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void shouldReturnToShortUpdatesAndInAStoredRunToWholeModelsWhenTheLinkRecovers(boolean isStored) {
-    ExchangeController controller =
-        placed(isStored ? DEFAULT.withBehaviour(new Behaviour(5)) : DEFAULT);
+  @Test
+  void shouldReturnToShortUpdatesButStayQuantizedWhenTheLinkRecovers() {
+    ExchangeController controller = placed(DEFAULT);
     assertThat(settle(controller, 1, 100).bits()).isEqualTo(Byte.SIZE);
 
     NodeChoice choice = settle(controller, 0.01, 1);
 
     assertThat(choice.plan().updateLength()).isEqualTo(1);
     assertThat(choice.bottleneck()).isEqualTo(Bottleneck.NONE);
-    assertThat(choice.bits()).isEqualTo(isStored ? Float.SIZE : Byte.SIZE);
+    assertThat(choice.bits()).isEqualTo(Byte.SIZE);
   }
 
   @Test
-  void shouldGiveMovesFourBitsUnlessTheRunIsStoredOrModelsAreExact() {
+  void shouldGiveMovesFourBitsUnlessModelsAreExact() {
     ControlSettings exact = ControlSettings.ofExchange(false, 1, UNBOUNDED);
 
     assertThat(settle(placed(DEFAULT), 1, 100).moveBits()).isEqualTo(4);
-    assertThat(settle(placed(DEFAULT.withBehaviour(new Behaviour(5))), 1, 100).moveBits())
-        .isEqualTo(8);
     assertThat(settle(placed(exact), 1, 100).moveBits()).isEqualTo(32);
   }
 

@@ -1,6 +1,5 @@
 package dev.starling.group;
 
-import dev.starling.change.Behaviour;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.gossiprate.ExchangeController;
 import dev.starling.gossiprate.NodeChoice;
@@ -19,16 +18,7 @@ import dev.starling.random.RandomStream;
 final class ExchangeRate {
   private static final ControlSettings RATE_ONLY =
       new ControlSettings(
-          true,
-          false,
-          1,
-          false,
-          false,
-          true,
-          true,
-          Double.POSITIVE_INFINITY,
-          false,
-          Behaviour.LATEST);
+          true, false, 1, false, false, true, true, Double.POSITIVE_INFINITY, false);
 
   /** The controller's clock: one step counts as one second. */
   private static final long STEP_NS = 1_000_000_000;

@@ -1,7 +1,5 @@
 package dev.starling.model;
 
-import dev.starling.change.Behaviour;
-import dev.starling.change.Change;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
@@ -48,9 +46,10 @@ public final class EmbeddingFit {
   /**
    * Fits the embeddings on the whole training set.
    *
+   * @param splitsWideBins false for knots at the quantiles alone
    * @throws IllegalArgumentException if the data are sparse, or have scaled categories
    */
-  public static List<ColumnEmbedding> of(DataSchema schema, DataSet train, Behaviour behaviour) {
+  public static List<ColumnEmbedding> of(DataSchema schema, DataSet train, boolean splitsWideBins) {
     requireColumns(schema, train);
     int[] rowsOfFeatures = new int[train.features()];
     RowLayout layout = train.layout();
@@ -62,7 +61,7 @@ public final class EmbeddingFit {
         }
       }
     }
-    return of(schema, train, rowsOfFeatures, train.size(), behaviour);
+    return of(schema, train, rowsOfFeatures, train.size(), splitsWideBins);
   }
 
   /**
@@ -72,7 +71,7 @@ public final class EmbeddingFit {
    * @param rows the size of the whole training set
    */
   public static List<ColumnEmbedding> of(
-      DataSchema schema, DataSet sample, int[] rowsOfFeatures, long rows, Behaviour behaviour) {
+      DataSchema schema, DataSet sample, int[] rowsOfFeatures, long rows, boolean splitsWideBins) {
     requireColumns(schema, sample);
     return TableHistograms.parts(schema).stream()
         .map(
@@ -83,7 +82,7 @@ public final class EmbeddingFit {
                         Arrays.copyOfRange(
                             rowsOfFeatures, part.feature(), part.feature() + part.categories()),
                         rows)
-                    : numeric(part.feature(), sortedValues(sample, part.feature()), behaviour))
+                    : numeric(part.feature(), sortedValues(sample, part.feature()), splitsWideBins))
         .toList();
   }
 
@@ -100,7 +99,7 @@ public final class EmbeddingFit {
       embeddings.add(
           part.categories() > 0
               ? categorical(part.feature(), rowsOfCategories(histogram, part), summary.rows())
-              : numeric(part.feature(), sortedValues(histogram, part.scale()), Behaviour.LATEST));
+              : numeric(part.feature(), sortedValues(histogram, part.scale()), true));
     }
     return List.copyOf(embeddings);
   }
@@ -198,10 +197,10 @@ public final class EmbeddingFit {
     return sample;
   }
 
-  private static ColumnEmbedding numeric(int feature, float[] sorted, Behaviour behaviour) {
+  private static ColumnEmbedding numeric(int feature, float[] sorted, boolean splitsWideBins) {
     int bins = Math.max(1, Math.min(MAX_BINS, sorted.length / ROWS_PER_BIN));
     double widest =
-        behaviour.has(Change.KNOTS_IN_TAILS)
+        splitsWideBins
             ? WIDE_BIN * ((double) sorted[sorted.length - 1] - sorted[0]) / bins
             : Double.POSITIVE_INFINITY;
     float[] knots = new float[2 * bins + 1];

@@ -3,7 +3,6 @@ package dev.starling.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.starling.change.Behaviour;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
@@ -37,18 +36,19 @@ final class EmbeddingFitTest {
           "shops", RowLayout.compact(SHOPS), 0, new float[] {0, 0, 0, 2, 3, -1}, new float[6]);
 
   private static ColumnEmbedding.Numeric numeric(int rows, IntUnaryOperator valueOfRow) {
-    return numeric(rows, valueOfRow, Behaviour.LATEST);
+    return numeric(rows, valueOfRow, true);
   }
 
   private static ColumnEmbedding.Numeric numeric(
-      int rows, IntUnaryOperator valueOfRow, Behaviour behaviour) {
+      int rows, IntUnaryOperator valueOfRow, boolean splitsWideBins) {
     float[] values = new float[rows];
     for (int row = 0; row < rows; row++) {
       values[row] = valueOfRow.applyAsInt(row);
     }
     DataSchema schema = DataSchema.ofNumbers("x", 1, Scale.NONE, Target.unnamed(0));
     return (ColumnEmbedding.Numeric)
-        EmbeddingFit.of(schema, new DataSet("x", 1, 0, values, new float[rows]), behaviour).get(0);
+        EmbeddingFit.of(schema, new DataSet("x", 1, 0, values, new float[rows]), splitsWideBins)
+            .get(0);
   }
 
   @Test
@@ -61,7 +61,7 @@ final class EmbeddingFitTest {
   void shouldSplitTheBinOfAHeavyTailUnlessTheRunIsOlder() {
     IntUnaryOperator tail = row -> row <= 224 ? row : 224 + 300 * (row - 224);
     assertThat(numeric(257, tail).knots()).hasSize(11).endsWith(224, 3424, 6624, 9824);
-    assertThat(numeric(257, tail, new Behaviour(7)).knots()).hasSize(9).endsWith(224, 9824);
+    assertThat(numeric(257, tail, false).knots()).hasSize(9).endsWith(224, 9824);
   }
 
   @Test
@@ -84,8 +84,7 @@ final class EmbeddingFitTest {
 
   @Test
   void shouldCountCategoriesAndBeNoWiderThanTheirRows() {
-    var shop =
-        (ColumnEmbedding.Categorical) EmbeddingFit.of(SHOPS, SHOP_ROWS, Behaviour.LATEST).get(0);
+    var shop = (ColumnEmbedding.Categorical) EmbeddingFit.of(SHOPS, SHOP_ROWS, true).get(0);
     assertThat(shop.rows()).containsExactly(3, 0, 1, 2);
     assertThat(shop.width()).isEqualTo(2);
   }
@@ -94,8 +93,7 @@ final class EmbeddingFitTest {
   void shouldBeSavedInAFormatThatIsNoMlpButStillASchema() {
     String json =
         ModelJson.write(
-            ModelDescription.of(
-                "1", "tabular", SHOPS, EmbeddingFit.of(SHOPS, SHOP_ROWS, Behaviour.LATEST)));
+            ModelDescription.of("1", "tabular", SHOPS, EmbeddingFit.of(SHOPS, SHOP_ROWS, true)));
     assertThat(json).contains("\"format\" : 3").doesNotContain("\"layers\"");
     assertThat(SchemaJson.read(json).data()).isEqualTo(SHOPS);
     assertThat(SchemaJson.write(SchemaJson.read(json))).contains("\"format\": 2");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.change.Behaviour;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.source.DataSources;
@@ -87,7 +86,7 @@ final class NetworkContractTest {
             name,
             data.schema(),
             ModelTraits.of(name).embedsColumns()
-                ? EmbeddingFit.of(data.schema(), train, Behaviour.LATEST)
+                ? EmbeddingFit.of(data.schema(), train, true)
                 : List.of());
     model = description.create(SAMPLES);
     batch = Batch.allocate(SAMPLES, train.features());

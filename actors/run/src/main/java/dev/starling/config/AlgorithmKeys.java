@@ -7,12 +7,12 @@ import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.data.NearestName;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -40,18 +40,16 @@ public final class AlgorithmKeys {
     String name = settings.text(NAME);
     spec = settings.checked(NAME, () -> lookUp(name));
     Set<String> keys = settings.config().getObject(BLOCK).keySet();
-    // Earlier releases wrote every legacy key, whether it applied or not; that needs no warning.
-    boolean listsLegacyKeys = keys.containsAll(AlgorithmSpec.LEGACY_KEYS);
     Map<String, String> given = new LinkedHashMap<>();
-    for (String key : byPriority(keys, settings, layers)) {
+    for (String key : new TreeSet<>(keys)) {
       String path = PREFIX + key;
       String text = settings.text(path);
       boolean applies =
           AlgorithmSettings.COMMON_KEYS.contains(key) || spec.setting(key).isPresent();
-      if (applies || !(AlgorithmSpec.LEGACY_KEYS.contains(key) || isOverridden(key, layers))) {
+      if (applies || !isOverridden(key, layers)) {
         check(key, text, settings.place(path));
         given.put(key, text);
-      } else if (!listsLegacyKeys && !text.equals(AlgorithmSpec.AUTO)) {
+      } else if (!text.equals(AlgorithmSpec.AUTO)) {
         warnings.add(settings.idle(path, spec.noSuchSetting()));
       }
     }
@@ -105,25 +103,6 @@ public final class AlgorithmKeys {
     } catch (IllegalArgumentException e) {
       throw new RunConfigException(place + e.getMessage(), e);
     }
-  }
-
-  /** Orders the keys so that, of a setting's name and its alias, the one set last wins. */
-  private static List<String> byPriority(Set<String> keys, Settings settings, List<Config> layers) {
-    return keys.stream()
-        .sorted(
-            Comparator.comparingInt((String key) -> lastLayerWith(key, layers))
-                .thenComparingInt(
-                    key -> settings.config().getValue(PREFIX + key).origin().lineNumber())
-                .thenComparing(Comparator.naturalOrder()))
-        .toList();
-  }
-
-  private static int lastLayerWith(String key, List<Config> layers) {
-    int layer = layers.size() - 1;
-    while (layer >= 0 && textIn(layers.get(layer), key).isEmpty()) {
-      layer--;
-    }
-    return layer;
   }
 
   /**

@@ -23,6 +23,9 @@ public final class ConfigReference {
     StringBuilder text = new StringBuilder(HEADER);
     String section = "";
     for (Key<?> key : Keys.all()) {
+      if (key.isStoredOnly()) {
+        continue;
+      }
       if (!key.section().equals(section)) {
         text.append(section.isEmpty() ? "\n" : "}\n\n").append(key.section()).append(" {\n");
         section = key.section();

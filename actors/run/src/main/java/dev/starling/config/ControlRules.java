@@ -32,7 +32,6 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
-import dev.starling.change.Change;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.gossiprate.ControlSettings;
@@ -108,25 +107,21 @@ final class ControlRules {
   static ControlSettings read(
       Settings settings, String betweenMachines, double maxStalenessSteps, boolean isAtSites) {
     if (betweenMachines.equals(EXCHANGE)) {
-      ControlSettings current =
+      ControlSettings exchange =
           ControlSettings.ofExchange(
-                  settings.unlessAuto(COMPRESSION).isEmpty(),
-                  choosesLength(settings)
-                      ? longestOfRun(settings, ControlSettings.MAX_EXCHANGE_LENGTH)
-                      : 1,
-                  maxStalenessSteps == 0
-                      ? Double.POSITIVE_INFINITY
-                      : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1))
-              .withBehaviour(VersionKeys.behaviour(settings));
-      if (!settings.has(Change.RELIEVED_LANES)) {
-        return current;
-      }
+              settings.unlessAuto(COMPRESSION).isEmpty(),
+              choosesLength(settings)
+                  ? longestOfRun(settings, ControlSettings.MAX_EXCHANGE_LENGTH)
+                  : 1,
+              maxStalenessSteps == 0
+                  ? Double.POSITIVE_INFINITY
+                  : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1));
       // A run of automatic length takes no further steps that would make up for staleness.
       boolean isBoundedForLength =
           maxStalenessSteps > 0
               && settings.unlessAuto(MAX_STALENESS).isEmpty()
               && settings.unlessAuto(UPDATES).isEmpty();
-      return isBoundedForLength ? current.relievingLanes() : current;
+      return isBoundedForLength ? exchange.relievingLanes() : exchange;
     }
     boolean isNatural = settings.get(CLOCK).equals("natural");
     boolean isIid = RunRules.isIid(settings.get(SPLIT), settings.get(PLACEMENT));
@@ -255,7 +250,7 @@ final class ControlRules {
 
   /** Returns the setting that an exchange between machines would need; empty if it lacks none. */
   private static String missingForExchange(Inputs in) {
-    if (in.suitsOldestSites()) {
+    if (in.isPacedAmongSites()) {
       return "the model tabular, or a run without sites";
     }
     if (!in.is(CLOCK, "natural")) {
@@ -282,8 +277,7 @@ final class ControlRules {
       return Choice.of(1.0, "a controller lengthens the update until gossip is cheap").keptAuto();
     }
     boolean toleratesStaleness =
-        in.has(Change.STALER_UNTIL_PLATEAU)
-            && in.is(SCHEDULE, ValidationRules.PLATEAU)
+        in.is(SCHEDULE, ValidationRules.PLATEAU)
             && in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)
             && !RunRules.isIid(in.get(SPLIT), in.get(PLACEMENT));
     return toleratesStaleness

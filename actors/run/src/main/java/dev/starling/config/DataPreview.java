@@ -1,6 +1,5 @@
 package dev.starling.config;
 
-import dev.starling.change.Behaviour;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -97,12 +96,7 @@ final class DataPreview {
   }
 
   boolean hasFilesPerClient() {
-    return !isNamedLikeItsPrefix("csv") && readable(source()::hasClients).orElse(false);
-  }
-
-  /** Such a path has never had the defaults of its kind, and its runs keep their results. */
-  private boolean isNamedLikeItsPrefix(String word) {
-    return source().name().kind() == SourceKind.PATH && source().name().argument().equals(word);
+    return readable(source()::hasClients).orElse(false);
   }
 
   /** Returns the number of clients with training samples; empty if there are none. */
@@ -135,7 +129,7 @@ final class DataPreview {
 
   /** Returns empty unless the data are sparse. */
   Optional<Sparse> sparse() {
-    return !isNamedLikeItsPrefix("libsvm") && readable(source()::isLibsvm).orElse(false)
+    return readable(source()::isLibsvm).orElse(false)
         ? data().map(split -> split.train().sparseRows()).map(DataPreview::sparse)
         : Optional.empty();
   }
@@ -149,25 +143,24 @@ final class DataPreview {
   }
 
   /** Returns the size of a model for these data; empty if they are unreadable or do not fit it. */
-  Optional<Integer> parameters(String model, Behaviour behaviour) {
+  Optional<Integer> parameters(String model) {
     return data()
-        .flatMap(split -> inspect(model, split, behaviour, Model::parameters))
+        .flatMap(split -> inspect(model, split, Model::parameters))
         .filter(parameters -> parameters > 0);
   }
 
   /** Returns {@link Models#layerParameters} for these data; empty like {@link #parameters}. */
-  Optional<long[]> layerParameters(String model, Behaviour behaviour) {
-    return data().flatMap(split -> inspect(model, split, behaviour, Models::layerParameters));
+  Optional<long[]> layerParameters(String model) {
+    return data().flatMap(split -> inspect(model, split, Models::layerParameters));
   }
 
-  private static <T> Optional<T> inspect(
-      String name, DataSplit split, Behaviour behaviour, Function<Model, T> property) {
+  private <T> Optional<T> inspect(String name, DataSplit split, Function<Model, T> property) {
     DataSet train = split.train();
     try (Model model =
         Models.parse(name)
             .withEmbeddings(
                 ModelTraits.of(name).embedsColumns()
-                    ? EmbeddingFit.of(split.schema(), train, behaviour)
+                    ? EmbeddingFit.of(split.schema(), train, settings.get(Keys.SPLIT_BINS))
                     : List.of())
             .create(train.features(), train.classes(), 1)) {
       return Optional.of(property.apply(model));

@@ -6,7 +6,6 @@ import dev.starling.algorithm.async.CompressedPush;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.algorithm.robust.RobustRules;
-import dev.starling.change.Change;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
@@ -157,7 +156,8 @@ final class DescriptionReader {
         TablePlan.NONE,
         LocalPlan.NONE,
         settings.unlessAuto(Keys.DATA_SEED).stream().toList(),
-        "");
+        "",
+        settings.get(Keys.SPLIT_BINS));
   }
 
   private RunDescription.Limits limits() {
@@ -195,8 +195,7 @@ final class DescriptionReader {
   private RunDescription.Steps steps(RunDescription.Limits limits) {
     return new RunDescription.Steps(
         new UpdateSettings(resolver.get(Keys.TAU), 0, settings.get(Keys.ATOMIC), UpdatePace.NATURAL)
-            .withHasWholeRunSpeed(hasWholeRunSpeed())
-            .withBehaviour(VersionKeys.behaviour(settings)),
+            .withHasWholeRunSpeed(true),
         settings.get(Keys.BATCH),
         new OptimizerSettings(
             optimizerRule(),
@@ -205,12 +204,6 @@ final class DescriptionReader {
             settings.get(Keys.WEIGHT_DECAY)),
         settings.get(Keys.OBJECTIVE).equals("pooled"),
         settings.get(Keys.WEIGHTING).equals(WeightingRule.FREQUENCY));
-  }
-
-  /** Before the change, only runs with a staleness bound had this estimate. */
-  private boolean hasWholeRunSpeed() {
-    return settings.has(Change.WHOLE_RUN_SPEED)
-        || (resolver.get(Keys.LEAD) > 0 && divergence().restartsFromPush());
   }
 
   private OptimizerSettings.Rule optimizerRule() {

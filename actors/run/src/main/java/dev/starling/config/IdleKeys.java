@@ -66,8 +66,7 @@ final class IdleKeys {
           "run.normalizer",
           "clock.lead",
           "gossip.between-machines",
-          "gossip.control",
-          "machines.transport");
+          "gossip.control");
 
   private static final List<String> OPPORTUNISTIC =
       List.of("own-model", "freshest", "last-updater");

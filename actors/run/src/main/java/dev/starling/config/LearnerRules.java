@@ -101,7 +101,7 @@ final class LearnerRules {
       return Optional.of(
           Choice.of(hardware.nodes().size(), "one learner per node with its own data"));
     }
-    return data.parameters(run.model(), run.behaviour())
+    return data.parameters(run.model())
         .map(parameters -> on(hardware, run, data.trainingRows().orElseThrow(), parameters));
   }
 

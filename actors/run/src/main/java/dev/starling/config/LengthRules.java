@@ -13,7 +13,6 @@ import static dev.starling.keys.Keys.STEP_SIZE;
 import static dev.starling.keys.Keys.TAU;
 
 import dev.starling.algorithm.Setting;
-import dev.starling.change.Change;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import java.util.Locale;
@@ -45,7 +44,7 @@ final class LengthRules {
       throw new IllegalArgumentException(
           "run.epochs cannot be used with sites, data.placement = local or DP-SGD; set --updates");
     }
-    if (in.suitsOldestSites() || in.get(DP_EPSILON) > 0) {
+    if (in.isPacedAmongSites() || in.get(DP_EPSILON) > 0) {
       return null;
     }
     if (epochs > 0) {
@@ -61,7 +60,6 @@ final class LengthRules {
 
   private static boolean followsData(Inputs in) {
     return in.is(PLACEMENT, "shared")
-        && in.has(Change.LENGTH_FOLLOWS_DATA)
         && in.is(CLOCK, "natural")
         && (in.data().isTable() || PrimalRules.applies(in));
   }

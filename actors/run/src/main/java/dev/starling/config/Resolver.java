@@ -3,7 +3,6 @@ package dev.starling.config;
 import com.typesafe.config.Config;
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.registry.AlgorithmSpec;
-import dev.starling.change.Change;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
@@ -100,7 +99,7 @@ final class Resolver {
 
   /** Returns the user's settings with the derived values in place. */
   Settings settings() {
-    Settings settings = VersionKeys.resolved(given);
+    Settings settings = given;
     for (DerivedValue each : derived()) {
       settings = settings.with(each.key(), each.value());
     }
@@ -158,11 +157,6 @@ final class Resolver {
       return get(key).equals(value);
     }
 
-    /** Returns whether the run's versions have a change; every rule may ask. */
-    boolean has(Change change) {
-      return given.has(change);
-    }
-
     /** Returns whether a key with a fixed default has that value. */
     boolean isDefault(Key<?> key) {
       return given.isDefault(declared(key));
@@ -199,8 +193,8 @@ final class Resolver {
       return sites;
     }
 
-    /** Returns whether the run is among sites, and must keep to what those of 0.4 can do. */
-    boolean suitsOldestSites() {
+    /** Returns whether the run is among sites with a paced clock, pushes and a fixed length. */
+    boolean isPacedAmongSites() {
       return sites.filter(survey -> !survey.isTabular()).isPresent();
     }
 

@@ -122,7 +122,7 @@ final class RunRules {
     if (LinearSiteRules.applies(in)) {
       return LinearSiteRules.updates(in, SITE_UPDATES);
     }
-    if (in.suitsOldestSites()) {
+    if (in.isPacedAmongSites()) {
       return Choice.of(SITE_UPDATES, "the default among sites");
     }
     String missing = missingForUnequalSpeeds(in);
@@ -134,7 +134,7 @@ final class RunRules {
 
   /** Returns what learners would need to run at their own speeds; empty if they lack nothing. */
   static String missingForUnequalSpeeds(Inputs in) {
-    if (in.get(DP_EPSILON) > 0 || in.suitsOldestSites() || in.get(STAGES) > 1) {
+    if (in.get(DP_EPSILON) > 0 || in.isPacedAmongSites() || in.get(STAGES) > 1) {
       return "a run without DP-SGD, sites or pipeline stages";
     }
     if (!in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)
@@ -174,7 +174,7 @@ final class RunRules {
   }
 
   private static Choice<String> clock(Inputs in) {
-    return !in.suitsOldestSites()
+    return !in.isPacedAmongSites()
         ? null
         : Choice.of("paced", "the links between sites serve other work too");
   }
@@ -190,7 +190,7 @@ final class RunRules {
 
   private static Choice<String> algorithm(Inputs in) {
     String plain = AlgorithmSettings.GOSSIP.name();
-    if (in.suitsOldestSites()) {
+    if (in.isPacedAmongSites()) {
       return Choice.of(plain, "approaches the pooled optimum although the sites' rows differ");
     }
     for (Key<?> key : List.of(STAGES, CAPACITY, PROTOCOL, MIXING, WEIGHT)) {

@@ -9,8 +9,10 @@ import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.stored.RunMigration;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +49,7 @@ final class SettingLayers {
   static List<Config> read(Optional<Path> file, List<String> overrides) {
     List<Config> layers = new ArrayList<>();
     layers.add(file.map(SettingLayers::readFile).orElse(ConfigFactory.empty()));
-    overrides.stream().map(SettingLayers::override).forEach(layers::add);
+    overrides.forEach(text -> layers.add(withoutStoredKeys(override(text))));
     return layers;
   }
 
@@ -94,14 +96,32 @@ final class SettingLayers {
 
   /** Reads the configuration of a stored run. */
   static Config readStored(RunDirectory directory) {
-    return RunMigration.migrate(resolved(parse(directory.config())), directory);
+    return RunMigration.ofRun(resolved(parse(directory.config())));
   }
 
   private static Config readFile(Path file) {
     Config config = parse(file);
-    return RunMigration.isConfigOfRun(file, config)
-        ? readStored(RunDirectory.at(file.resolveSibling("")))
-        : config;
+    if (!listsEveryKey(config)) {
+      return withoutStoredKeys(config);
+    }
+    return RunMigration.isConfigOfRun(file)
+        ? RunMigration.ofRun(resolved(config))
+        : RunMigration.ofCompleteFile(config);
+  }
+
+  /** Lets a user state today's rules, which changes nothing, and refuses any others. */
+  private static Config withoutStoredKeys(Config layer) {
+    Config rest = layer;
+    for (Map.Entry<String, String> today : RunMigration.keysOfStoredRuns().entrySet()) {
+      String key = today.getKey();
+      Optional<String> value = textIn(layer, key).filter(text -> !text.isEmpty());
+      if (value.isPresent() && !List.of(Key.AUTO, today.getValue()).contains(value.get())) {
+        throw new Settings(layer)
+            .refused(key, "only a stored run keeps the rules of an earlier release; remove it");
+      }
+      rest = textIn(layer, key).isPresent() ? rest.withoutPath(key) : rest;
+    }
+    return rest;
   }
 
   private static Config parse(Path file) {

@@ -6,7 +6,6 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
-import dev.starling.change.Change;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.math.BigDecimal;
@@ -70,13 +69,6 @@ final class Settings {
   /** Returns a key's value like {@link #get}, or empty if it is {@code auto}. */
   <T> Optional<T> unlessAuto(Key<T> key) {
     return text(key.name()).equals(Key.AUTO) ? Optional.empty() : Optional.of(get(key));
-  }
-
-  /** Returns whether the run's versions have a change. */
-  boolean has(Change change) {
-    return change.isOfReading()
-        ? change.isInReading(VersionKeys.reading(this).number())
-        : VersionKeys.behaviour(this).has(change);
   }
 
   /** Returns whether a key has its default value, which must not be {@code auto}. */

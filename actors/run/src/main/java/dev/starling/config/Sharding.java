@@ -1,6 +1,5 @@
 package dev.starling.config;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.source.ShardedTable;
@@ -75,9 +74,10 @@ public final class Sharding {
       return false;
     }
     Machines machines = cluster.get();
-    // Release 0.5 gave these runs baselines, which they must not lose while the table fits.
+    // A sharded run has no baselines, which runs with these options keep while the table fits.
     boolean prefersWhole =
-        mode.equals("auto") && neededChange(given, data) == Change.SHARDED_HOLD_OUT;
+        mode.equals("auto")
+            && (!given.isDefault(Keys.FROM) || ShardedTable.hasHoldOutOption(data.source().name()));
     if (prefersWhole && LearnerRows.fit(cells * BYTES_PER_CELL_MAX, machines.heapBytesMin())) {
       return false;
     }
@@ -98,12 +98,6 @@ public final class Sharding {
         summary.rowsOfSets().stream().mapToDouble(Long::doubleValue).sum(),
         summary.sample().train().layout().values(),
         summary.table().meanWeight() > 0);
-  }
-
-  private static Change neededChange(Settings settings, DataPreview data) {
-    return settings.isDefault(Keys.FROM) && !ShardedTable.hasHoldOutOption(data.source().name())
-        ? Change.SHARDED_TABLES
-        : Change.SHARDED_HOLD_OUT;
   }
 
   /** Refuses a sharded table in a run that needs all rows in one place. */

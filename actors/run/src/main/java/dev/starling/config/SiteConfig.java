@@ -7,6 +7,7 @@ import dev.starling.data.Target;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.model.ModelTraits;
+import dev.starling.stored.RunMigration;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +37,16 @@ public final class SiteConfig {
 
   /** Files that the submitter reads, and sends as content. */
   private static final Set<String> FILES = Set.of(Keys.FROM.name(), Keys.SCHEMA.name());
+
+  /** Values that mean no more at a site than the defaults that have replaced them. */
+  private static final Map<String, String> FORMER_DEFAULTS =
+      Map.of(
+          "algorithm.warmup", "0",
+          "gossip.max-staleness", "0",
+          "run.stage-layers", "balanced",
+          "run.keep-best", "off",
+          "steps.schedule", "cosine",
+          "steps.weighting", "rate");
 
   /** Each site trains on its own table; the source only says that the data are one. */
   private static final Config FIXED =
@@ -87,9 +98,7 @@ public final class SiteConfig {
     }
     for (Map.Entry<String, ConfigValue> entry : merged.entrySet()) {
       String key = entry.getKey();
-      if (!isOwn(key)
-          && !FILES.contains(key)
-          && isChosen(key, entry.getValue(), layers, isTabular)) {
+      if (!isOwn(key) && !FILES.contains(key) && isChosen(key, entry.getValue(), layers)) {
         forSites.put(key, String.valueOf(entry.getValue().unwrapped()));
       }
     }
@@ -126,8 +135,7 @@ public final class SiteConfig {
    * A key counts even at its general default, which may differ from the default among sites. The
    * exception is a file that lists every key, as the template of {@code starling config} does.
    */
-  private static boolean isChosen(
-      String key, ConfigValue value, List<Config> layers, boolean isTabular) {
+  private static boolean isChosen(String key, ConfigValue value, List<Config> layers) {
     boolean isDefault =
         Keys.find(key)
             .filter(known -> known.defaultText().equals(String.valueOf(value.unwrapped())))
@@ -136,13 +144,9 @@ public final class SiteConfig {
       // The same as unset, and an older site may not know auto for this key.
       return false;
     }
-    if (String.valueOf(value.unwrapped()).equals(VersionKeys.amongSites(isTabular).get(key))) {
-      // Sites have this value anyway, and an older site may not know the key.
-      return false;
-    }
     // The template of an earlier release states its own defaults.
     boolean wasDefault = isFormerDefault(key, String.valueOf(value.unwrapped()));
-    if (wasDefault && VersionKeys.isVersion(key)) {
+    if (wasDefault && RunMigration.keysOfStoredRuns().containsKey(key)) {
       // Sites apply no version, and an older site refuses a number that it does not know.
       return false;
     }
@@ -153,7 +157,8 @@ public final class SiteConfig {
 
   /** Returns whether a value stands for a default of 0.4 or later that a change has replaced. */
   public static boolean isFormerDefault(String key, String value) {
-    return VersionKeys.isDefaultOfARelease(key, value);
+    return RunMigration.keysOfStoredRuns().containsKey(key)
+        || value.equals(FORMER_DEFAULTS.get(key));
   }
 
   /** Returns the keys that the user has set for the run, which each site checks. */
@@ -199,7 +204,7 @@ public final class SiteConfig {
       Map<String, String> keys, int sites, long rows, int columns, boolean hasStartModel) {
     boolean isTabular = isTabular(keys.getOrDefault(Keys.MODEL.name(), ""));
     List<Config> layers = layersOf(isTabular ? withSharedLength(keys) : keys);
-    layers.set(0, FIXED.withFallback(ConfigFactory.parseMap(VersionKeys.amongSites(isTabular))));
+    layers.set(0, FIXED);
     boolean hasConstantRate = "constant".equals(keys.get(Keys.SCHEDULE.name()));
     return RunConfig.of(
         layers,

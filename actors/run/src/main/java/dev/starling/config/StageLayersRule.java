@@ -65,7 +65,7 @@ final class StageLayersRule {
     if (nodes.size() < 2 || nodes.stream().anyMatch(node -> node.heapBytes() == 0)) {
       return Optional.empty();
     }
-    return data.layerParameters(run.model(), run.behaviour())
+    return data.layerParameters(run.model())
         .filter(layers -> layers.length >= run.stages())
         .flatMap(layers -> StageFit.of(layers, hosts(nodes, run)))
         .map(cut -> Choice.of(counts(cut), "fitted to the nodes' heaps and speeds").announced());

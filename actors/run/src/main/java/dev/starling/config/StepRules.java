@@ -15,7 +15,6 @@ import static dev.starling.keys.Keys.WEIGHT_DECAY;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
-import dev.starling.change.Change;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -223,13 +222,7 @@ final class StepRules {
           sparse(in)
               .filter(rows -> !isAdam)
               .map(StepRules::sparseDecay)
-              .or(
-                  () ->
-                      in.data()
-                          .table()
-                          .map(
-                              table ->
-                                  tableDecay(table, isAdam, isNetwork, minAdamDecay(in, table))));
+              .or(() -> in.data().table().map(table -> tableDecay(table, isAdam, isNetwork)));
       if (fitted.isPresent()) {
         return fitted.get();
       }
@@ -252,7 +245,8 @@ final class StepRules {
    * chosen on small UCI tables.
    */
   private static Choice<Double> tableDecay(
-      DataPreview.Table table, boolean isAdam, boolean isNetwork, double minOfAdam) {
+      DataPreview.Table table, boolean isAdam, boolean isNetwork) {
+    double minOfAdam = minAdamDecay(table);
     double ofAdam =
         (isNetwork ? 20.0 * table.features() + 50 : 3.0 * table.features()) / table.samples();
     double decay =
@@ -272,9 +266,8 @@ final class StepRules {
   }
 
   /** Returns the floor of AdamW's decay, which fades out where a table is too large to overfit. */
-  private static double minAdamDecay(Inputs in, DataPreview.Table table) {
-    double share =
-        in.has(Change.FADING_DECAY_FLOOR) ? Math.min(1, FULL_FLOOR_ROWS / table.samples()) : 1;
+  private static double minAdamDecay(DataPreview.Table table) {
+    double share = Math.min(1, FULL_FLOOR_ROWS / table.samples());
     return MIN_ADAM_DECAY * share * share;
   }
 
@@ -284,7 +277,7 @@ final class StepRules {
 
   /** Returns whether the defaults may follow the rows, which a run among sites never reads. */
   private static boolean isFittedToData(Inputs in) {
-    return in.sites().isEmpty() && in.is(FROM, "") && in.has(Change.FITTED_DEFAULTS);
+    return in.sites().isEmpty() && in.is(FROM, "");
   }
 
   private static boolean isAnchoredAdamOnNonIidData(Inputs in) {

@@ -1,7 +1,7 @@
 package dev.starling.config;
 
-import dev.starling.change.Change;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSource;
@@ -43,6 +43,7 @@ final class TableKeys {
   /** Returns the data source with its options. */
   static SourceSpec source(Settings settings) {
     DataSource source = settings.checked(SOURCE, () -> DataSource.parse(settings.text(SOURCE)));
+    ReadingVersion reading = new ReadingVersion(settings.get(Keys.READING));
     Map<String, String> options = new LinkedHashMap<>();
     for (String key : KEYS) {
       String value = settings.text(SECTION + key);
@@ -53,14 +54,13 @@ final class TableKeys {
     }
     options.put("by", Partitioners.clientColumn(settings.text(Keys.SPLIT.name())));
     if (settings.text(Keys.SPLIT.name()).equals("sites")
-        && settings.has(Change.PART_FILES)
+        && reading.has(ReadingRule.PART_FILES)
         && settings.checked(SOURCE, source::hasParts)) {
       options.put(DataSource.PARTS, "clients");
     }
     options.put(SourceSpec.SHARDED, settings.text(Keys.SHARDED.name()).equals("on") ? "yes" : "");
-    String reading = VersionKeys.reading(settings).optionValue();
-    if (!reading.isEmpty() && source.isTable()) {
-      options.put(ReadingVersion.OPTION, reading);
+    if (!reading.optionValue().isEmpty() && source.isTable()) {
+      options.put(ReadingVersion.OPTION, reading.optionValue());
     }
     return settings.checked(SOURCE, () -> source.withOptions(options));
   }

@@ -13,7 +13,6 @@ import static dev.starling.keys.Keys.STAGES;
 import static dev.starling.keys.Keys.UNTIL;
 import static dev.starling.keys.Keys.UPDATES;
 
-import dev.starling.change.Change;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
@@ -74,11 +73,10 @@ final class ValidationRules {
   }
 
   private static boolean mayDecide(Inputs in) {
-    return in.has(Change.VALIDATION_DECIDES)
-        && in.stated(UPDATES).isEmpty()
+    return in.stated(UPDATES).isEmpty()
         && in.stated(MEAN_UPDATES).isEmpty()
         && in.get(EPOCHS) == 0
-        && !in.suitsOldestSites()
+        && !in.isPacedAmongSites()
         && in.get(DP_EPSILON) == 0
         && in.is(STAGES, 1);
   }

@@ -6,7 +6,6 @@
  * error is one line with the file and line, the key, the value, and a valid alternative.
  *
  * <p>{@code Resolver} derives each value that the user leaves open by the one {@code Rule} of its
- * key. {@link dev.starling.config.RunMigration} makes the configuration of an older run describe
- * that run as it was.
+ * key. {@link dev.starling.stored.RunMigration} translates the keys of earlier releases.
  */
 package dev.starling.config;

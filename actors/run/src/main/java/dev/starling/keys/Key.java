@@ -47,6 +47,7 @@ public final class Key<T> {
   private String example;
   private boolean allowsZero;
   private boolean isSimulationOnly;
+  private boolean isStoredOnly;
 
   Key(String name, Type type, String defaultText, String range, List<String> choices) {
     this.name = name;
@@ -105,6 +106,12 @@ public final class Key<T> {
     return this;
   }
 
+  /** Marks a key that a run directory records, and that a user cannot set. */
+  Key<T> storedOnly() {
+    isStoredOnly = true;
+    return this;
+  }
+
   /** Returns the full path, such as {@code run.learners}. */
   public String name() {
     return name;
@@ -150,6 +157,10 @@ public final class Key<T> {
     return isSimulationOnly;
   }
 
+  public boolean isStoredOnly() {
+    return isStoredOnly;
+  }
+
   /** Returns whether the value is always a single number once {@code auto} is resolved. */
   public boolean isNumber() {
     return (type == Type.INT || type == Type.LONG || type == Type.NUMBER) && !example.equals(AUTO);
@@ -161,7 +172,8 @@ public final class Key<T> {
         + (details.isEmpty() ? "" : " " + details)
         + (autoRule.isEmpty() ? "" : " auto: " + autoRule + ".")
         + (autoDetails.isEmpty() ? "" : " " + autoDetails + ".")
-        + (isSimulationOnly ? " Simulation only." : "");
+        + (isSimulationOnly ? " Simulation only." : "")
+        + (isStoredOnly ? " Cannot be set." : "");
   }
 
   /** Describes the type and the range, such as "integer in [1, inf)". */

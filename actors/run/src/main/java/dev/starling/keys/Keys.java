@@ -1,6 +1,5 @@
 package dev.starling.keys;
 
-import dev.starling.change.Behaviour;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.learning.settings.OptimizerSettings;
 import java.util.LinkedHashMap;
@@ -174,15 +173,6 @@ public final class Keys {
               "Independently initialized models average badly until gossip has brought them"
                   + " together.");
 
-  public static final Key<Integer> BEHAVIOUR =
-      integer("run.behaviour", "auto", "[5, " + Behaviour.LATEST + "]")
-          .help(
-              "Version of the learners' rules that have no key of their own.",
-              "A stored run keeps its version; a run directory without this key means 5. The manual's page on compatibility describes the versions.")
-          .auto(
-              Behaviour.LATEST.toString(),
-              "the latest version, or among sites 6, and 8 with tabular");
-
   // data
 
   public static final Key<String> SOURCE =
@@ -288,13 +278,21 @@ public final class Keys {
                   + " multiply the class weights. Scaling is not weighted; the summary has weighted scores beside the plain ones.");
 
   public static final Key<Integer> READING =
-      integer("data.reading", "auto", "[1, " + ReadingVersion.LATEST + "]")
+      integer(
+              "data.reading",
+              ReadingVersion.LATEST.toString(),
+              "[1, " + ReadingVersion.LATEST + "]")
           .help(
-              "Version of the parsing and scaling of tables.",
-              "A stored run keeps its version, and so its results. A run directory without this key means 1."
-                  + " 'starling evaluate' reads a file by the run's version, or by the latest for a model outside"
-                  + " its run directory; FILE?reading=N chooses another.")
-          .auto(ReadingVersion.LATEST.toString(), "the latest version");
+              "The rules by which a stored run has parsed, split and scaled its tables.",
+              "Only a run of an earlier release has a lower number, with which it keeps its rows and features.")
+          .storedOnly();
+
+  public static final Key<Boolean> SPLIT_BINS =
+      flag("data.split-bins", true)
+          .help(
+              "Whether the model tabular of a stored run has further knots in the wide bins of a number.",
+              "False only for a run of an earlier release, whose checkpoints lack them.")
+          .storedOnly();
 
   public static final Key<Long> DATA_SEED =
       longInteger("data.seed", "auto", UNBOUNDED)
@@ -933,7 +931,7 @@ public final class Keys {
           .help(
               "Transport between machines, which decides the overhead of headers and CPU time, and how much may wait for a link.",
               "tcp: headers add 1 % to frames and 5 % to packets, and 15 ms of the link's rate, at least 32"
-                  + " KiB, may wait. udp: 8 %, 3 % and 256 KiB. A stored run without this key means udp.");
+                  + " KiB, may wait. udp: 8 %, 3 % and 256 KiB. ");
 
   public static final Key<Double> MACHINE_PACKET_TIME =
       duration("machines.packet-time", "0.01ms", "[0, 3600]")

@@ -1,6 +1,5 @@
 package dev.starling.run;
 
-import dev.starling.change.Change;
 import dev.starling.topology.EdgeRates;
 import dev.starling.topology.GraphStaleness;
 import dev.starling.topology.Topology;
@@ -40,9 +39,7 @@ final class GraphLaw {
     return run.learners() > 1
         && !run.gossip().isByUpdates()
         && !run.gossip().isOpportunistic()
-        && !losesUnevenly
-        // The prediction sets the burn-in, which a stored run or experiment must keep.
-        && run.behaviour().has(Change.GRAPH_LAW);
+        && !losesUnevenly;
   }
 
   private Optional<Topology> graph() {

@@ -39,9 +39,7 @@ final class LearnerValidation implements AutoCloseable {
     spacing = new ValidationSpacing(rows.size(), run.steps().batch());
     plateau =
         new PlateauRule(
-            (double) assembly.trainingRows() / run.steps().batch(),
-            run.steps().perUpdate(),
-            run.behaviour());
+            (double) assembly.trainingRows() / run.steps().batch(), run.steps().perUpdate());
   }
 
   /** Makes the initial model a candidate; call before the learner starts. */

@@ -95,7 +95,7 @@ record NodeShare(
     }
     if (run.data().placement().isLocal()) {
       // Without a survey, the held-out rows are the only ones that all nodes share.
-      return EmbeddingFit.of(data.schema(), data.validation(), run.behaviour());
+      return EmbeddingFit.of(data.schema(), data.validation(), run.data().splitsWideBins());
     }
     return shards.isPresent()
         ? EmbeddingFit.of(
@@ -103,8 +103,8 @@ record NodeShare(
             data.train(),
             plan.rowsOfFeatures(),
             plan.trainingRows(),
-            run.behaviour())
-        : EmbeddingFit.of(data.schema(), data.train(), run.behaviour());
+            run.data().splitsWideBins())
+        : EmbeddingFit.of(data.schema(), data.train(), run.data().splitsWideBins());
   }
 
   /**

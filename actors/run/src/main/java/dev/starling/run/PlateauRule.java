@@ -1,7 +1,5 @@
 package dev.starling.run;
 
-import dev.starling.change.Behaviour;
-import dev.starling.change.Change;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ValidationPoint;
 import java.util.List;
@@ -19,7 +17,7 @@ import java.util.List;
  *
  * @param stepsPerEpoch the steps that one learner would need for the whole training set
  */
-public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate, Behaviour behaviour) {
+public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
   private static final int MIN_STEPS = 200;
 
   /** The last share of the updates, over which the gain is measured. */
@@ -65,8 +63,7 @@ public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate, Behaviour be
     if (steps < MIN_STEPS
         || curve.stream().filter(point -> point.updates() > windowStart).count() < MIN_VALIDATIONS
         || lowestLossUpTo(curve, (double) updates) < required
-        || (behaviour.has(Change.PLATEAU_NEEDS_FLAT_TREND)
-            && (1 + TREND_ALLOWANCE) * before - gainOfTrend(curve, updates) < required)) {
+        || (1 + TREND_ALLOWANCE) * before - gainOfTrend(curve, updates) < required) {
       return Anneal.NONE;
     }
     return new Anneal(nowUpdates, nowUpdates + (long) Math.ceil(ANNEAL_SHARE * updates));
@@ -83,9 +80,7 @@ public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate, Behaviour be
   boolean prefersLast(
       List<ValidationPoint> curve, ValidationPoint lowest, ValidationPoint last, Anneal anneal) {
     // The loss of the initial model owes nothing to noisy steps.
-    if (!behaviour.has(Change.ANNEALED_OVER_LUCKY)
-        || !anneal.isPresent()
-        || lowest.updates() == 0) {
+    if (!anneal.isPresent() || lowest.updates() == 0) {
       return false;
     }
     int at = curve.indexOf(lowest);

@@ -1,7 +1,6 @@
 package dev.starling.run;
 
 import dev.starling.algorithm.registry.AlgorithmRegistry;
-import dev.starling.change.Change;
 import dev.starling.data.DataException;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSchema;
@@ -374,10 +373,7 @@ public final class RunAssembly {
       return share.plan().trainingRows();
     }
     DataPlacement placement = description.data().placement();
-    boolean countsAllNodes =
-        !placement.shares().isEmpty()
-            && !description.data().isAtSites()
-            && description.behaviour().has(Change.EPOCH_OF_ALL_NODES);
+    boolean countsAllNodes = !placement.shares().isEmpty() && !description.data().isAtSites();
     return countsAllNodes ? placement.samples() : data.train().size();
   }
 
@@ -682,9 +678,6 @@ public final class RunAssembly {
             workspace.batch(),
             workspace.batchSize(),
             start());
-    return !embeddings().isEmpty()
-            && description.behaviour().has(Change.REGULARIZATION_FOLLOWS_NOISE)
-        ? task.regularizedByNoise()
-        : task;
+    return embeddings().isEmpty() ? task : task.regularizedByNoise();
   }
 }

@@ -3,8 +3,6 @@ package dev.starling.run;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
-import dev.starling.change.Behaviour;
-import dev.starling.change.Change;
 import dev.starling.data.Fnv;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.source.DataSource;
@@ -182,11 +180,6 @@ public record RunDescription(
     return data.seed().isEmpty() ? seed : data.seed().get(0);
   }
 
-  /** Returns the version that {@code run.behaviour} selects. */
-  public Behaviour behaviour() {
-    return steps.updates().behaviour();
-  }
-
   /** Returns whether the validation loss decides the length, so that the limits are only a cap. */
   public boolean endsOnPlateau() {
     return steps.hasPlateauSchedule();
@@ -217,10 +210,10 @@ public record RunDescription(
 
   /**
    * Returns whether outliers and copies are kept out of validation. Under DP-SGD, the training rows
-   * must decide nothing but the noisy steps.
+   * must decide nothing but the noisy steps. Among sites, only {@code tabular} screens its rows.
    */
   public boolean screensHeldOutRows() {
-    return behaviour().has(Change.SCREENED_HOLD_OUT) && !privacy().isEnabled();
+    return !privacy().isEnabled() && (!data.isAtSites() || ModelTraits.of(model).embedsColumns());
   }
 
   /** Returns the updates per learner at which the run ends; 0 if none, or while the end is open. */
@@ -273,6 +266,8 @@ public record RunDescription(
    * @param seed one value, or none to follow the run's seed; see {@link RunDescription#dataSeed}
    * @param sender the {@code HOST:PORT} of a submitter that sends the files to the nodes; "" for
    *     none
+   * @param splitsWideBins whether {@code tabular} adds knots to the wide bins of a number; false
+   *     only for a stored run whose checkpoints have no such knots
    */
   @RecordBuilder
   public record Data(
@@ -284,7 +279,8 @@ public record RunDescription(
       TablePlan plan,
       LocalPlan localPlan,
       List<Long> seed,
-      String sender)
+      String sender,
+      boolean splitsWideBins)
       implements RunDescriptionDataBuilder.With {
     /** The source of a run among sites, each of which trains on its own table. */
     public static final SourceSpec SITES = SourceSpec.parse("csv:sites:");
@@ -325,7 +321,8 @@ public record RunDescription(
           TablePlan.NONE,
           LocalPlan.NONE,
           List.of(),
-          "");
+          "",
+          true);
     }
   }
 

@@ -198,8 +198,7 @@ class ControlRulesTest {
     "run.updates=2000, false",
     "run.updates=0 run.seconds=5 steps.optimizer=adam, false",
     "data.split=iid, false",
-    "gossip.max-staleness=8, false",
-    "run.behaviour=5, false"
+    "gossip.max-staleness=8, false"
   })
   void shouldRelieveLanesOnlyUnderTheDefaultBoundOfAnAutomaticLength(
       String overrides, boolean relieves) {

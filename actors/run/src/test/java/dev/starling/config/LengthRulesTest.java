@@ -3,7 +3,6 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.starling.change.Behaviour;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,10 +60,8 @@ class LengthRulesTest {
   }
 
   @Test
-  void shouldLowerTheWeightDecayOnlyForNewRuns() {
+  void shouldLowerTheWeightDecayOfALargeTable() {
     assertThat(load(large).text("steps.weight-decay")).isEqualTo("0.013");
-    assertThat(load(large, "data.reading=4").text("steps.weight-decay")).isEqualTo("0.1");
-    assertThat(updates(large, "data.reading=4")).isEqualTo(2000);
   }
 
   @Test
@@ -85,7 +82,6 @@ class LengthRulesTest {
     "run.updates=50, false",
     "run.mean-updates=50, false",
     "run.until=accuracy:0.9, false",
-    "run.behaviour=6, false",
     "data.source=digits, false"
   })
   void shouldKeepTheBestModelOfALargeTableUnlessItsEndIsStated(String key, boolean keepsBest) {
@@ -112,11 +108,7 @@ class LengthRulesTest {
 
   @Test
   void shouldKeepTheLastModelInAnExperiment() {
-    assertThat(
-            RunMigration.withDefaultsOf(Behaviour.LATEST, List.of(large))
-                .describe()
-                .validatesBySteps())
-        .isFalse();
+    assertThat(ExperimentConfig.load(List.of(large)).describe().validatesBySteps()).isFalse();
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.starling.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.change.Behaviour;
 import dev.starling.run.RunDescription;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +64,7 @@ class PrimalRulesTest {
 
   @Test
   void shouldNotBeWhatAutoMeansInAnExperiment() {
-    RunConfig config = RunMigration.withDefaultsOf(Behaviour.LATEST, keys("algorithm.name=auto"));
+    RunConfig config = ExperimentConfig.load(keys("algorithm.name=auto"));
 
     assertThat(config.describe().gossip().algorithmName()).isEqualTo("anchored-gossip");
   }

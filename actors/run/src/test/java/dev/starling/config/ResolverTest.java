@@ -261,9 +261,7 @@ class ResolverTest {
         .containsExactlyInAnyOrder(
             Keys.HEADER,
             Keys.SHARDED,
-            Keys.BEHAVIOUR,
             Keys.DATA_SEED,
-            Keys.READING,
             Keys.LANES,
             Keys.AERON_DIRECTORY,
             Keys.OUTPUT_DIRECTORY);

@@ -3,7 +3,6 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.starling.change.Behaviour;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.run.Checkpoints;
@@ -225,7 +224,6 @@ class RunConfigTest {
               from = ""
               topology = "complete"
               init = "common"
-              behaviour = %s
             }
 
             data {
@@ -244,13 +242,13 @@ class RunConfigTest {
               class-weights = "none"
               sample-weights = ""
               reading = 7
+              split-bins = true
               seed = auto
               split = "dirichlet:0.1"
               placement = "shared"
               sharded = "auto"
             }
-            """
-                .formatted(Behaviour.LATEST))
+            """)
         .contains("  speeds = [1.0]\n")
         .endsWith("output {\n  directory = \"auto\"\n  report = true\n}\n");
   }
@@ -262,11 +260,6 @@ class RunConfigTest {
     assertThat(source("data.source=my.csv?target=y", "data.target=x")).isEqualTo("my.csv?target=y");
     assertThatThrownBy(() -> source("data.source=digits", "data.target=x"))
         .hasMessageContaining("'digits' is not a table, and target applies only to tables");
-  }
-
-  @Test
-  void shouldPassAnOlderReadingToTheSource() {
-    assertThat(source("data.source=a.csv", "data.reading=2")).isEqualTo("a.csv?reading=2");
   }
 
   private static String source(String... overrides) {

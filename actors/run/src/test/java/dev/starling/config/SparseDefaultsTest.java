@@ -27,7 +27,6 @@ class SparseDefaultsTest {
     "run.model=logistic algorithm.name=anchored-gossip, anchored-gossip, momentum, 2.5, 0.001",
     "run.model=logistic steps.optimizer=adam, gossip, adam, 0.01, 0.1",
     "run.model=logistic steps.size=0.1, gossip, sgd, 0.1, 0.001",
-    "run.model=logistic data.reading=2, anchored-gossip, adam, 0.01, 0.1",
     "run.model=mlp:4, anchored-gossip, adam, 0.01, 0.1"
   })
   void shouldFitTheStepsOfALinearModelToTheRows(

@@ -134,10 +134,9 @@ class LocalSurveyTest {
     assertThat(warnings).hasSize(count).last().asString().startsWith("node b did not summarize");
   }
 
-  @ParameterizedTest
-  @CsvSource({"run.seed=7, 5300", "run.behaviour=7, 300"})
-  void shouldCountTheRowsOfAllNodesAsAnEpochExceptInAStoredRun(String key, long rows) {
-    assertThat(onNode(surveyed(SOFTMAX, key), "a").trainingRows()).isEqualTo(rows);
+  @Test
+  void shouldCountTheRowsOfAllNodesAsAnEpoch() {
+    assertThat(onNode(surveyed(SOFTMAX), "a").trainingRows()).isEqualTo(5300);
   }
 
   @ParameterizedTest

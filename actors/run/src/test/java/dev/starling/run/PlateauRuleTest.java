@@ -2,7 +2,6 @@ package dev.starling.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.change.Behaviour;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ValidationPoint;
 import dev.starling.random.RandomStream;
@@ -15,14 +14,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PlateauRuleTest {
-  private static final PlateauRule OF_VERSION_7 = new PlateauRule(100, 1, new Behaviour(7));
 
   /** Validates every 10 updates, from {@code first} up to 10,000, and returns the first anneal. */
   private static Anneal firstAnneal(long first, int stepsPerUpdate, LongToDoubleFunction loss) {
-    return firstAnneal(new PlateauRule(100, stepsPerUpdate, Behaviour.LATEST), first, loss);
-  }
-
-  private static Anneal firstAnneal(PlateauRule rule, long first, LongToDoubleFunction loss) {
+    PlateauRule rule = new PlateauRule(100, stepsPerUpdate);
     List<ValidationPoint> curve =
         new ArrayList<>(List.of(new ValidationPoint(0, loss.applyAsDouble(0))));
     Anneal anneal = Anneal.NONE;
@@ -42,7 +37,6 @@ class PlateauRuleTest {
   @Test
   void shouldAnnealOnceTheLossHasLevelledOff() {
     LongToDoubleFunction loss = updates -> updates < 600 ? 1000 - updates : 400;
-    assertThat(firstAnneal(OF_VERSION_7, 10, loss)).isEqualTo(new Anneal(900, 1350));
     assertThat(firstAnneal(10, 1, loss).fromUpdates()).isBetween(900L, 2400L);
   }
 
@@ -50,7 +44,6 @@ class PlateauRuleTest {
   void shouldNotStopForOneLuckyValidation() {
     LongToDoubleFunction smooth = updates -> 1 + 10 / Math.sqrt(updates + 1.0);
     LongToDoubleFunction lucky = updates -> updates == 600 ? 1.3 : smooth.applyAsDouble(updates);
-    assertThat(firstAnneal(OF_VERSION_7, 10, lucky).fromUpdates()).isEqualTo(900);
     assertThat(firstAnneal(10, 1, lucky)).isEqualTo(firstAnneal(10, 1, smooth));
     assertThat(firstAnneal(10, 1, lucky).fromUpdates()).isGreaterThan(3000);
   }
@@ -68,12 +61,12 @@ class PlateauRuleTest {
   }
 
   /** Takes a loss per 100 updates from 0 on. The anneal begins at 600. */
-  private static boolean prefersLast(Behaviour behaviour, double... losses) {
+  private static boolean prefersLast(double... losses) {
     List<ValidationPoint> curve =
         IntStream.range(0, losses.length)
             .mapToObj(i -> new ValidationPoint(100L * i, losses[i]))
             .toList();
-    return new PlateauRule(100, 1, behaviour)
+    return new PlateauRule(100, 1)
         .prefersLast(
             curve,
             Collections.min(curve, Comparator.comparingDouble(ValidationPoint::loss)),
@@ -84,25 +77,20 @@ class PlateauRuleTest {
   @Test
   void shouldPreferTheAnnealedModelToALuckyOne() {
     double[] lucky = {30, 9, 8, 7.8, 6.8, 7.6, 8.1, 7.5, 7.4, 7.3};
-    assertThat(prefersLast(Behaviour.LATEST, lucky)).isTrue();
-    assertThat(prefersLast(new Behaviour(7), lucky)).isFalse();
-    assertThat(prefersLast(Behaviour.LATEST, 30, 9, 9, 8, 8, 8, 8, 5, 7, 6))
-        .as("luck early in the anneal")
-        .isTrue();
+    assertThat(prefersLast(lucky)).isTrue();
+    assertThat(prefersLast(30, 9, 9, 8, 8, 8, 8, 5, 7, 6)).as("luck early in the anneal").isTrue();
   }
 
   @Test
   void shouldKeepTheBestModelOfARunThatOverfitsHoweverSteeplyItFell() {
-    assertThat(prefersLast(Behaviour.LATEST, 30, 20, 5, 5.1, 5.2, 5.4, 5.6, 5.7, 5.8, 5.8))
-        .isFalse();
-    assertThat(prefersLast(Behaviour.LATEST, 30, 5, 5.1, 5.2, 5.4, 5.6, 5.7, 5.8, 5.8, 5.8))
-        .isFalse();
+    assertThat(prefersLast(30, 20, 5, 5.1, 5.2, 5.4, 5.6, 5.7, 5.8, 5.8)).isFalse();
+    assertThat(prefersLast(30, 5, 5.1, 5.2, 5.4, 5.6, 5.7, 5.8, 5.8, 5.8)).isFalse();
   }
 
   @Test
   void shouldNotReplaceTheInitialModelNorChooseADivergedOne() {
-    assertThat(prefersLast(Behaviour.LATEST, 5, 9, 9, 8, 8, 8, 8, 7, 6, 6)).isFalse();
-    assertThat(prefersLast(Behaviour.LATEST, 30, 9, 9, 5, 8, 8, 8, 7, 7, Double.NaN)).isFalse();
+    assertThat(prefersLast(5, 9, 9, 8, 8, 8, 8, 7, 6, 6)).isFalse();
+    assertThat(prefersLast(30, 9, 9, 5, 8, 8, 8, 7, 7, Double.NaN)).isFalse();
   }
 
   @Test
@@ -118,10 +106,8 @@ class PlateauRuleTest {
             new ValidationPoint(2400, 1),
             new ValidationPoint(2700, 0.99),
             new ValidationPoint(3000, 1));
-    assertThat(new PlateauRule(1000, 1, Behaviour.LATEST).annealAfter(curve, 3000))
-        .isEqualTo(Anneal.NONE);
-    assertThat(new PlateauRule(200, 1, Behaviour.LATEST).annealAfter(curve, 3000))
-        .isEqualTo(new Anneal(3000, 4500));
+    assertThat(new PlateauRule(1000, 1).annealAfter(curve, 3000)).isEqualTo(Anneal.NONE);
+    assertThat(new PlateauRule(200, 1).annealAfter(curve, 3000)).isEqualTo(new Anneal(3000, 4500));
   }
 
   @Test

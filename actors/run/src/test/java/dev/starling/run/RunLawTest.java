@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A ring of n learners has the mean age n/(2λ); see {@code GraphStalenessTest}. */
 class RunLawTest {
@@ -37,10 +35,9 @@ class RunLawTest {
     assertThat(RunLaw.of(ring()).among(11).staleness(1, 1)).isNaN();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"run.behaviour=5", "algorithm.name=dsgd"})
-  void shouldKeepTheBurnInOfTheCompleteGraphWithoutAPrediction(String override) {
-    RunLaw law = RunLaw.of(ring(override));
+  @Test
+  void shouldKeepTheBurnInOfTheCompleteGraphWithoutAPrediction() {
+    RunLaw law = RunLaw.of(ring("algorithm.name=dsgd"));
 
     assertThat(law.staleness(1, 1)).isNaN();
     assertThat(law.burnInSeconds(1)).isCloseTo(5 * StalenessLaw.harmonic(11), within(1e-9));

@@ -104,7 +104,7 @@ public final class PooledValidation {
     double heldOut = rows / SiteTraining.POOLED_VALIDATION_EVERY;
     int batch = run.steps().batch();
     spacing = new ValidationSpacing((int) Math.min(ValidationSpacing.MAX_ROWS, heldOut), batch);
-    plateau = new PlateauRule((rows - heldOut) / batch, run.steps().perUpdate(), run.behaviour());
+    plateau = new PlateauRule((rows - heldOut) / batch, run.steps().perUpdate());
   }
 
   State state() {

@@ -36,13 +36,13 @@ class SiteHoldOutTest {
     return new DataSet("rows", 3, 0, features, targets);
   }
 
-  private DataSplit split(DataSet rows, int minRows, String behaviour) {
+  private DataSplit split(DataSet rows, int minRows, String model) {
     List<SiteRequest.Participant> sites =
         List.of(
             new SiteRequest.Participant("a", "", ROWS), new SiteRequest.Participant("b", "", 0));
     return new SiteHoldOut(HELD_OUT, minRows, SEED, rows)
         .split(
-            SiteRequest.of("id", Map.of(), sites).describe(Map.of("run.behaviour", behaviour)),
+            SiteRequest.of("id", Map.of(), sites).describe(Map.of("run.model", model)),
             rows,
             DataSchema.ofNumbers("x", 3, Scale.NONE, Target.ofNumber("y", Scale.NONE)),
             warnings);
@@ -51,10 +51,10 @@ class SiteHoldOutTest {
   @Test
   void shouldKeepCopiesOutOfValidationWithoutChangingItsSize() {
     DataSet twice = table(row -> row % (ROWS / 2), Float.NaN);
-    DataSplit stored = split(twice, 1, "7");
-    assertThat(RowCopies.ofTrainingRows(stored.validation(), stored.train()).cardinality())
+    DataSplit ofLinear = split(twice, 1, "linear");
+    assertThat(RowCopies.ofTrainingRows(ofLinear.validation(), ofLinear.train()).cardinality())
         .isGreaterThan(HELD_OUT / 2);
-    DataSplit split = split(twice, 1, "8");
+    DataSplit split = split(twice, 1, "tabular");
     assertThat(split.validation().size()).isEqualTo(HELD_OUT);
     assertThat(RowCopies.count(RowCopies.groups(split.validation()).orElseThrow()))
         .isEqualTo(HELD_OUT / 2);
@@ -63,11 +63,11 @@ class SiteHoldOutTest {
 
   @Test
   void shouldLeaveOutAnOutlierUnlessTooFewRowsWouldBeBehindALoss() {
-    float heldOut = split(table(row -> row, Float.NaN), 1, "8").validation().target(0);
+    float heldOut = split(table(row -> row, Float.NaN), 1, "tabular").validation().target(0);
     DataSet rows = table(row -> row, heldOut);
-    assertThat(split(rows, HELD_OUT, "8").validation().size()).isEqualTo(HELD_OUT);
+    assertThat(split(rows, HELD_OUT, "tabular").validation().size()).isEqualTo(HELD_OUT);
     assertThat(warnings).isEmpty();
-    assertThat(split(rows, 10, "8").validation().size()).isEqualTo(HELD_OUT - 1);
+    assertThat(split(rows, 10, "tabular").validation().size()).isEqualTo(HELD_OUT - 1);
     assertThat(warnings).singleElement().asString().contains("outlier");
   }
 }

@@ -2,7 +2,6 @@ package dev.starling.cluster.messages;
 
 import dev.starling.actor.LearnerMessage;
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.change.Behaviour;
 import dev.starling.checkpoint.CheckpointSurvey;
 import dev.starling.cluster.aeron.LaneUse;
 import dev.starling.cluster.aeron.LinkProbe;
@@ -208,7 +207,6 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(305, GossipMixingRule.StalenessWeighted.class)
         .record(306, VersionSettings.class)
         .record(307, DivergenceSettings.class)
-        .record(760, Behaviour.class)
         .record(330, UpdateSettings.class)
         .record(331, UpdatePace.class)
         .record(128, RunDescription.Measuring.class)

@@ -77,21 +77,9 @@ class AlgorithmKeysTest {
   }
 
   @Test
-  void shouldAcceptAliasesOfAlgorithmsAndSettings() {
-    assertThat(of(set("algorithm.name=fedavg", "algorithm.every=9")))
+  void shouldAcceptAliasesOfAlgorithms() {
+    assertThat(of(set("algorithm.name=fedavg", "algorithm.sync-period=9")))
         .isEqualTo(of(set("algorithm.name=local-sgd", "algorithm.sync-period=9")));
-  }
-
-  @Test
-  void shouldLetAnOverrideWinWhicheverNameTheFileUses() throws IOException {
-    for (List<String> keys :
-        List.of(List.of("every", "sync-period"), List.of("sync-period", "every"))) {
-      RunConfig config =
-          load(
-              "algorithm { name = savic, " + keys.get(0) + " = 3 }",
-              "algorithm." + keys.get(1) + "=8");
-      assertThat(of(config).values()).containsExactly(new Value("sync-period", 8));
-    }
   }
 
   @Test
@@ -99,6 +87,7 @@ class AlgorithmKeysTest {
     RunConfig config =
         load(
             """
+        run.learners = 4, virtual.step-time = 1ms, output.directory = auto
         algorithm { name = "push-sum", every = "1", outer-size = "1.0", outer-momentum = "0.0"
           share = "0.5", least-share = "auto", overlap = 0, own-share = 0 }
         """);
@@ -108,19 +97,13 @@ class AlgorithmKeysTest {
 
   @Test
   void shouldRepeatAStoredRunWithTheSameOrAnotherAlgorithm() throws IOException {
-    RunConfig first = set("algorithm.name=diloco", "algorithm.outer-size=0.3");
+    RunConfig first = set("algorithm.name=diloco", "algorithm.outer-lr=0.3");
     assertThat(of(load(first.render()))).isEqualTo(of(first));
 
     RunConfig other = load(first.render(), "algorithm.name=savic");
     assertThat(of(other).values()).containsExactly(new Value("sync-period", 50));
     assertThat(other.warnings(RunCommand.TRAIN))
         .anyMatch(line -> line.contains("outer-lr = 0.3 has no effect"));
-  }
-
-  @Test
-  void shouldWarnOfALegacyKeyThatDoesNotApply() {
-    assertThat(set("algorithm.name=dsgd", "algorithm.every=4").warnings(RunCommand.TRAIN))
-        .containsExactly("algorithm.every = 4 has no effect: dsgd has no settings of its own");
   }
 
   @ParameterizedTest
@@ -130,7 +113,7 @@ class AlgorithmKeysTest {
         "savic § sync-perod = 4 § savic has no such setting; it has algorithm.sync-period",
         "gossip § outer-lr = 1 § gossip has no settings of its own",
         "savic § sync-period = 1.5 § must be an integer in [1, inf)",
-        "savic § every = 0 § must be an integer in [1, inf)",
+        "savic § every = 4 § savic has no such setting; it has algorithm.sync-period",
         "diloco § outer-momentum = 1 § must be a number in [0, 1)",
         "diloco § outer-lr = [1] § must be text, such as auto"
       })

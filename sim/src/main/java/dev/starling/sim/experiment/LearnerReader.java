@@ -4,10 +4,8 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
-import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
-import dev.starling.change.Change;
 import dev.starling.config.AlgorithmKeys;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
@@ -55,7 +53,6 @@ final class LearnerReader {
       TrialHost host, List<LearnerFigure> wanted, List<CustomFigure> customFigures, long seed) {
     Map<String, String> texts = new LinkedHashMap<>();
     settings.forEach((key, value) -> texts.put(key, text(key, value)));
-    requireOneNamePerSetting(texts);
     List<String> overrides = new ArrayList<>();
     texts.forEach(
         (key, text) -> {
@@ -64,7 +61,7 @@ final class LearnerReader {
           }
         });
     if (!texts.containsKey(Keys.EVALUATION.name())) {
-      overrides.add(Keys.EVALUATION.name() + "=" + evaluation(texts.keySet(), host));
+      overrides.add(Keys.EVALUATION.name() + "=" + evaluation(texts.keySet()));
     }
     try {
       TrialPlan plan =
@@ -77,7 +74,6 @@ final class LearnerReader {
               stepSizes(),
               number(LearnerSweep.STEP_SIZE_FACTOR, learners, lambda, 0),
               condition(texts.getOrDefault("algorithm.name", "gossip")),
-              host.behaviour(),
               number(LearnerSweep.TARGET_ACCURACY, learners, lambda, 0));
       LearnerTrial trial = new LearnerTrial(host, plan, texts, customFigures);
       trial.check(seed);
@@ -88,33 +84,13 @@ final class LearnerReader {
   }
 
   /** Returns the interval between evaluations for an experiment that states none. */
-  private static String evaluation(Set<String> stated, TrialHost host) {
-    if (host.behaviour().has(Change.EXPERIMENT_TARGETS) && stated.contains(Keys.PATIENCE.name())) {
+  private static String evaluation(Set<String> stated) {
+    if (stated.contains(Keys.PATIENCE.name())) {
       // The patience counts evaluations, and must mean what it means in a run.
       return Key.AUTO;
     }
     // The time to a target has the same resolution on the validation and on the test set.
-    return host.behaviour().has(Change.EXPERIMENT_TARGETS) && stated.contains(Keys.UNTIL.name())
-        ? Keys.GRID.example()
-        : "1h";
-  }
-
-  /** Rejects a setting given by both its name and its alias, since neither takes precedence. */
-  private void requireOneNamePerSetting(Map<String, String> texts) {
-    String algorithm = texts.getOrDefault("algorithm.name", "");
-    for (AlgorithmSpec spec : AlgorithmRegistry.all()) {
-      if (spec.name().equals(algorithm) || spec.aliases().contains(algorithm)) {
-        for (Setting setting : spec.settings()) {
-          String key = "algorithm." + setting.name();
-          String alias = "algorithm." + setting.alias().orElse("");
-          if (texts.containsKey(key) && texts.containsKey(alias)) {
-            throw point.refused(
-                alias,
-                new IllegalArgumentException("is an alias of " + key + ", which is set too"));
-          }
-        }
-      }
-    }
+    return stated.contains(Keys.UNTIL.name()) ? Keys.GRID.example() : "1h";
   }
 
   private List<String> stepSizes() {

@@ -10,6 +10,7 @@ import dev.starling.config.AlgorithmKeys;
 import dev.starling.config.RunConfigException;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.stored.RunMigration;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -79,16 +80,13 @@ final class LearnerSweep implements SweepEngine {
   }
 
   /**
-   * Adds the algorithm settings. Legacy keys keep their former order, which is the column order of
-   * stored results.
+   * Adds the algorithm settings. Those of release 0.2 come first, as in the columns of stored rows.
    */
   @Override
   public List<String> known(Set<String> written) {
     List<String> settings =
         Stream.concat(
-                AlgorithmSpec.LEGACY_KEYS.stream()
-                    .map(key -> "algorithm." + key)
-                    .filter(written::contains),
+                RunMigration.sharedSettings().stream().filter(written::contains),
                 written.stream().filter(AlgorithmKeys::isSetting).sorted())
             .distinct()
             .toList();

@@ -1,6 +1,5 @@
 package dev.starling.sim.experiment;
 
-import dev.starling.change.Behaviour;
 import java.nio.file.Path;
 
 /** Trains learners in virtual time for experiments. Thread-safe. */
@@ -23,9 +22,4 @@ public interface TrialHost {
 
   /** Names the directory for the results of tuning, and loads those of an earlier start. */
   default void resumeIn(Path directory) {}
-
-  /** Returns the behaviour version under which the experiment began. */
-  default Behaviour behaviour() {
-    return Behaviour.LATEST;
-  }
 }

@@ -1,11 +1,9 @@
 package dev.starling.sim.experiment;
 
-import dev.starling.change.Behaviour;
-import dev.starling.change.Change;
+import dev.starling.config.ExperimentConfig;
 import dev.starling.config.IdleKey;
 import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
-import dev.starling.config.RunMigration;
 import dev.starling.run.RunDescription;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
@@ -26,7 +24,6 @@ import java.util.Set;
  *     is neither the smallest nor the largest; 0 to try only {@code stepSizes}
  * @param condition further overrides that are not applied while the learning rate is tuned; null if
  *     there is none. Without a condition or a factor, the rate is tuned anew in each run
- * @param behaviour the version under which the experiment began, whose defaults it keeps
  * @param targetAccuracy the test accuracy for the time to a target, in (0, 1]; 0 if not stated
  */
 @RecordBuilder
@@ -39,7 +36,6 @@ public record TrialPlan(
     List<String> stepSizes,
     double stepSizeFactor,
     List<String> condition,
-    Behaviour behaviour,
     double targetAccuracy) {
   private static final double DEFAULT_TARGET_ACCURACY = 0.8;
 
@@ -131,7 +127,7 @@ public record TrialPlan(
     }
     all.removeIf(set -> TASK_KEYS.stream().noneMatch(set::startsWith));
     all.addAll(List.of("run.learners=1", "data.split=iid", "algorithm.name=auto"));
-    return new TrialPlan(all, method, 0, 1, Set.of(), List.of(), 0, null, behaviour, 0);
+    return new TrialPlan(all, method, 0, 1, Set.of(), List.of(), 0, null, 0);
   }
 
   /**
@@ -147,9 +143,7 @@ public record TrialPlan(
       return new Target(targetAccuracy, false);
     }
     double until = run.limits().untilAccuracy();
-    return until > 0 && behaviour.has(Change.EXPERIMENT_TARGETS)
-        ? new Target(until, true)
-        : new Target(DEFAULT_TARGET_ACCURACY, false);
+    return until > 0 ? new Target(until, true) : new Target(DEFAULT_TARGET_ACCURACY, false);
   }
 
   /** Returns the seed of repeat {@code k}, counted from 0; repeat 0 uses {@code seed} itself. */
@@ -160,19 +154,19 @@ public record TrialPlan(
   /** Returns the run configuration for this seed. */
   public RunConfig config(long seed) {
     List<String> all = keys(seed);
-    RunConfig config = load(all);
+    RunConfig config = ExperimentConfig.load(all);
     RunDescription.Limits limits = config.describe().limits();
     if (!limits.areUpdatesShared() || all.stream().anyMatch(set -> set.startsWith(UPDATES))) {
       return config;
     }
     // Arms are compared at equal updates of each learner, unless the experiment states auto.
     all.add(UPDATES + "=" + limits.updates());
-    return load(all);
+    return ExperimentConfig.load(all);
   }
 
   /** Returns the stated settings that have no effect. */
   List<IdleKey> idleKeys() {
-    return load(keys(0)).idleKeys(RunCommand.EXPERIMENT);
+    return ExperimentConfig.load(keys(0)).idleKeys(RunCommand.EXPERIMENT);
   }
 
   private List<String> keys(long seed) {
@@ -184,9 +178,5 @@ public record TrialPlan(
     }
     all.add("run.seed=" + seed);
     return all;
-  }
-
-  private RunConfig load(List<String> all) {
-    return RunMigration.withDefaultsOf(behaviour, all);
   }
 }

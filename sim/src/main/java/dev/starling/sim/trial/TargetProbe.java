@@ -1,6 +1,5 @@
 package dev.starling.sim.trial;
 
-import dev.starling.change.Change;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
@@ -21,23 +20,19 @@ final class TargetProbe implements AutoCloseable {
   private final DataSet test;
   private final TrialPlan.Target target;
 
-  /** False in stored experiments, which stopped looking once a learner had finished. */
-  private final boolean looksToEnd;
-
   private int suspect;
   private double seconds = Double.NaN;
   private double megabytes = Double.NaN;
 
   TargetProbe(RunAssembly assembly, TrialPlan plan) {
     target = plan.target(assembly.description());
-    looksToEnd = plan.behaviour().has(Change.EXPERIMENT_TARGETS);
     workspace = assembly.newWorkspace();
     test = assembly.data().test();
   }
 
   /** Returns whether the test accuracy needs further checks after the staleness window. */
   boolean needsLateLooks() {
-    return looksToEnd && !target.endsRun() && Double.isNaN(seconds);
+    return !target.endsRun() && Double.isNaN(seconds);
   }
 
   void look(VirtualCluster cluster) {

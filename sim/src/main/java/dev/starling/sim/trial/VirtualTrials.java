@@ -1,6 +1,5 @@
 package dev.starling.sim.trial;
 
-import dev.starling.change.Behaviour;
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.run.RunAssembly;
@@ -33,20 +32,6 @@ public final class VirtualTrials implements TrialHost {
       new StepSizeChoice((plan, seed) -> log.loss(plan, seed, () -> validationLoss(plan, seed)));
 
   private final Map<Baseline, SpeedUp> speedUps = new ConcurrentHashMap<>();
-  private final Behaviour behaviour;
-
-  public VirtualTrials() {
-    this(Behaviour.LATEST);
-  }
-
-  public VirtualTrials(Behaviour behaviour) {
-    this.behaviour = behaviour;
-  }
-
-  @Override
-  public Behaviour behaviour() {
-    return behaviour;
-  }
 
   @Override
   public void resumeIn(Path directory) {

@@ -3,7 +3,6 @@ package dev.starling.sim.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.compress.SliceQuantizer;
-import dev.starling.change.Behaviour;
 import dev.starling.config.RunConfig;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.MachineOptions;
@@ -91,16 +90,7 @@ class ComparisonExperimentsTest {
   void shouldMeanPlainGossipIfNoAlgorithmIsNamed() {
     TrialPlan plan =
         new TrialPlan(
-            List.of("run.learners=8"),
-            TrialMethod.GOSSIP,
-            0,
-            1,
-            Set.of(),
-            List.of(),
-            0,
-            null,
-            Behaviour.LATEST,
-            0);
+            List.of("run.learners=8"), TrialMethod.GOSSIP, 0, 1, Set.of(), List.of(), 0, null, 0);
 
     assertThat(plan.config(1).describe("trial").gossip().algorithm().name()).isEqualTo("gossip");
   }

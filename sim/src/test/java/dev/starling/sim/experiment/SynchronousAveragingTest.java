@@ -3,7 +3,6 @@ package dev.starling.sim.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.change.Behaviour;
 import dev.starling.sim.trial.VirtualTrials;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +46,7 @@ class SynchronousAveragingTest {
             "gossip.rate=" + gossipRate);
     Set<LearnerFigure> figures = Set.of(LearnerFigure.WORST_LOSS, LearnerFigure.MEAN_LOSS);
     TrialPlan plan =
-        new TrialPlan(
-            run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null, Behaviour.LATEST, 0);
+        new TrialPlan(run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null, 0);
     return new LearnerTrial(new VirtualTrials(), plan, Map.of(), List.of());
   }
 }

@@ -3,7 +3,6 @@ package dev.starling.sim.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.change.Behaviour;
 import dev.starling.sim.experiment.TrialMethod;
 import dev.starling.sim.experiment.TrialPlan;
 import java.util.List;
@@ -49,7 +48,6 @@ class EqualWorkTest {
             List.of(),
             0,
             null,
-            Behaviour.LATEST,
             0);
 
     assertThat(plan.config(1).describe().limits().areUpdatesShared()).isFalse();
@@ -71,7 +69,6 @@ class EqualWorkTest {
         List.of(),
         0,
         List.of(condition.split(";")),
-        Behaviour.LATEST,
         0);
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.change.Behaviour;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.TrialMethod;
 import dev.starling.sim.experiment.TrialPlan;
@@ -106,17 +105,7 @@ class LearnerExperimentTest {
     double[] measured =
         new VirtualTrials()
             .run(
-                new TrialPlan(
-                    growing,
-                    TrialMethod.GOSSIP,
-                    0,
-                    1,
-                    figures,
-                    List.of(),
-                    0,
-                    null,
-                    Behaviour.LATEST,
-                    0),
+                new TrialPlan(growing, TrialMethod.GOSSIP, 0, 1, figures, List.of(), 0, null, 0),
                 SEED)
             .figures();
     // Who has come stays in the window of 5 s, so it cannot be sooner.
@@ -147,16 +136,7 @@ class LearnerExperimentTest {
 
   private static TrialPlan plan(List<String> overrides, LearnerFigure... figures) {
     return new TrialPlan(
-        overrides,
-        TrialMethod.GOSSIP,
-        0,
-        REPEATS,
-        Set.of(figures),
-        List.of(),
-        0,
-        null,
-        Behaviour.LATEST,
-        0);
+        overrides, TrialMethod.GOSSIP, 0, REPEATS, Set.of(figures), List.of(), 0, null, 0);
   }
 
   private static double of(double[] figures, LearnerFigure figure) {

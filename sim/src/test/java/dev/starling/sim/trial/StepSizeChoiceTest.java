@@ -3,7 +3,6 @@ package dev.starling.sim.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.starling.change.Behaviour;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.experiment.TrialMethod;
@@ -116,15 +115,6 @@ class StepSizeChoiceTest {
 
   private static TrialPlan plan(double factor, String... rates) {
     return new TrialPlan(
-        List.of(),
-        TrialMethod.GOSSIP,
-        0,
-        1,
-        Set.of(),
-        List.of(rates),
-        factor,
-        List.of(),
-        Behaviour.LATEST,
-        0);
+        List.of(), TrialMethod.GOSSIP, 0, 1, Set.of(), List.of(rates), factor, List.of(), 0);
   }
 }

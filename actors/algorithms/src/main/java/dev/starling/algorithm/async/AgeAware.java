@@ -18,11 +18,10 @@ import dev.starling.params.ParameterVector;
 public final class AgeAware extends AsyncAlgorithm {
   public static final Setting AGE_SCALE =
       Setting.ofInt(
-              "age-scale",
-              4,
-              "[1, inf)",
-              "T: the age, in updates, at which a model has 1/e of the weight of a new one.")
-          .withAlias("every");
+          "age-scale",
+          4,
+          "[1, inf)",
+          "T: the age, in updates, at which a model has 1/e of the weight of a new one.");
 
   private final RunningMean mean = saved(new RunningMean());
   private final double lifetime;

@@ -25,11 +25,10 @@ import java.util.Optional;
 public abstract class AsyncAlgorithm extends LocalAlgorithm {
   public static final Setting FANOUT_FRACTION =
       Setting.ofDouble(
-              "fanout-fraction",
-              1,
-              "(0, 1]",
-              "Fraction of the neighbours that get a message after an update; at least one does.")
-          .withAlias("share");
+          "fanout-fraction",
+          1,
+          "(0, 1]",
+          "Fraction of the neighbours that get a message after an update; at least one does.");
 
   private final Topology topology;
   private final int self;

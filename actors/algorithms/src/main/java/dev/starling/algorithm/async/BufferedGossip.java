@@ -18,8 +18,7 @@ import dev.starling.params.StateWriter;
  */
 public final class BufferedGossip extends AsyncAlgorithm {
   public static final Setting BUFFER_SIZE =
-      Setting.ofInt("buffer-size", 2, "[1, inf)", "K: models that are mixed at once.")
-          .withAlias("every");
+      Setting.ofInt("buffer-size", 2, "[1, inf)", "K: models that are mixed at once.");
 
   static final int LONGEST_WAIT = 8;
 

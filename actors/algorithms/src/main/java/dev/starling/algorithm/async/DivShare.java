@@ -24,8 +24,7 @@ import java.util.List;
  */
 public final class DivShare extends AsyncAlgorithm {
   public static final Setting FRAGMENTS =
-      Setting.ofInt("fragments", 10, "[1, inf)", "F: fragments in which the model is sent.")
-          .withAlias("every");
+      Setting.ofInt("fragments", 10, "[1, inf)", "F: fragments in which the model is sent.");
 
   private final List<RunningMean> means = new ArrayList<>();
 

@@ -25,11 +25,10 @@ import dev.starling.params.StateWriter;
 public final class Draco extends AsyncAlgorithm {
   public static final Setting BROADCAST_PERIOD =
       Setting.ofInt(
-              "broadcast-period",
-              3,
-              "[1, inf)",
-              "Updates after which one learner sends its model, which the receivers adopt.")
-          .withAlias("every");
+          "broadcast-period",
+          3,
+          "[1, inf)",
+          "Updates after which one learner sends its model, which the receivers adopt.");
 
   /** The message kind of a full model; kind 0 carries a Δ. */
   private static final int MODEL = 1;

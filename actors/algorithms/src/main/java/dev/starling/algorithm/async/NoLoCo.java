@@ -29,16 +29,14 @@ import java.util.Locale;
  */
 public final class NoLoCo extends AsyncAlgorithm {
   public static final Setting SYNC_PERIOD =
-      Setting.ofInt("sync-period", 10, "[1, inf)", "H: updates between two outer steps.")
-          .withAlias("every");
+      Setting.ofInt("sync-period", 10, "[1, inf)", "H: updates between two outer steps.");
 
   public static final Setting OUTER_LR =
       Setting.ofDouble(
-              "outer-lr",
-              0.7,
-              "(0, inf)",
-              "γ: learning rate of the outer step; must be below 2·(1 − β²).")
-          .withAlias("outer-size");
+          "outer-lr",
+          0.7,
+          "(0, inf)",
+          "γ: learning rate of the outer step; must be below 2·(1 − β²).");
 
   public static final Setting OUTER_MOMENTUM =
       Setting.ofDouble("outer-momentum", 0.5, "[0, 1)", "β: momentum of the outer step.");

@@ -31,23 +31,20 @@ import java.util.List;
 public final class Stardust extends AsyncAlgorithm {
   public static final Setting PIPELINE_DEPTH =
       Setting.ofInt(
-              "pipeline-depth",
-              2,
-              "[1, inf)",
-              "A gradient moves the model this many steps later, less one; 1 applies it at once.")
-          .withAlias("every");
+          "pipeline-depth",
+          2,
+          "[1, inf)",
+          "A gradient moves the model this many steps later, less one; 1 applies it at once.");
 
   public static final Setting DAMPING =
       Setting.ofDouble(
-              "damping",
-              0.5,
-              "(0, inf)",
-              "κ: how much disagreement among the neighbours shortens a step.")
-          .withAlias("outer-size");
+          "damping",
+          0.5,
+          "(0, inf)",
+          "κ: how much disagreement among the neighbours shortens a step.");
 
   public static final Setting MOMENTUM =
-      Setting.ofDouble("momentum", 0.9, "[0, 1)", "β: momentum of the gradient.")
-          .withAlias("outer-momentum");
+      Setting.ofDouble("momentum", 0.9, "[0, 1)", "β: momentum of the gradient.");
 
   private static final double EPSILON = 1e-12;
   private static final double SMOOTHING = 0.9;

@@ -19,8 +19,7 @@ import dev.starling.params.ParameterVector;
  */
 public final class Swift extends AsyncAlgorithm {
   public static final Setting SYNC_PERIOD =
-      Setting.ofInt("sync-period", 1, "[1, inf)", "H: updates between two mixings.")
-          .withAlias("every");
+      Setting.ofInt("sync-period", 1, "[1, inf)", "H: updates between two mixings.");
 
   private final NeighbourModels newest;
   private final int every;

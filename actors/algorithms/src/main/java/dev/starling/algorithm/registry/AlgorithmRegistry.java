@@ -13,11 +13,10 @@ import java.util.stream.Stream;
 /**
  * Looks up algorithms by name, built-in ones and users' classes alike. Thread-safe.
  *
- * <p>A setting that the chosen algorithm lacks is refused, but an alias that does not apply only
- * causes a warning. If a setting and its alias are both given, the later one wins; an experiment
- * file may use only one of them. Stored runs and experiments that name no algorithm mean {@code
- * gossip}. A run that names {@code anchored-gossip} is refused if it has stages, or other values
- * than the defaults of {@code gossip.protocol}, {@code gossip.mixing} or {@code gossip.weight}.
+ * <p>A setting that the chosen algorithm lacks is refused. Stored runs and experiments that name no
+ * algorithm mean {@code gossip}. A run that names {@code anchored-gossip} is refused if it has
+ * stages, or other values than the defaults of {@code gossip.protocol}, {@code gossip.mixing} or
+ * {@code gossip.weight}.
  */
 public final class AlgorithmRegistry {
   private static final List<AlgorithmSpec> BUILT_IN =

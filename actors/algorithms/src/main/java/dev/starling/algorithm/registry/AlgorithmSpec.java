@@ -33,14 +33,6 @@ public final class AlgorithmSpec {
   public static final String AUTO = "auto";
 
   /**
-   * The keys that all algorithms shared in earlier releases. Stored configurations name all of them
-   * whatever the algorithm, so one that does not apply is ignored and not refused.
-   */
-  public static final List<String> LEGACY_KEYS =
-      List.of(
-          "every", "outer-size", "outer-momentum", "share", "least-share", "overlap", "own-share");
-
-  /**
    * The default of the mixing period with robust aggregation. After a single update models differ
    * mostly by gradient noise, and the rules then discard what was learnt.
    */
@@ -237,12 +229,9 @@ public final class AlgorithmSpec {
     return metrics;
   }
 
-  /** Finds a setting by its name or its alias. */
+  /** Finds a setting by its name. */
   public Optional<Setting> setting(String key) {
-    return settings.stream()
-        .filter(each -> each.name().equals(key))
-        .findFirst()
-        .or(() -> settings.stream().filter(each -> key.equals(each.alias().orElse(""))).findAny());
+    return settings.stream().filter(each -> each.name().equals(key)).findFirst();
   }
 
   /** Returns the default of a setting under an aggregation rule. */
@@ -268,7 +257,7 @@ public final class AlgorithmSpec {
    * Checks the user's settings and completes them with defaults.
    *
    * @param given texts by key, without the prefix {@code algorithm.}; may hold {@code mixing} and
-   *     {@code compression}. Of a name and its alias, the later in iteration order wins.
+   *     {@code compression}.
    * @throws IllegalArgumentException for an unknown key or a wrong value; the message begins with
    *     {@code algorithm.KEY = VALUE}
    */
@@ -304,7 +293,7 @@ public final class AlgorithmSpec {
   private void parseInto(Map<String, Double> numbers, String key, String text) {
     Optional<Setting> setting = setting(key);
     if (setting.isEmpty()) {
-      if (!AlgorithmSettings.COMMON_KEYS.contains(key) && !LEGACY_KEYS.contains(key)) {
+      if (!AlgorithmSettings.COMMON_KEYS.contains(key)) {
         throw new IllegalArgumentException(noSuchSetting());
       }
     } else if (text.equals(AUTO)) {

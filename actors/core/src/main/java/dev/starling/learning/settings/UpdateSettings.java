@@ -1,6 +1,5 @@
 package dev.starling.learning.settings;
 
-import dev.starling.change.Behaviour;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -19,7 +18,6 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param resumedUpdates mean updates per learner with which the run was last resumed
  * @param hasWholeRunSpeed whether the objective scale compares speeds over the whole run, and not
  *     over the latest updates; ignored in rounds and at fixed gossip rates
- * @param behaviour the version of the rules that have no setting of their own
  * @param mayStopEarly whether a target accuracy or early stopping may end the run before its limits
  */
 @RecordBuilder
@@ -33,13 +31,12 @@ public record UpdateSettings(
     int firstIncarnation,
     long resumedUpdates,
     boolean hasWholeRunSpeed,
-    Behaviour behaviour,
     boolean mayStopEarly)
     implements UpdateSettingsBuilder.With {
 
   /** Creates settings with a limit for each learner. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead) {
-    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false, Behaviour.LATEST, false);
+    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false, false);
   }
 
   /** Creates settings without a staleness bound. */

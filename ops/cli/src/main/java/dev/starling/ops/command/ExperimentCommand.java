@@ -3,7 +3,6 @@ package dev.starling.ops.command;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.experiment.ExperimentRun;
 import dev.starling.ops.report.experiment.ResultsPage;
-import dev.starling.ops.results.BehaviourVersion;
 import dev.starling.ops.results.KernelRecord;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.ShellWord;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -172,7 +170,7 @@ public final class ExperimentCommand implements Callable<Integer> {
     } else {
       Path directory = out == null ? Path.of(RUNS, ExperimentCatalogue.nameOf(name)) : out;
       loadKernelsOf(directory);
-      run(asStartedIn(directory, open(name, directory)), name, directory);
+      run(asStartedIn(directory, open(name)), name, directory);
     }
     console.result().flush();
     return ExitCode.OK.number();
@@ -181,9 +179,7 @@ public final class ExperimentCommand implements Callable<Integer> {
   private void runAll(Path directory) throws InterruptedException {
     ExperimentCatalogue.quickNames().forEach(each -> loadKernelsOf(directory.resolve(each)));
     List<Experiment> experiments =
-        ExperimentCatalogue.quickNames().stream()
-            .map(each -> open(each, directory.resolve(each)))
-            .toList();
+        ExperimentCatalogue.quickNames().stream().map(this::open).toList();
     for (Experiment each : experiments) {
       run(each, each.name(), directory.resolve(each.name()));
       console.result().println();
@@ -200,12 +196,8 @@ public final class ExperimentCommand implements Callable<Integer> {
     KernelRecord.selectForExperiment(directory.resolve(SweepRows.FILE));
   }
 
-  private Experiment open(String nameOrFile, Path directory) {
-    return ExperimentCatalogue.open(nameOrFile, sets, seedCount(), trialsIn(directory));
-  }
-
-  private static VirtualTrials trialsIn(Path directory) {
-    return new VirtualTrials(BehaviourVersion.ofExperiment(directory.resolve(SweepRows.FILE)));
+  private Experiment open(String nameOrFile) {
+    return ExperimentCatalogue.open(nameOrFile, sets, seedCount(), new VirtualTrials());
   }
 
   private OptionalInt seedCount() {
@@ -220,7 +212,7 @@ public final class ExperimentCommand implements Callable<Integer> {
       return current;
     }
     Optional<Experiment> earlier =
-        ExperimentCatalogue.openEarlier(name, sets, seedCount(), trialsIn(directory))
+        ExperimentCatalogue.openEarlier(name, sets, seedCount(), new VirtualTrials())
             .filter(each -> !SweepRows.hasOtherColumns(directory, each));
     if (earlier.isPresent()) {
       console
@@ -236,9 +228,8 @@ public final class ExperimentCommand implements Callable<Integer> {
   private void run(Experiment experiment, String typed, Path directory)
       throws InterruptedException {
     Path rows = directory.resolve(SweepRows.FILE);
-    Stream.of(KernelRecord.selectForExperiment(rows), BehaviourVersion.recordForExperiment(rows))
-        .flatMap(Optional::stream)
-        .forEach(warning -> console.people().println("starling: warning: " + warning));
+    KernelRecord.selectForExperiment(rows)
+        .ifPresent(warning -> console.people().println("starling: warning: " + warning));
     KernelRecord.recordForExperiment(rows);
     SweepProgress progress = new SweepProgress(console, SystemNanoClock.INSTANCE);
     List<String> table = ExperimentRun.run(experiment, directory, jobs, command(typed), progress);

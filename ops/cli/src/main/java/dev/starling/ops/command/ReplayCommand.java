@@ -4,7 +4,7 @@ import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
-import dev.starling.ops.results.BehaviourVersion;
+import dev.starling.ops.process.Versions;
 import dev.starling.ops.results.KernelRecord;
 import dev.starling.ops.results.RunHashes;
 import dev.starling.ops.terminal.Console;
@@ -18,6 +18,7 @@ import dev.starling.sim.VirtualOptionsReader;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.VirtualRunListener;
+import dev.starling.stored.Releases;
 import dev.starling.summary.RunIdentity;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -85,13 +86,19 @@ public final class ReplayCommand implements Callable<Integer> {
     return conclude(same, directory);
   }
 
-  /** Names the corrections that may explain a difference, and returns the exit code. */
+  /** Names another release as a possible cause of a difference, and returns the exit code. */
   private int conclude(boolean same, RunDirectory directory) {
     if (same) {
       return ExitCode.OK.number();
     }
-    BehaviourVersion.corrections(directory)
-        .forEach(each -> console.people().println("starling: " + each));
+    String release = Releases.ofRun(directory);
+    if (!release.equals(Versions.starling())) {
+      console
+          .people()
+          .println(
+              "starling: the run comes from release %s, and this is %s, which may compute other numbers. To verify the run, replay it with its own release"
+                  .formatted(release, Versions.starling()));
+    }
     return ExitCode.FAILED.number();
   }
 

@@ -127,7 +127,6 @@ public final class ResultFiles {
 
   private String versions() {
     return Versions.text(request.run().seed())
-        + BehaviourVersion.LINE
         + KernelRecord.line()
         + TrainedData.line(evaluator.data())
         + outcome.hashes().map(RunHashes::lines).orElse("")

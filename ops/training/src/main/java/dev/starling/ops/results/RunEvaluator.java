@@ -1,7 +1,6 @@
 package dev.starling.ops.results;
 
 import dev.starling.baseline.Baselines;
-import dev.starling.change.Change;
 import dev.starling.config.RunConfig;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
@@ -138,9 +137,7 @@ public final class RunEvaluator {
   private boolean mayRestoreStart(RunConfig config) {
     boolean isAuto =
         config.derived().stream().anyMatch(each -> each.key().equals(Keys.KEEP_BEST.name()));
-    return run.behaviour().has(Change.START_MODEL_KEPT)
-        && (run.limits().keepsBest() || isAuto)
-        && run.limits().untilAccuracy() == 0;
+    return (run.limits().keepsBest() || isAuto) && run.limits().untilAccuracy() == 0;
   }
 
   /** If all learners diverged, any saved model is from an earlier part of the run. */

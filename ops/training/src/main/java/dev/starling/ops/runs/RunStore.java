@@ -74,11 +74,8 @@ public final class RunStore {
     if (exact.isPresent()) {
       return exact.get();
     }
-    List<Path> matching =
+    List<Path> meant =
         runs.stream().filter(run -> !name.isEmpty() && isMeant.test(name(run))).toList();
-    // Releases up to 0.6 saw no runs among sites, so those must not make a name ambiguous.
-    List<Path> ordinary = matching.stream().filter(run -> !SitesSummary.isIn(run)).toList();
-    List<Path> meant = ordinary.size() == 1 ? ordinary : matching;
     if (meant.isEmpty()) {
       throw new IllegalArgumentException(
           "there is no run '%s' in %s (%s)".formatted(name, folder, hint));

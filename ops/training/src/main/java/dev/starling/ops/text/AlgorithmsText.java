@@ -107,7 +107,6 @@ public final class AlgorithmsText {
       if (robust != setting.defaultValue()) {
         notes.add("default " + Setting.format(robust) + " with robust mixing");
       }
-      setting.alias().ifPresent(alias -> notes.add("alias algorithm." + alias));
       String value =
           setting.fallback().isPresent()
               ? AlgorithmSpec.AUTO

@@ -7,7 +7,6 @@ import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
-import dev.starling.change.Behaviour;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
@@ -93,10 +92,7 @@ class PreprocessingPropertyTest {
         ModelJson.write(
             embeds
                 ? ModelDescription.of(
-                    "1",
-                    "tabular:8,5",
-                    fitted,
-                    EmbeddingFit.of(fitted, split.train(), Behaviour.LATEST))
+                    "1", "tabular:8,5", fitted, EmbeddingFit.of(fitted, split.train(), true))
                 : ModelDescription.of("1", "softmax", fitted));
     ModelDescription model = ModelJson.read(json);
     List<List<Cell>> rows = rows(kinds, NEW_ROWS, true, true);

@@ -1,6 +1,5 @@
 package dev.starling.ops.bench.training;
 
-import dev.starling.change.Behaviour;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
@@ -28,7 +27,7 @@ record StepCase(String model, int batch, boolean isAdamW) {
       DataSchema schema =
           DataSchema.ofNumbers(
               "column", data.features(), Scale.NONE, Target.unnamed(data.classes()));
-      spec = spec.withEmbeddings(EmbeddingFit.of(schema, data, Behaviour.LATEST));
+      spec = spec.withEmbeddings(EmbeddingFit.of(schema, data, true));
     }
     return spec.create(data.features(), data.classes(), batch);
   }

@@ -1,9 +1,10 @@
-package dev.starling.config;
+package dev.starling.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.starling.algorithm.registry.AlgorithmSpec;
-import dev.starling.change.Behaviour;
+import dev.starling.config.RunCommand;
+import dev.starling.config.RunConfig;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
@@ -13,11 +14,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunMigrationTest {
   /** Keys of the first release, which had no algorithm, reading, lead, timeout or controller. */
@@ -44,9 +45,7 @@ class RunMigrationTest {
     RunDescription run = config.describe();
     assertThat(run.data().source().text()).isEqualTo("csv:a.csv?reading=1");
     assertThat(run.clock().lead()).isZero();
-    assertThat(run.steps().updates().hasWholeRunSpeed()).isFalse();
-    assertThat(run.behaviour()).isEqualTo(new Behaviour(5));
-    assertThat(run.gossip().timeoutSeconds()).isEqualTo(1);
+    assertThat(run.gossip().algorithmName()).isEqualTo("exchange");
     assertThat(RunConfig.open(RunDirectory.at(folder)).describe()).isEqualTo(run);
   }
 
@@ -84,8 +83,8 @@ class RunMigrationTest {
   @Test
   void shouldSwitchTheControllerOffOnlyForAStoredRunThatHadNone() throws IOException {
     String legacyKeys =
-        AlgorithmSpec.LEGACY_KEYS.stream()
-            .map(key -> "algorithm." + key + " = auto\n")
+        RunMigration.sharedSettings().stream()
+            .map(key -> key + " = auto\n")
             .collect(Collectors.joining());
     Path file =
         write(
@@ -128,22 +127,44 @@ class RunMigrationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, false", "3, false", "4, false", "5, true"})
-  void shouldExchangeOnlyInAnExperimentThatBeganWithTheExchange(int version, boolean exchanges) {
-    RunConfig config =
-        RunMigration.withDefaultsOf(new Behaviour(version), List.of("machines.count=4"));
+  @CsvSource({"7, false", "8, true"})
+  void shouldKeepTheKnotsThatShapeTheCheckpointsOfTabular(int behaviour, boolean splitsWideBins)
+      throws IOException {
+    write("config.conf", FIRST_RELEASE + "run.behaviour = " + behaviour);
+    RunConfig stored = RunConfig.open(RunDirectory.at(folder));
+    assertThat(stored.describe().data().splitsWideBins()).isEqualTo(splitsWideBins);
 
-    assertThat(config.describe().gossip().control().exchanges()).isEqualTo(exchanges);
+    // A resumed run writes its configuration again.
+    write("config.conf", stored.render());
+    assertThat(RunConfig.open(RunDirectory.at(folder)).render()).isEqualTo(stored.render());
+  }
+
+  @Test
+  void shouldStartACopyOfAStoredConfigurationUnderTodaysRules() throws IOException {
+    Path copy = write("copy.conf", FIRST_RELEASE + "run.behaviour = 6, data.reading = 5");
+
+    assertThat(load(copy).describe()).isEqualTo(load(write("my.conf", FIRST_RELEASE)).describe());
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 0, false", "5, 0, false", "5, auto, true", "6, 0, true"})
-  void shouldKeepTheSpeedEstimateOfAnExperiment(int version, String lead, boolean isWhole) {
-    RunDescription run =
-        RunMigration.withDefaultsOf(new Behaviour(version), List.of("clock.lead=" + lead))
-            .describe();
+  @ValueSource(
+      strings = {"run.behaviour=auto", "run.behaviour=8", "data.reading=auto", "data.reading=7"})
+  void shouldAcceptTheVersionsThatAFileOfTheLastReleaseStates(String stated) throws IOException {
+    String plain = RunConfig.load(Optional.empty(), List.of()).render();
 
-    assertThat(run.steps().updates().hasWholeRunSpeed()).isEqualTo(isWhole);
+    assertThat(load(write("my.conf", stated)).render()).isEqualTo(plain);
+    assertThat(RunConfig.load(Optional.empty(), List.of(stated)).render()).isEqualTo(plain);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run.behaviour = 7", "data.reading = 6", "data.split-bins = false"})
+  void shouldRefuseFormerRulesForANewRun(String stated) throws IOException {
+    Path file = write("my.conf", stated);
+
+    assertThatThrownBy(() -> load(file))
+        .hasMessageContaining("my.conf:1: " + stated + ": only a stored run");
+    assertThatThrownBy(() -> RunConfig.load(Optional.empty(), List.of(stated.replace(" ", ""))))
+        .hasMessageStartingWith(stated + ": only a stored run");
   }
 
   @Test
@@ -156,38 +177,6 @@ class RunMigrationTest {
 
     assertThat(again.render()).isEqualTo(first.render());
     assertThat(again.announced()).hasSize(2).isEqualTo(first.announced());
-  }
-
-  /** The values are those of config.conf as release c9fd7b8 wrote it. */
-  @ParameterizedTest
-  @CsvSource({
-    "algorithm.name=anchored-gossip, 0.6, 0",
-    "algorithm.name=anchored-gossip gossip.staleness-target=4, 0.3, 0",
-    "algorithm.name=anchored-gossip run.updates=50 steps.optimizer=adam, 0.01, 0.01",
-    "algorithm.name=dmsgd, 0.3, 0",
-    "algorithm.name=dmsgd steps.optimizer=momentum, 0.03, 0",
-    "algorithm.name=gossip data.source=@, 0.01, 1",
-    "algorithm.name=gossip data.source=@ steps.optimizer=adam, 0.01, 0.1",
-    "algorithm.name=gossip data.source=@ steps.size=0.1, 0.1, 0"
-  })
-  void shouldGiveAnOlderExperimentItsFormerDefaults(String given, double rate, double weightDecay)
-      throws IOException {
-    Path table =
-        write(
-            "t.csv",
-            IntStream.range(0, 100)
-                .mapToObj(i -> i + "," + i % 2)
-                .collect(Collectors.joining("\n", "a,y\n", "\n")));
-    List<String> overrides =
-        List.of(given.split(" ", -1)).stream()
-            .map(each -> each.replace("@", table.toString()))
-            .toList();
-
-    RunDescription.Steps steps =
-        RunMigration.withDefaultsOf(new Behaviour(3), overrides).describe().steps();
-
-    assertThat(steps.stepSize()).isEqualTo(rate);
-    assertThat(steps.optimizer().weightDecay()).isEqualTo(weightDecay);
   }
 
   private Path write(String name, String text) throws IOException {

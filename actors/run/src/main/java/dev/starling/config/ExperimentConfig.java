@@ -1,0 +1,35 @@
+package dev.starling.config;
+
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.keys.Keys;
+import dev.starling.stored.RunMigration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Resolves the keys of an experiment's run, with defaults that keep its arms comparable. */
+public final class ExperimentConfig {
+  /** An experiment compares the last models of runs of equal length. */
+  private static final List<String> DEFAULTS =
+      List.of("run.keep-best=off", "steps.schedule=cosine");
+
+  private ExperimentConfig() {}
+
+  /** Takes the overrides of {@link RunConfig#load}. */
+  public static RunConfig load(List<String> overrides) {
+    List<String> all = new ArrayList<>(DEFAULTS);
+    all.addAll(RunMigration.ofExperiment(overrides));
+    // Here auto never means primal gossip, so that all splits share one method.
+    if (resolverOf(all).derives(Keys.ALGORITHM, AlgorithmSettings.PRIMAL_GOSSIP)) {
+      // Of all conditions for an algorithm, only those of primal gossip include the split.
+      List<String> skewed = Stream.concat(all.stream(), Stream.of("data.split=sorted")).toList();
+      all.add(AlgorithmKeys.NAME + "=" + resolverOf(skewed).get(Keys.ALGORITHM));
+    }
+    return RunConfig.load(Optional.empty(), all);
+  }
+
+  private static Resolver resolverOf(List<String> overrides) {
+    return new Resolver(SettingLayers.read(Optional.empty(), overrides), Optional.empty());
+  }
+}

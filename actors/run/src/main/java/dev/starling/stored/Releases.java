@@ -1,0 +1,58 @@
+package dev.starling.stored;
+
+import dev.starling.rundir.RunDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tells which release of Starling wrote a stored result. Stateless. */
+public final class Releases {
+  /** Releases 0.3 to 0.7 recorded a number after this prefix, which identifies them. */
+  private static final String BEHAVIOUR = "behaviour-version ";
+
+  private static final Map<String, String> BY_BEHAVIOUR =
+      Map.of("3", "0.3", "5", "0.4.0", "6", "0.5.0", "7", "0.6.0", "8", "0.7.0");
+
+  private static final String OLDEST = "0.2 or earlier";
+
+  /** The version that all releases before 0.4 gave as theirs. */
+  private static final String UNNUMBERED = "0.1.0-SNAPSHOT";
+
+  private Releases() {}
+
+  /** Returns the release that finished a run. */
+  public static String ofRun(RunDirectory directory) {
+    return line(directory.versions(), "starling ")
+        .filter(version -> !version.equals(UNNUMBERED))
+        .orElseGet(() -> byBehaviour(directory.versions()));
+  }
+
+  /** Returns the release of those rows of an experiment that do not name theirs. */
+  public static String ofExperiment(Path directory) {
+    return byBehaviour(directory.resolve("behaviour-version.txt"));
+  }
+
+  private static String byBehaviour(Path file) {
+    return line(file, BEHAVIOUR).map(BY_BEHAVIOUR::get).orElse(OLDEST);
+  }
+
+  /** Returns the rest of the first line with a prefix; empty also if there is no such file. */
+  static Optional<String> line(Path file, String prefix) {
+    if (!Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    try {
+      // The file may be a user's own, in any encoding.
+      return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+          .filter(line -> line.startsWith(prefix))
+          .map(line -> line.substring(prefix.length()).strip())
+          .findFirst();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
+    }
+  }
+}
