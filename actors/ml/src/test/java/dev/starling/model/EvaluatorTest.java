@@ -44,6 +44,21 @@ final class EvaluatorTest {
     assertThat(evaluation.loss()).as("126·ln 2").isCloseTo(87.3365, within(1e-3));
   }
 
+  /**
+   * scikit-learn's log_loss clips p to [eps, 1 − eps], and eps of float32 is 2^−23. The sigmoid of
+   * the logit 20 is 1 in float32, and that of −20 is 2.06e-9.
+   */
+  @Test
+  void shouldChargeAConfidentErrorAlikeInBothClassesAsScikitLearnDoes() {
+    Evaluation inClassZero = evaluate(1, new float[] {1, 0.5f}, new float[] {0, 1}, 2, 2);
+    Evaluation inClassOne = evaluate(1, new float[] {2.06e-9f, 0.5f}, new float[] {1, 0}, 2, 2);
+    assertThat(inClassZero.loss()).as("(23+1)·ln 2 / 2").isCloseTo(8.317766, within(1e-6));
+    assertThat(inClassOne.loss()).isEqualTo(inClassZero.loss());
+    assertThat(evaluate(2, new float[] {0, 1}, new float[] {0}, 2, 1))
+        .as("an output per class")
+        .isEqualTo(evaluate(2, new float[] {1, 0}, new float[] {1}, 2, 1));
+  }
+
   @Test
   void shouldReportHalfTheSquareAndNoAccuracyForRegression() {
     DataSet data = new DataSet("numbers", 1, 0, new float[] {1, 2, 3}, new float[] {1, 4, 3});

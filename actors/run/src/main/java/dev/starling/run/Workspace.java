@@ -9,7 +9,7 @@ import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
-import dev.starling.model.RankingScore;
+import dev.starling.model.ScoreAccumulator;
 import dev.starling.params.ParameterVector;
 import org.agrona.CloseHelper;
 
@@ -75,7 +75,9 @@ public final class Workspace implements AutoCloseable {
   /** Returns the ROC AUC of a model on a data set; NaN unless there are exactly two classes. */
   public double rocAuc(ParameterVector theta, DataSet part) {
     return model.classifies() && part.classes() == 2
-        ? RankingScore.ofClasses(model, theta, part, batch, 2).get(1).rocAuc()
+        ? Evaluator.score(model, theta, part, batch, ScoreAccumulator.UNWEIGHTED, true)
+            .roc(1)
+            .rocAuc()
         : Double.NaN;
   }
 

@@ -1,7 +1,5 @@
 package dev.starling.summary;
 
-import dev.starling.model.ConfusionCounts;
-
 /**
  * Recall and precision of one model for one class.
  *
@@ -14,9 +12,5 @@ public record ClassScore(String name, int samples, Double recall, Double precisi
   public ClassScore {
     recall = Finite.orNull(recall);
     precision = Finite.orNull(precision);
-  }
-
-  static ClassScore of(String name, ConfusionCounts counts) {
-    return new ClassScore(name, counts.samples(), counts.recall(), counts.precision());
   }
 }

@@ -1,6 +1,6 @@
 package dev.starling.summary;
 
-import dev.starling.model.ConfusionCounts;
+import dev.starling.model.ScoreAccumulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,19 +31,24 @@ public record ClassesSummary(
     return new ClassesSummary(names.get(largest), (double) samples[largest] / all, null, null);
   }
 
-  /** Returns a copy with the scores from a model's confusion counts. */
-  ClassesSummary with(List<String> names, List<ConfusionCounts> counts) {
-    List<ClassScore> scores = new ArrayList<>();
-    for (int each = 0; each < names.size(); each++) {
-      scores.add(ClassScore.of(names.get(each), counts.get(each)));
+  /** Returns the class distribution with a model's scores, from rows that count once each. */
+  static ClassesSummary of(List<String> names, ScoreAccumulator scores) {
+    int[] samples = new int[names.size()];
+    List<ClassScore> rows = new ArrayList<>();
+    for (int each = 0; each < samples.length; each++) {
+      samples[each] = (int) scores.support(each);
+      rows.add(
+          new ClassScore(
+              names.get(each), samples[each], scores.recall(each), scores.precision(each)));
     }
     double balanced =
-        scores.stream()
+        rows.stream()
             .map(ClassScore::recall)
             .filter(Objects::nonNull)
             .mapToDouble(recall -> recall)
             .average()
             .orElse(Double.NaN);
-    return new ClassesSummary(largest, largestShare, balanced, scores);
+    ClassesSummary shares = of(names, samples);
+    return new ClassesSummary(shares.largest, shares.largestShare, balanced, rows);
   }
 }

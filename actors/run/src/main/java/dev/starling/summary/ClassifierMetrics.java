@@ -1,12 +1,10 @@
 package dev.starling.summary;
 
-import dev.starling.model.ConfusionCounts;
-import dev.starling.model.RankingScore;
-import java.util.Arrays;
+import dev.starling.model.RocCurve;
+import dev.starling.model.ScoreAccumulator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -38,54 +36,48 @@ public record ClassifierMetrics(
     logLossOfShares = Finite.orNull(logLossOfShares);
   }
 
-  /**
-   * Combines the scores per class.
-   *
-   * @param rankings empty if they were not computed
-   */
-  static ClassifierMetrics of(
-      List<String> names,
-      List<ConfusionCounts> counts,
-      List<RankingScore> rankings,
-      double logLoss) {
-    boolean isBinary = names.size() == 2;
+  /** Combines the scores per class. */
+  static ClassifierMetrics of(List<String> names, ScoreAccumulator scores) {
+    return of(names, scores, names.size() == 2 ? positive(names, scores) : null);
+  }
+
+  /** Combines the scores per class, for a given {@link #positive} class or null. */
+  static ClassifierMetrics of(List<String> names, ScoreAccumulator scores, String positive) {
     int[] scored =
-        isBinary
-            ? new int[] {positive(names, counts)}
-            : IntStream.range(0, names.size())
-                .filter(label -> counts.get(label).samples() > 0)
-                .toArray();
-    double samples = counts.stream().mapToInt(ConfusionCounts::samples).sum();
-    double entropy =
-        counts.stream()
-            .mapToDouble(each -> each.samples() / samples)
-            .filter(share -> share > 0)
-            .map(share -> share * StrictMath.log(1 / share))
-            .sum();
+        IntStream.range(0, names.size())
+            .filter(
+                label ->
+                    positive == null
+                        ? scores.support(label) > 0
+                        : names.get(label).equals(positive))
+            .toArray();
+    double rocAuc = 0;
+    double prAuc = 0;
+    double f1 = 0;
+    for (int label : scored) {
+      RocCurve curve = scores.roc(label);
+      rocAuc += curve.rocAuc();
+      prAuc += curve.prAuc();
+      f1 += scores.f1(label);
+    }
     return new ClassifierMetrics(
-        isBinary ? names.get(scored[0]) : null,
-        mean(scored, rankings, RankingScore::rocAuc),
-        mean(scored, rankings, RankingScore::prAuc),
-        mean(scored, counts, ConfusionCounts::f1),
-        logLoss,
-        entropy);
+        positive,
+        rocAuc / scored.length,
+        prAuc / scored.length,
+        f1 / scored.length,
+        scores.evaluation().loss(),
+        scores.lossOfConstant());
   }
 
   /** Returns the class whose name says that it is positive, or else the rarer class. */
-  private static int positive(List<String> names, List<ConfusionCounts> counts) {
+  private static String positive(List<String> names, ScoreAccumulator scores) {
     for (int label = 1; label >= 0; label--) {
       String name = names.get(label).toLowerCase(Locale.ROOT);
       // Of the labels 1 and 2, neither is positive by convention.
       if (POSITIVE_NAMES.contains(name) && !names.get(1 - label).equals("2")) {
-        return label;
+        return names.get(label);
       }
     }
-    return counts.get(0).samples() < counts.get(1).samples() ? 0 : 1;
-  }
-
-  private static <T> double mean(int[] classes, List<T> byClass, ToDoubleFunction<T> score) {
-    return byClass.isEmpty()
-        ? Double.NaN
-        : Arrays.stream(classes).mapToObj(byClass::get).mapToDouble(score).average().orElseThrow();
+    return names.get(scores.support(0) < scores.support(1) ? 0 : 1);
   }
 }

@@ -2,14 +2,10 @@ package dev.starling.summary;
 
 import dev.starling.data.DataSet;
 import dev.starling.data.Target;
-import dev.starling.model.Batch;
-import dev.starling.model.ConfusionCounts;
 import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
-import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
-import dev.starling.model.RankingScore;
-import dev.starling.params.ParameterVector;
+import dev.starling.model.ScoreAccumulator;
 import java.util.List;
 
 /**
@@ -20,10 +16,8 @@ public final class EvaluationSet {
   /** Class names for a classifier whose data have the numeric targets 0 and 1. */
   private static final List<String> BINARY = List.of("0", "1");
 
-  private static final int BATCH_ROWS = 256;
-
   /** ROC AUC and PR AUC need all predictions in memory, and are left out beyond this many. */
-  static final int MAX_RANKED_OUTPUTS = 10_000_000;
+  private static final int MAX_RANKED_OUTPUTS = 10_000_000;
 
   private final DataSet samples;
   private final Target target;
@@ -95,51 +89,33 @@ public final class EvaluationSet {
 
   /** Builds a model from its parameters and evaluates it. */
   public ModelScore evaluate(ModelSpec kind, float[] theta) {
-    try (Model model = kind.create(samples.features(), samples.classes(), BATCH_ROWS);
-        ParameterVector values = ParameterVector.allocate(theta.length);
-        Batch batch = Batch.allocate(BATCH_ROWS, samples.features())) {
-      values.copyFrom(theta);
-      return evaluate(model, values, batch);
-    }
+    return scoreOf(Evaluator.score(kind, theta, samples, ScoreAccumulator.UNWEIGHTED, isRanked()));
   }
 
   /**
-   * Evaluates a model.
+   * Evaluates predictions that were made elsewhere.
    *
-   * @param batch scratch space; a larger one is faster
+   * @param outputs the predictions for all samples, row by row
    */
-  public ModelScore evaluate(Model model, ParameterVector theta, Batch batch) {
-    ClassesSummary classes = model.classifies() ? classes() : null;
-    if (classes == null) {
-      Evaluation score = Evaluator.evaluate(model, theta, samples, batch);
-      return !model.classifies() && target.isNumber()
-          ? ModelScore.ofNumbers(score, rmse(score.loss()), r2(score.loss()))
-          : ModelScore.ofClasses(score, null, null);
+  public ModelScore evaluate(float[] outputs, boolean classifies) {
+    int rankedRows = classifies && isRanked() ? size() : 0;
+    ScoreAccumulator scores = new ScoreAccumulator(outputs.length / size(), classifies, rankedRows);
+    scores.add(outputs, samples, 0, size(), ScoreAccumulator.UNWEIGHTED);
+    return scoreOf(scores);
+  }
+
+  private ModelScore scoreOf(ScoreAccumulator scores) {
+    if (scores.classifies() && classes() != null) {
+      return ModelScore.ofClasses(size(), names(), scores);
     }
-    List<String> names = names();
-    int width = model.outputs();
-    boolean isRanked = (long) samples.size() * names.size() <= MAX_RANKED_OUTPUTS;
-    float[] all = new float[isRanked ? Math.multiplyExact(samples.size(), width) : 0];
-    ConfusionCounts.Counter counter = new ConfusionCounts.Counter(names.size());
-    Evaluation score =
-        Evaluator.evaluate(
-            model,
-            theta,
-            samples,
-            batch,
-            (any, rows, outputs, first) -> {
-              counter.accept(model, rows, outputs, first);
-              if (isRanked) {
-                System.arraycopy(outputs, 0, all, first * width, rows.rows() * width);
-              }
-            });
-    List<ConfusionCounts> counts = counter.counts();
-    List<RankingScore> rankings =
-        isRanked ? RankingScore.ofClasses(all, samples, names.size()) : List.of();
-    return ModelScore.ofClasses(
-        score,
-        classes.with(names, counts),
-        ClassifierMetrics.of(names, counts, rankings, score.loss()));
+    Evaluation mean = scores.evaluation();
+    return !scores.classifies() && target.isNumber()
+        ? new ModelScore(size(), mean.loss(), null, rmse(mean.loss()), r2(mean.loss()), null)
+        : new ModelScore(size(), mean.loss(), mean.accuracy(), null, null, null);
+  }
+
+  boolean isRanked() {
+    return (long) size() * names().size() <= MAX_RANKED_OUTPUTS;
   }
 
   List<String> names() {

@@ -1,6 +1,9 @@
 package dev.starling.summary;
 
 import dev.starling.model.Evaluation;
+import dev.starling.model.ScoreAccumulator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The scores of one model on one data set. The components are the JSON keys, in order; null
@@ -47,12 +50,49 @@ public record ModelScore(
             NumberFormats.fixed(loss, 3));
   }
 
-  static ModelScore ofClasses(Evaluation score, ClassesSummary classes, ClassifierMetrics metrics) {
-    return new ModelScore(
-        score.samples(), score.loss(), score.accuracy(), null, null, classes, metrics);
+  /**
+   * Returns the scores of always predicting the mean, or the class shares, of the rows on which
+   * this model was scored. No constant has a lower loss on those rows.
+   *
+   * @return empty if this score lacks the class shares, or an R² below 1
+   */
+  public Optional<ModelScore> constant() {
+    if (classes != null && classes.rows() != null && metrics != null) {
+      return Optional.of(ofShares(classes.rows()));
+    }
+    if (r2 == null || r2 >= 1 || loss == null) {
+      return Optional.empty();
+    }
+    // 1 − R² is the model's squared error over that of the mean.
+    double ratio = 1 - r2;
+    Double error = rmse == null ? null : rmse / Math.sqrt(ratio);
+    return Optional.of(new ModelScore(samples, loss / ratio, null, error, 0.0, null));
   }
 
-  static ModelScore ofNumbers(Evaluation score, double rmse, double r2) {
-    return new ModelScore(score.samples(), score.loss(), null, rmse, r2, null);
+  /** Scores one row per class, weighted by the size of that class. */
+  private ModelScore ofShares(List<ClassScore> rows) {
+    int width = rows.size();
+    float[] shares = new float[width];
+    for (int label = 0; label < width; label++) {
+      shares[label] = (float) rows.get(label).samples() / samples;
+    }
+    ScoreAccumulator scores =
+        new ScoreAccumulator(width, true, metrics.rocAuc() == null ? 0 : width);
+    for (int label = 0; label < width; label++) {
+      scores.add(shares, 0, label, rows.get(label).samples());
+    }
+    return ofClasses(samples, rows.stream().map(ClassScore::name).toList(), scores);
+  }
+
+  static ModelScore ofClasses(int samples, List<String> names, ScoreAccumulator scores) {
+    Evaluation mean = scores.evaluation();
+    return new ModelScore(
+        samples,
+        mean.loss(),
+        mean.accuracy(),
+        null,
+        null,
+        ClassesSummary.of(names, scores),
+        ClassifierMetrics.of(names, scores));
   }
 }

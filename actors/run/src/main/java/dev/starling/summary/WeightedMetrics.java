@@ -4,10 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.Target;
 import dev.starling.model.Evaluator;
 import dev.starling.model.ModelSpec;
-import dev.starling.model.RankingScore;
-import java.util.List;
-import java.util.function.IntToDoubleFunction;
-import java.util.stream.IntStream;
+import dev.starling.model.ScoreAccumulator;
 
 /**
  * A model's scores with each row counted by its sample weight, as with scikit-learn's {@code
@@ -49,45 +46,17 @@ public record WeightedMetrics(
       DataSet samples,
       Target target,
       ClassifierMetrics plain) {
-    WeightedScore score = WeightedScore.of(kind, theta, samples, false);
-    double loss = score.loss() == null ? Double.NaN : score.loss();
     EvaluationSet rows = new EvaluationSet(samples, target);
+    ScoreAccumulator scores =
+        Evaluator.score(kind, theta, samples, samples::weight, rows.isRanked());
+    double loss = scores.evaluation().loss();
     if (plain == null) {
-      double r2 = score.lossOfConstant() == null ? Double.NaN : 1 - loss / score.lossOfConstant();
+      double r2 = 1 - loss / scores.lossOfConstant();
       return new WeightedMetrics(set, null, null, null, null, rows.rmse(loss), r2);
     }
-    List<String> names = rows.names();
-    if ((long) samples.size() * names.size() > EvaluationSet.MAX_RANKED_OUTPUTS) {
-      return new WeightedMetrics(set, null, null, null, loss, null, null);
-    }
-    float[] outputs = Evaluator.outputsOf(kind, theta, samples);
-    int width = outputs.length / samples.size();
-    List<RankingScore> rankings =
-        IntStream.range(0, names.size())
-            .filter(label -> plain.positive() == null || names.get(label).equals(plain.positive()))
-            .filter(label -> mean(samples, row -> samples.target(row) == label ? 1 : 0) > 0)
-            .mapToObj(label -> RankingScore.weighted(outputs, samples, label))
-            .toList();
+    ClassifierMetrics metrics = ClassifierMetrics.of(rows.names(), scores, plain.positive());
     return new WeightedMetrics(
-        set,
-        mean(
-            samples,
-            row -> Evaluator.predictedClass(outputs, row, width) == samples.target(row) ? 1 : 0),
-        rankings.stream().mapToDouble(RankingScore::rocAuc).average().orElse(Double.NaN),
-        rankings.stream().mapToDouble(RankingScore::prAuc).average().orElse(Double.NaN),
-        loss,
-        null,
-        null);
-  }
-
-  private static double mean(DataSet samples, IntToDoubleFunction ofRow) {
-    double sum = 0;
-    double weights = 0;
-    for (int row = 0; row < samples.size(); row++) {
-      sum += samples.weight(row) * ofRow.applyAsDouble(row);
-      weights += samples.weight(row);
-    }
-    return sum / weights;
+        set, scores.evaluation().accuracy(), metrics.rocAuc(), metrics.prAuc(), loss, null, null);
   }
 
   /** Returns the scores as a phrase, with the set that they are from. */

@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
-import dev.starling.model.Batch;
-import dev.starling.model.Model;
-import dev.starling.params.ParameterVector;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -94,28 +91,6 @@ class EvaluationSetTest {
       Target target, float[] targets, float[] answers, boolean classifies) {
     int width = answers.length / targets.length;
     DataSet data = new DataSet("d", width, target.classes().size(), answers, targets);
-    try (Model model = new Echo(width, classifies);
-        ParameterVector theta = ParameterVector.allocate(1);
-        Batch batch = Batch.allocate(2, width)) {
-      return new EvaluationSet(data, target).evaluate(model, theta, batch);
-    }
-  }
-
-  /** Answers with the features. */
-  private record Echo(int outputs, boolean classifies) implements Model {
-    @Override
-    public int parameters() {
-      return 1;
-    }
-
-    @Override
-    public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
-      throw new UnsupportedOperationException("it has nothing to learn");
-    }
-
-    @Override
-    public void predict(ParameterVector theta, Batch batch, float[] outputs) {
-      batch.features().copyTo(0, outputs, 0, batch.rows() * this.outputs);
-    }
+    return new EvaluationSet(data, target).evaluate(answers, classifies);
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.federation;
 
+import dev.starling.model.RocCurve;
 import java.util.stream.IntStream;
 
 /**
@@ -92,12 +93,10 @@ public record ScoreHistogram(int[] negatives, int[] positives) {
 
   /** Returns the ROC AUC, in which a pair within one bin counts half; NaN without both classes. */
   public double rocAuc() {
-    double orderedPairs = 0;
-    double below = 0;
-    for (int bin = 0; bin < negatives.length; bin++) {
-      orderedPairs += positives[bin] * (below + negatives[bin] / 2.0);
-      below += negatives[bin];
-    }
-    return orderedPairs / (below * IntStream.of(positives).sum());
+    return roc().rocAuc();
+  }
+
+  public RocCurve roc() {
+    return RocCurve.ofBins(negatives, positives);
   }
 }

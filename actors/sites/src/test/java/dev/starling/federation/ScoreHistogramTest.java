@@ -3,7 +3,7 @@ package dev.starling.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.model.RankingScore;
+import dev.starling.model.RocCurve;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.List;
@@ -29,10 +29,14 @@ class ScoreHistogramTest {
 
     ScoreHistogram all = first.plus(ScoreHistogram.NONE).plus(second);
 
+    RocCurve exact =
+        RocCurve.of(
+            400,
+            row -> row < 200 ? positives[row] : negatives[row - 200],
+            row -> row < 200,
+            row -> 1);
     assertThat(all.rows()).isEqualTo(400);
-    assertThat(all.rocAuc())
-        .as("seed %d", SEED)
-        .isCloseTo(RankingScore.of(positives, negatives).rocAuc(), within(0.005));
+    assertThat(all.rocAuc()).as("seed %d", SEED).isCloseTo(exact.rocAuc(), within(0.005));
   }
 
   private static double[] scores(RandomStream random, double meanLogit) {

@@ -9,9 +9,9 @@ import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.table.TableScan;
 import dev.starling.model.Batch;
 import dev.starling.model.Evaluation;
-import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.model.Models;
+import dev.starling.model.ScoreAccumulator;
 import dev.starling.params.ParameterVector;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -97,31 +97,6 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
     }
   }
 
-  /**
-   * Returns the identity function as a model without parameters, with which {@link #rows} can be
-   * evaluated.
-   */
-  public Model identity() {
-    return new Identity(rows.features(), classifies);
-  }
-
-  private record Identity(int outputs, boolean classifies) implements Model {
-    @Override
-    public int parameters() {
-      return 0;
-    }
-
-    @Override
-    public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
-      throw new UnsupportedOperationException("stored predictions cannot be trained");
-    }
-
-    @Override
-    public void predict(ParameterVector theta, Batch batch, float[] to) {
-      batch.features().copyTo(0, to, 0, batch.rows() * outputs);
-    }
-  }
-
   /** Scores streamed rows one batch at a time. */
   private static final class Scorer implements CompactRows.Sink {
     private final Model model;
@@ -130,9 +105,8 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
     private final DataSetBuilder pending;
     private final long stride;
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    private final ScoreAccumulator scores;
     private long samples;
-    private double loss;
-    private double correct;
 
     Scorer(Model model, ParameterVector theta, Batch batch, DataSetBuilder pending, long stride) {
       this.model = model;
@@ -140,6 +114,7 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
       this.batch = batch;
       this.pending = pending;
       this.stride = stride;
+      scores = new ScoreAccumulator(model.outputs(), model.classifies(), 0);
     }
 
     @Override
@@ -154,11 +129,11 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
       int width = model.outputs();
       float[] outputs = new float[BATCH_ROWS * width];
       batch.clear();
-      batch.addRange(pending.build(), 0, pending.size());
-      pending.clear();
+      DataSet rows = pending.build();
+      batch.addRange(rows, 0, pending.size());
       model.predict(theta, batch, outputs);
-      loss += Evaluator.lossOf(model, batch, outputs);
-      correct += model.classifies() ? Evaluator.countCorrect(batch, outputs, width) : Double.NaN;
+      scores.add(outputs, rows, 0, batch.rows(), ScoreAccumulator.UNWEIGHTED);
+      pending.clear();
       ByteBuffer entry = ByteBuffer.allocate((width + 1) * Float.BYTES);
       for (int row = 0; row < batch.rows(); row++) {
         if (samples++ % stride == 0) {
@@ -172,10 +147,11 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
       if (pending.size() > 0) {
         scorePending();
       }
+      Evaluation mean = scores.evaluation();
       return ByteBuffer.allocate(HEADER_BYTES + kept.size())
           .putDouble((double) samples)
-          .putDouble(loss)
-          .putDouble(correct)
+          .putDouble(samples == 0 ? 0 : samples * mean.loss())
+          .putDouble(samples == 0 ? 0 : Math.rint(samples * mean.accuracy()))
           .put(kept.toByteArray())
           .array();
     }

@@ -2,6 +2,7 @@ package dev.starling.ops.report;
 
 import dev.starling.data.Target;
 import dev.starling.data.text.TextCell;
+import dev.starling.model.RocCurve;
 import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.ops.results.LearningCurve;
 import dev.starling.ops.results.LearningCurve.Point;
@@ -12,6 +13,7 @@ import dev.starling.summary.NumberFormats;
 import java.awt.Color;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -75,11 +77,11 @@ final class ModelPlots {
 
   private static Optional<Plot> roc(RowPredictions rows, List<String> classes, int positive) {
     boolean isBinary = classes.size() == 2;
-    List<RocCurve> curves =
+    List<Map.Entry<Integer, RocCurve>> curves =
         (isBinary ? IntStream.of(positive) : IntStream.range(0, classes.size()))
-            .boxed()
-            .flatMap(label -> RocCurve.of(rows, label).stream())
-            .sorted(Comparator.comparingDouble(RocCurve::area))
+            .mapToObj(label -> Map.entry(label, rows.roc(label)))
+            .filter(curve -> !Double.isNaN(curve.getValue().rocAuc()))
+            .sorted(Comparator.comparingDouble(curve -> curve.getValue().rocAuc()))
             .toList();
     if (curves.isEmpty()) {
       return Optional.empty();
@@ -88,10 +90,11 @@ final class ModelPlots {
     int shown = Math.min(curves.size(), Palette.RUNS.size() / 2);
     PointChart chart = new PointChart("false positive rate", "true positive rate");
     for (int i = 0; i < shown; i++) {
-      RocCurve curve = curves.get(i);
+      RocCurve curve = curves.get(i).getValue();
       chart.line(
           "%s (AUC %s)"
-              .formatted(name(classes, curve.label()), NumberFormats.fixed(curve.area(), 3)),
+              .formatted(
+                  name(classes, curves.get(i).getKey()), NumberFormats.fixed(curve.rocAuc(), 3)),
           curve.falsePositiveRates(),
           curve.truePositiveRates(),
           Palette.RUNS.get(i),

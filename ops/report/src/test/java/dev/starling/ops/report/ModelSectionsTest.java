@@ -3,6 +3,7 @@ package dev.starling.ops.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.data.Target;
+import dev.starling.model.RocCurve;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.ops.results.LearningCurve;
@@ -28,11 +29,11 @@ class ModelSectionsTest {
 
   @Test
   void shouldDrawTheRocCurveOfScikitLearn() {
-    RocCurve curve = RocCurve.of(ROWS, 1).orElseThrow();
+    RocCurve curve = ROWS.roc(1);
 
     assertThat(curve.falsePositiveRates()).containsExactly(0, 0, 0.5, 0.5, 1);
     assertThat(curve.truePositiveRates()).containsExactly(0, 0.5, 0.5, 1, 1);
-    assertThat(curve.area()).isEqualTo(0.75);
+    assertThat(curve.rocAuc()).isEqualTo(0.75);
   }
 
   @Test
@@ -54,7 +55,7 @@ class ModelSectionsTest {
     CalibrationCurve curve =
         CalibrationCurve.of(new double[] {0.25, 0.75, 0.25, 0.75}, row -> row > 0);
 
-    assertThat(RocCurve.of(tied, 1).orElseThrow().area()).isEqualTo(0.5);
+    assertThat(tied.roc(1).rocAuc()).isEqualTo(0.5);
     assertThat(curve.predicted()).containsExactly(0.25, 0.75);
     assertThat(curve.observed()).containsExactly(0.5, 1);
   }

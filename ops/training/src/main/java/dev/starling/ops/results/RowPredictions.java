@@ -1,11 +1,10 @@
 package dev.starling.ops.results;
 
 import dev.starling.data.DataSet;
-import dev.starling.model.Batch;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
-import dev.starling.params.ParameterVector;
+import dev.starling.model.RocCurve;
 import dev.starling.run.shard.TestPredictions;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -20,7 +19,6 @@ import java.util.stream.IntStream;
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record RowPredictions(float[] targets, float[] outputs) {
   private static final int MAX_OUTPUTS = 5_000_000;
-  private static final int BATCH_ROWS = 256;
 
   public RowPredictions {
     if (targets.length == 0 || outputs.length == 0 || outputs.length % targets.length != 0) {
@@ -31,36 +29,29 @@ public record RowPredictions(float[] targets, float[] outputs) {
 
   /** Predicts all rows, or evenly spaced ones if there would be over five million outputs. */
   public static RowPredictions of(ModelSpec kind, float[] theta, DataSet samples) {
-    try (Model model = kind.create(samples.features(), samples.classes(), BATCH_ROWS);
-        ParameterVector values = ParameterVector.allocate(theta.length);
-        Batch batch = Batch.allocate(BATCH_ROWS, samples.features())) {
-      values.copyFrom(theta);
-      int width = model.outputs();
-      int[] rows = new int[Math.min(samples.size(), MAX_OUTPUTS / width)];
-      Arrays.setAll(rows, row -> (int) ((long) row * samples.size() / rows.length));
-      float[] targets = new float[rows.length];
-      float[] outputs = new float[rows.length * width];
-      float[] ofBatch = new float[BATCH_ROWS * width];
-      for (int first = 0; first < rows.length; first += BATCH_ROWS) {
-        batch.clear();
-        batch.add(samples, rows, first, Math.min(BATCH_ROWS, rows.length - first));
-        model.predict(values, batch, ofBatch);
-        System.arraycopy(ofBatch, 0, outputs, first * width, batch.rows() * width);
-        for (int row = 0; row < batch.rows(); row++) {
-          targets[first + row] = batch.target(row);
-        }
-      }
-      return new RowPredictions(targets, outputs);
-    }
+    int[] rows = new int[Math.min(samples.size(), MAX_OUTPUTS / Math.max(1, samples.classes()))];
+    Arrays.setAll(rows, row -> (int) ((long) row * samples.size() / rows.length));
+    DataSet shown = rows.length == samples.size() ? samples : samples.subset(rows);
+    return new RowPredictions(targetsOf(shown), Evaluator.outputsOf(kind, theta, shown));
   }
 
   /** Returns the predictions that the nodes made for a sharded table. */
   static RowPredictions of(TestPredictions collected) {
-    float[] targets = new float[collected.rows().size()];
+    return new RowPredictions(targetsOf(collected.rows()), collected.rows().featureArray());
+  }
+
+  private static float[] targetsOf(DataSet rows) {
+    float[] targets = new float[rows.size()];
     for (int row = 0; row < targets.length; row++) {
-      targets[row] = collected.rows().target(row);
+      targets[row] = rows.target(row);
     }
-    return new RowPredictions(targets, collected.rows().featureArray());
+    return targets;
+  }
+
+  /** Returns the ROC curve of a class against the rest. */
+  public RocCurve roc(int label) {
+    return RocCurve.of(
+        rows(), row -> probability(row, label), row -> label(row) == label, row -> 1);
   }
 
   public int rows() {

@@ -7,9 +7,7 @@ import dev.starling.data.DataSplit;
 import dev.starling.keys.Keys;
 import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.model.Batch;
 import dev.starling.model.ModelSpec;
-import dev.starling.params.ParameterVector;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TestPredictions;
@@ -46,7 +44,6 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 public final class RunEvaluator {
   private static final int MAX_SEEN = 2_000;
-  private static final int BATCH_ROWS = 256;
 
   private final RunAssembly assembly;
   private final RunDescription run;
@@ -183,10 +180,7 @@ public final class RunEvaluator {
    */
   private ModelScore adopt(TestPredictions predictions) {
     evaluationSet = new EvaluationSet(predictions.rows(), evaluationSet.target());
-    try (ParameterVector none = ParameterVector.allocate(0);
-        Batch batch = Batch.allocate(BATCH_ROWS, predictions.rows().features())) {
-      return evaluationSet.evaluate(predictions.identity(), none, batch);
-    }
+    return evaluationSet.evaluate(predictions.rows().featureArray(), predictions.classifies());
   }
 
   private static Optional<Problem> diagnoseLinks(RunMeasurements measured, float[] theta) {
