@@ -89,6 +89,15 @@ public record DataSchema(List<FeatureColumn> columns, Target target, Map<String,
         : columns.stream().mapToInt(FeatureColumn::features).sum();
   }
 
+  /** Returns the index of each column's first feature. */
+  public int[] firstFeatures() {
+    int[] firsts = new int[columns.size()];
+    for (int i = 1; i < firsts.length; i++) {
+      firsts[i] = firsts[i - 1] + columns.get(i - 1).features();
+    }
+    return firsts;
+  }
+
   /** Returns the indices of the columns that hold numbers or times. */
   public int[] numericColumns() {
     return IntStream.range(0, columns.size())

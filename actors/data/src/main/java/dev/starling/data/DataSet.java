@@ -1,6 +1,7 @@
 package dev.starling.data;
 
 import java.util.BitSet;
+import java.util.function.IntToDoubleFunction;
 
 /**
  * An in-memory data set: one row of float32 features and one target per sample.
@@ -214,6 +215,14 @@ public final class DataSet {
       return stored == column ? 1 : 0;
     }
     return stored;
+  }
+
+  /**
+   * Returns a view of the stored value that stands for a feature, by the row of a dense data set.
+   */
+  public IntToDoubleFunction storedValues(int feature) {
+    int value = layout.valueOf(feature);
+    return row -> featureArray[row * layout.values() + value];
   }
 
   /** Returns a numeric feature of all samples of a dense data set, with NaN where it is imputed. */

@@ -26,10 +26,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -150,32 +146,26 @@ public final class LocalSurvey {
   }
 
   private void warnOfUnknownCategories(DataSchema schema) {
-    List<FeatureColumn> columns = schema.categoricalColumns();
-    if (columns.isEmpty()) {
-      return;
+    if (!schema.categoricalColumns().isEmpty()) {
+      ask(OwnSummary.UNKNOWN_ROWS, schema)
+          .forEach((node, rows) -> warnOf(node, schema, OwnSummary.readUnknownRows(rows)));
     }
-    ask(OwnSummary.UNKNOWN_ROWS, schema)
-        .forEach(
-            (node, summary) -> {
-              LongBuffer rows = OwnSummary.readUnknownRows(summary);
-              List<String> affected = new ArrayList<>();
-              for (int i = 0; i < columns.size(); i++) {
-                if (rows.get(i) > 0) {
-                  affected.add(
-                      String.format(
-                          Locale.ROOT,
-                          "column '%s' (%,d %s)",
-                          columns.get(i).name(),
-                          rows.get(i),
-                          rows.get(i) == 1 ? "row" : "rows"));
-                }
-              }
-              if (!affected.isEmpty()) {
-                warnings.accept(
-                    "node %s has categories that the model treats as unknown, in %s; %s"
-                        .formatted(node, String.join(", ", affected), remedy()));
-              }
-            });
+  }
+
+  private void warnOf(String node, DataSchema schema, LongBuffer unknownRows) {
+    List<String> affected = new ArrayList<>();
+    for (FeatureColumn column : schema.categoricalColumns()) {
+      long rows = unknownRows.get();
+      if (rows > 0) {
+        String unit = rows == 1 ? "row" : "rows";
+        affected.add(String.format(Locale.ROOT, "column '%s' (%,d %s)", column.name(), rows, unit));
+      }
+    }
+    if (!affected.isEmpty()) {
+      warnings.accept(
+          "node %s has categories that the model treats as unknown, in %s; %s"
+              .formatted(node, String.join(", ", affected), remedy()));
+    }
   }
 
   private String remedy() {
@@ -195,30 +185,18 @@ public final class LocalSurvey {
             run.dataSeed(),
             TablePlan.NONE,
             new TableTask.SummarizeOwn(summary, LocalPlan.of(schema, List.of())));
-    ExecutorService threads = Executors.newCachedThreadPool();
-    try {
-      Map<String, Future<Optional<byte[]>>> pending = new TreeMap<>();
-      nodes.forEach(
-          (name, node) -> {
-            if (!silentNodes.contains(name)) {
-              pending.put(name, threads.submit(() -> node.execute(task, 0)));
-            }
-          });
-      SortedMap<String, byte[]> answers = new TreeMap<>();
-      for (String name : pending.keySet()) {
-        pending
-            .get(name)
-            .get()
-            .ifPresentOrElse(answer -> answers.put(name, answer), () -> silentNodes.add(name));
-      }
-      return answers;
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the nodes read their data", stopped);
-    } catch (ExecutionException fault) {
-      throw new IllegalStateException("cannot ask the nodes about their data", fault.getCause());
-    } finally {
-      threads.shutdownNow();
+    List<String> asked =
+        nodes.keySet().stream().filter(name -> !silentNodes.contains(name)).toList();
+    Iterator<Optional<byte[]>> results =
+        new TableWorkers(asked.stream().map(nodes::get).toList())
+            .onEach(node -> () -> node.execute(task, 0))
+            .iterator();
+    SortedMap<String, byte[]> answers = new TreeMap<>();
+    for (String name : asked) {
+      results
+          .next()
+          .ifPresentOrElse(answer -> answers.put(name, answer), () -> silentNodes.add(name));
     }
+    return answers;
   }
 }

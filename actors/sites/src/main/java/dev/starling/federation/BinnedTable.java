@@ -7,6 +7,7 @@ import dev.starling.data.Scale;
 import dev.starling.data.preprocessing.FeatureHistogram;
 import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.model.EmbeddingFit;
+import dev.starling.policy.RefusedException;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
@@ -53,7 +54,7 @@ public final class BinnedTable {
    * has the difference between the total and the sum of a column's bins.
    */
   public TableHistograms histograms() {
-    TableHistograms counted = TableHistograms.of(schema, unscaled);
+    TableHistograms counted = TableHistograms.of(schema, unscaled, binned -> binned);
     return new TableHistograms(
         counted.rows(),
         counted.histograms().stream().map(histogram -> histogram.mergedBelow(minCount)).toList());

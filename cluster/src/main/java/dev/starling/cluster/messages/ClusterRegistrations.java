@@ -21,6 +21,7 @@ import dev.starling.cluster.seal.RunSecret;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.SplitKey;
 import dev.starling.data.sample.SplitPoints;
+import dev.starling.data.schema.PackedSchema;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.group.Mean;
@@ -142,6 +143,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(655, TableTask.SummarizeOwn.class)
         .enumeration(656, OwnSummary.class)
         .record(657, LocalPlan.class)
+        .record(658, PackedSchema.class)
         .record(653, SplitPoints.class)
         .enumeration(654, SplitKey.class)
         .record(647, ColumnEmbedding.Numeric.class)

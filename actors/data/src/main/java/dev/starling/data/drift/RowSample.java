@@ -33,10 +33,7 @@ final class RowSample {
    */
   RowSample(DataSchema schema, boolean hasTargets) {
     columns = new ArrayList<>(schema.columns());
-    firstFeatures = new int[columns.size()];
-    for (int i = 1; i < firstFeatures.length; i++) {
-      firstFeatures[i] = firstFeatures[i - 1] + columns.get(i - 1).features();
-    }
+    firstFeatures = schema.firstFeatures();
     Target target = schema.target();
     if (hasTargets && target.isNumber()) {
       columns.add(FeatureColumn.ofNumbers(target.name(), target.scale().mean(), target.scale()));

@@ -6,6 +6,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /** Scales blocks of samples, and stores them row by row in a {@link RowLayout}. Immutable. */
@@ -83,20 +84,14 @@ public final class CompactRows {
     for (int i = 0; i < stored.length; i++) {
       if (!Float.isFinite(stored[i])) {
         int row = i / layout.values();
-        int column = columnOf(layout.firstFeature(i % layout.values()));
+        int found =
+            Arrays.binarySearch(schema.firstFeatures(), layout.firstFeature(i % layout.values()));
+        int column = found >= 0 ? found : -found - 2;
         throw outOfRange(
             file, lines[row], schema.columns().get(column), block.column(column).get(row));
       }
     }
     return new DataSet(file, layout, 0, stored, new float[block.rows()]).withMissing(missing);
-  }
-
-  private int columnOf(int feature) {
-    int column = -1;
-    for (int end = 0; end <= feature; ) {
-      end += schema.columns().get(++column).features();
-    }
-    return column;
   }
 
   public static DataException outOfRange(

@@ -2,6 +2,8 @@ package dev.starling.data.preprocessing;
 
 import dev.starling.data.AsinhTransform;
 import dev.starling.data.DataSchema;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.Listing;
 import dev.starling.data.Parallel;
 import dev.starling.data.Scale;
 import java.util.ArrayList;
@@ -84,17 +86,14 @@ public final class RobustScaling {
     List<String> names =
         schema.columns().stream()
             .filter(column -> !column.scales().get(0).isLinear())
-            .map(column -> "'" + column.name() + "'")
+            .map(FeatureColumn::name)
             .toList();
-    int listed = Math.min(names.size(), 10);
+
     return names.isEmpty()
         ? List.of()
         : List.of(
-            ("outliers or heavy tails are compressed with asinh in %s%s (add scale=standard to the"
-                    + " data source to turn this off)")
-                .formatted(
-                    String.join(", ", names.subList(0, listed)),
-                    listed < names.size() ? " and %,d more".formatted(names.size() - listed) : ""));
+            "outliers or heavy tails are compressed with asinh in %s (add scale=standard to the data source to turn this off)"
+                .formatted(Listing.quoted(names, 10)));
   }
 
   /** Draws one row from each of equally long blocks, at offsets that no period of the data has. */

@@ -7,6 +7,8 @@ import dev.starling.data.Scale;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -26,13 +28,20 @@ public record TableHistograms(long rows, List<FeatureHistogram> histograms) {
     histograms = List.copyOf(histograms);
   }
 
-  /** Counts the values of a dense table. Its numbers should be {@link FeatureHistogram#binned}. */
-  public static TableHistograms of(DataSchema schema, DataSet table) {
+  /**
+   * Counts the values of a dense table.
+   *
+   * @param binning must leave a feature few distinct numbers; see {@link FeatureHistogram#binned}
+   */
+  public static TableHistograms of(
+      DataSchema schema, DataSet table, UnaryOperator<float[]> binning) {
     List<FeatureHistogram> histograms = new ArrayList<>();
     for (Part part : parts(schema)) {
       histograms.add(
           FeatureHistogram.of(
-              part.categories > 0 ? part.categoriesIn(table) : table.numbers(part.feature)));
+              part.categories > 0
+                  ? part.categoriesIn(table)
+                  : binning.apply(table.numbers(part.feature))));
     }
     return new TableHistograms(table.size(), histograms);
   }
@@ -100,12 +109,13 @@ public record TableHistograms(long rows, List<FeatureHistogram> histograms) {
   public record Part(int feature, int categories, Scale scale) {
     /** Returns each row's category, or {@code categories} for an unknown one. */
     public float[] categoriesIn(DataSet table) {
-      int value = table.layout().valueOf(feature);
+      boolean isOneHot = table.layout().isOneHot(table.layout().valueOf(feature));
+      IntToDoubleFunction values = table.storedValues(feature);
       float[] found = new float[table.size()];
       for (int row = 0; row < found.length; row++) {
-        float stored = table.storedRows()[row * table.layout().values() + value];
+        float stored = (float) values.applyAsDouble(row);
         // A column of one category is stored as 0 or 1.
-        float index = table.layout().isOneHot(value) ? stored - feature : 1 - stored;
+        float index = isOneHot ? stored - feature : 1 - stored;
         found[row] = index < 0 ? categories : index;
       }
       return found;

@@ -2,10 +2,7 @@ package dev.starling.data.sample;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
-import dev.starling.data.FeatureColumn;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -62,18 +59,13 @@ public final class NearDuplicates {
   }
 
   private static int[] continuousFeatures(DataSet rows, DataSchema schema) {
-    List<Integer> features = new ArrayList<>();
-    int first = 0;
-    for (FeatureColumn column : schema.columns()) {
-      if (features.size() < MAX_COLUMNS
-          && !column.isCategorical()
-          && !column.isTime()
-          && isContinuous(rows, first)) {
-        features.add(first);
-      }
-      first += column.features();
-    }
-    return features.stream().mapToInt(feature -> feature).toArray();
+    int[] firsts = schema.firstFeatures();
+    return Arrays.stream(schema.numericColumns())
+        .filter(column -> !schema.columns().get(column).isTime())
+        .map(column -> firsts[column])
+        .filter(feature -> isContinuous(rows, feature))
+        .limit(MAX_COLUMNS)
+        .toArray();
   }
 
   private static boolean isContinuous(DataSet rows, int feature) {

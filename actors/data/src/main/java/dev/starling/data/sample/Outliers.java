@@ -112,20 +112,14 @@ public record Outliers(String column, String extreme, BitSet rows) {
                 "column '" + column.name() + "'",
                 column.scales().get(0),
                 set.size(),
-                valuesOf(set, feature),
+                set.storedValues(feature),
                 HARMLESS,
-                () -> Range.of(reference.size(), valuesOf(reference, feature), 0),
+                () -> Range.of(reference.size(), reference.storedValues(feature), 0),
                 OF_HELD_OUT)
             .ifPresent(found::add);
       }
     }
     return found;
-  }
-
-  private static IntToDoubleFunction valuesOf(DataSet set, int feature) {
-    int value = set.layout().valueOf(feature);
-    int width = set.layout().values();
-    return row -> set.storedRows()[row * width + value];
   }
 
   private static Optional<Outliers> find(

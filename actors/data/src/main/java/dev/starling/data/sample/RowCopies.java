@@ -1,6 +1,7 @@
 package dev.starling.data.sample;
 
 import dev.starling.data.DataSet;
+import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -41,65 +42,24 @@ public final class RowCopies {
   /** The group of equal rows that each of {@link #rows} is in. */
   private final int[] groups;
 
-  /** The position in {@link #rows} of each group's first row, in ascending order. */
-  private final int[] firsts;
+  /** The positions in {@link #rows} of each group's first row. */
+  private final BitSet firsts;
 
   private final BitSet copiedGroups = new BitSet();
 
   private RowCopies(Cells cells, int[] rows) {
     this.cells = cells;
     this.rows = rows;
-    groups = groupsOfEqualRows();
-    firsts = new int[count(groups)];
+    groups = numbered(cells.hashes(among(rows), rows.length, true));
+    firsts = new BitSet(rows.length);
     for (int row = 0, next = 0; row < groups.length; row++) {
       if (groups[row] == next) {
-        firsts[next++] = row;
+        firsts.set(row);
+        next++;
       } else {
         copiedGroups.set(groups[row]);
       }
     }
-  }
-
-  /**
-   * Hashes the rows twice. A hash table of all rows would take more memory than the samples of a
-   * narrow table do.
-   */
-  private int[] groupsOfEqualRows() {
-    long[] repeated = repeatedKeys(cells.hashes(among(rows), rows.length, true));
-    if (repeated.length == 0) {
-      return IntStream.range(0, rows.length).toArray();
-    }
-    int[] groupOfRepeated = new int[repeated.length];
-    Arrays.fill(groupOfRepeated, -1);
-    long[] hashes = cells.hashes(among(rows), rows.length, true);
-    int[] numbers = new int[rows.length];
-    for (int row = 0, next = 0; row < rows.length; row++) {
-      int place = Arrays.binarySearch(repeated, hashes[row]);
-      if (place >= 0 && groupOfRepeated[place] < 0) {
-        groupOfRepeated[place] = next++;
-      }
-      numbers[row] = place < 0 ? next++ : groupOfRepeated[place];
-    }
-    return numbers;
-  }
-
-  /** Returns the keys that occur more than once, in ascending order. Overwrites {@code keys}. */
-  private static long[] repeatedKeys(long[] keys) {
-    Arrays.sort(keys);
-    int count = 0;
-    for (int i = 1; i < keys.length; i++) {
-      if (keys[i] == keys[i - 1] && (count == 0 || keys[i] != keys[count - 1])) {
-        keys[count++] = keys[i];
-      }
-    }
-    return Arrays.copyOf(keys, count);
-  }
-
-  /** Sorts {@code keys} in place. */
-  private static int countDistinct(long[] keys) {
-    Arrays.sort(keys);
-    return (int)
-        IntStream.range(0, keys.length).filter(i -> i == 0 || keys[i] != keys[i - 1]).count();
   }
 
   /**
@@ -112,7 +72,7 @@ public final class RowCopies {
   public static Optional<int[]> groups(Cells cells, int[] rows, int[] classes) {
     RowCopies all = new RowCopies(cells, rows);
     boolean areCommon =
-        areCommon(all.firsts, row -> all.copiedGroups.get(all.groups[row]), classes);
+        areCommon(all.firsts.stream(), row -> all.copiedGroups.get(all.groups[row]), classes);
     return areCommon && !all.mayBeChance() ? Optional.of(all.groups) : Optional.empty();
   }
 
@@ -127,11 +87,12 @@ public final class RowCopies {
     RowCopies all =
         new RowCopies(
             Cells.of(train, heldOut), IntStream.range(0, offset + heldOut.size()).toArray());
-    int[] ofHeldOut = IntStream.range(0, heldOut.size()).toArray();
-    IntPredicate isCopy = row -> all.firsts[all.groups[offset + row]] < offset;
+    int groupsOfTraining = all.firsts.get(0, offset).cardinality();
+    IntPredicate isCopy = row -> all.groups[offset + row] < groupsOfTraining;
     BitSet copies = new BitSet();
-    if (areCommon(ofHeldOut, isCopy, classesOf(heldOut)) && !all.mayBeChance()) {
-      Arrays.stream(ofHeldOut).filter(isCopy).forEach(copies::set);
+    if (areCommon(IntStream.range(0, heldOut.size()), isCopy, classesOf(heldOut))
+        && !all.mayBeChance()) {
+      IntStream.range(0, heldOut.size()).filter(isCopy).forEach(copies::set);
     }
     return copies;
   }
@@ -147,20 +108,31 @@ public final class RowCopies {
     return Arrays.stream(groups).max().orElse(-1) + 1;
   }
 
-  /** Numbers the distinct keys from 0 in order of appearance, by open addressing. */
+  /**
+   * Numbers the distinct keys from 0 in order of appearance. The result also holds the chains of
+   * the hash table, because a table of its own would take more memory than a narrow table's samples
+   * do.
+   */
   public static int[] numbered(long[] keys) {
-    int[] rowInSlot = new int[(int) Math.min(Integer.MAX_VALUE - 8, 2L * keys.length + 1)];
-    Arrays.fill(rowInSlot, -1);
-    int[] numbers = new int[keys.length];
-    for (int row = 0, next = 0; row < keys.length; row++) {
-      int slot = Math.floorMod((keys[row] * 0x9E3779B97F4A7C15L) >>> 1, rowInSlot.length);
-      while (rowInSlot[slot] >= 0 && keys[rowInSlot[slot]] != keys[row]) {
-        slot = (slot + 1) % rowInSlot.length;
+    int[] heads = new int[keys.length / 2 + 1];
+    Arrays.fill(heads, -1);
+    // A key's first row links to the next in its bucket, and any later row to that first row.
+    int[] links = new int[keys.length];
+    BitSet repeats = new BitSet();
+    for (int row = 0; row < keys.length; row++) {
+      int bucket = Math.floorMod(RandomStream.scramble(keys[row]), heads.length);
+      int first = heads[bucket];
+      while (first >= 0 && keys[first] != keys[row]) {
+        first = links[first];
       }
-      numbers[row] = rowInSlot[slot] < 0 ? next++ : numbers[rowInSlot[slot]];
-      rowInSlot[slot] = row;
+      repeats.set(row, first >= 0);
+      links[row] = first >= 0 ? first : heads[bucket];
+      heads[bucket] = first >= 0 ? heads[bucket] : row;
     }
-    return numbers;
+    for (int row = 0, next = 0; row < keys.length; row++) {
+      links[row] = repeats.get(row) ? links[links[row]] : next++;
+    }
+    return links;
   }
 
   private static int[] classesOf(DataSet set) {
@@ -169,14 +141,16 @@ public final class RowCopies {
         .toArray();
   }
 
-  private static boolean areCommon(int[] rows, IntPredicate isCopied, int[] classes) {
+  private static boolean areCommon(IntStream rows, IntPredicate isCopied, int[] classes) {
     int[] sizes = new int[count(classes)];
     int[] copied = new int[sizes.length];
-    for (int row : rows) {
-      sizes[classes[row]]++;
-      copied[classes[row]] += isCopied.test(row) ? 1 : 0;
-    }
-    return Arrays.stream(copied).sum() >= Math.max(MIN_COPIED_ROWS, COMMON_SHARE * rows.length)
+    rows.forEach(
+        row -> {
+          sizes[classes[row]]++;
+          copied[classes[row]] += isCopied.test(row) ? 1 : 0;
+        });
+    return Arrays.stream(copied).sum()
+            >= Math.max(MIN_COPIED_ROWS, COMMON_SHARE * Arrays.stream(sizes).sum())
         || IntStream.range(0, sizes.length)
             .anyMatch(
                 label ->
@@ -189,17 +163,18 @@ public final class RowCopies {
    * some rows with equal features differ in their targets, which copies never do.
    */
   private boolean mayBeChance() {
-    if (rows.length > (long) MAX_MEAN_COPIES * firsts.length) {
+    int distinct = firsts.cardinality();
+    if (rows.length > (long) MAX_MEAN_COPIES * distinct) {
       return true;
     }
     Map<Integer, Double> chances = chancesOfEqualCells();
     double ofTarget = chances.getOrDefault(Cells.TARGET, 1.0);
     chances.remove(Cells.TARGET);
     double ofFeatures = chances.values().stream().reduce(1.0, (a, b) -> a * b);
-    if (firsts.length * ofFeatures >= CHANCE_SHARE * COMMON_SHARE) {
+    if (distinct * ofFeatures >= CHANCE_SHARE * COMMON_SHARE) {
       return true;
     }
-    int conflicts = firsts.length - countDistinct(cells.hashes(among(rows), rows.length, false));
+    int conflicts = distinct - count(numbered(cells.hashes(among(rows), rows.length, false)));
     double copiesPerConflict = Math.max(1, ofTarget / (1 - ofTarget));
     return conflicts > 0
         && conflicts * copiesPerConflict >= CHANCE_SHARE * copiedGroups.cardinality();
@@ -207,9 +182,10 @@ public final class RowCopies {
 
   /** Returns for each column the probability that two draws from the distinct rows agree in it. */
   private Map<Integer, Double> chancesOfEqualCells() {
-    int size = Math.min(SAMPLED_ROWS, firsts.length);
+    int[] distinct = firsts.stream().toArray();
+    int size = Math.min(SAMPLED_ROWS, distinct.length);
     int[] sample = new int[size];
-    Arrays.setAll(sample, i -> rows[firsts[(int) ((long) i * firsts.length / size)]]);
+    Arrays.setAll(sample, i -> rows[distinct[(int) ((long) i * distinct.length / size)]]);
     Map<Integer, Map<Long, Integer>> counts = new HashMap<>();
     cells.forEach(
         among(sample),

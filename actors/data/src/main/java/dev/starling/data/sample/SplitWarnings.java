@@ -3,7 +3,7 @@ package dev.starling.data.sample;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.RowLayout;
+import dev.starling.data.Listing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /**
@@ -46,25 +47,18 @@ public final class SplitWarnings {
 
   /** Returns a line for each set that lacks a class. */
   public static List<String> ofClasses(DataSplit data) {
-    List<String> warnings = new ArrayList<>();
     List<String> names = data.schema().target().classes();
-    addMissing(classesIn(data.train()), names, "training", "the model cannot learn them", warnings);
-    addMissing(
-        classesIn(data.validation()),
-        names,
-        "validation",
-        "its scores say nothing of them",
-        warnings);
-    addMissing(classesIn(data.test()), names, "test", "its scores say nothing of them", warnings);
-    return warnings;
+    return Stream.of(
+            ofMissingClasses("training", names, classesIn(data.train())),
+            ofMissingClasses("validation", names, classesIn(data.validation())),
+            ofMissingClasses("test", names, classesIn(data.test())))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Returns a line if a class has no training rows. */
   public static List<String> ofTrainingClasses(List<String> names, long[] rows) {
-    List<String> warnings = new ArrayList<>();
-    addMissing(
-        label -> rows[label] > 0, names, "training", "the model cannot learn them", warnings);
-    return warnings;
+    return ofMissingClasses("training", names, label -> rows[label] > 0);
   }
 
   private static IntPredicate classesIn(DataSet set) {
@@ -74,28 +68,17 @@ public final class SplitWarnings {
     return present::get;
   }
 
-  private static void addMissing(
-      IntPredicate isPresent,
-      List<String> names,
-      String setName,
-      String effect,
-      List<String> warnings) {
+  private static List<String> ofMissingClasses(
+      String set, List<String> names, IntPredicate isPresent) {
     List<String> missing =
-        IntStream.range(0, names.size())
-            .filter(label -> !isPresent.test(label))
-            .mapToObj(label -> "'" + names.get(label) + "'")
-            .toList();
-    if (!missing.isEmpty()) {
-      warnings.add(
-          "warning: the %s set has no samples of class %s%s, so %s"
-              .formatted(
-                  setName,
-                  String.join(", ", missing.subList(0, Math.min(MAX_LISTED, missing.size()))),
-                  missing.size() > MAX_LISTED
-                      ? " and " + (missing.size() - MAX_LISTED) + " more"
-                      : "",
-                  effect));
-    }
+        IntStream.range(0, names.size()).filter(isPresent.negate()).mapToObj(names::get).toList();
+    String effect =
+        set.equals("training") ? "the model cannot learn them" : "its scores say nothing of them";
+    return missing.isEmpty()
+        ? List.of()
+        : List.of(
+            "warning: the %s set has no samples of class %s, so %s"
+                .formatted(set, Listing.quoted(missing, MAX_LISTED), effect));
   }
 
   /** Returns a line if rows have near duplicates, and {@code set} was drawn from them at random. */
@@ -121,7 +104,8 @@ public final class SplitWarnings {
     List<String> warnings = new ArrayList<>();
     int first = 0;
     for (FeatureColumn column : columns) {
-      double[] values = values(train, rows, first);
+      // A numeric column's first feature, or the index of a categorical column's category.
+      double[] values = Arrays.stream(rows).mapToDouble(train.storedValues(first)).toArray();
       first += column.features();
       if (leaks(values, targets, column.isCategorical(), train.classes())) {
         warnings.add(
@@ -132,15 +116,6 @@ public final class SplitWarnings {
       }
     }
     return warnings.subList(0, Math.min(MAX_LISTED, warnings.size()));
-  }
-
-  /** Returns a numeric column's first feature, or the index of a categorical column's category. */
-  private static double[] values(DataSet set, int[] rows, int first) {
-    RowLayout layout = set.layout();
-    int value = layout.valueOf(first);
-    return Arrays.stream(rows)
-        .mapToDouble(row -> set.storedRows()[row * layout.values() + value])
-        .toArray();
   }
 
   private static Optional<String> identifier(String name, double[] values) {

@@ -1,13 +1,14 @@
 package dev.starling.data.schema;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -31,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -55,6 +57,18 @@ public final class SchemaJson {
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
+
+  /** Writes one line, with a space after each colon and comma. */
+  private static final ObjectWriter ONE_LINE =
+      MAPPER.writer(
+          new DefaultPrettyPrinter(
+                  Separators.createDefaultInstance()
+                      .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                      .withObjectEntrySpacing(Separators.Spacing.AFTER)
+                      .withArrayValueSpacing(Separators.Spacing.AFTER)
+                      .withArrayEmptySeparator(""))
+              .withObjectIndenter(null)
+              .withArrayIndenter(null));
 
   private SchemaJson() {}
 
@@ -121,29 +135,9 @@ public final class SchemaJson {
 
   private static String line(ObjectNode entry) {
     try {
-      return MAPPER.writer(new Spaced()).writeValueAsString(entry);
+      return ONE_LINE.writeValueAsString(entry);
     } catch (JsonProcessingException error) {
       throw new IllegalStateException("cannot write a schema as JSON", error);
-    }
-  }
-
-  /** Writes one line, with a space after each colon and comma. */
-  private static final class Spaced extends MinimalPrettyPrinter {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    public void writeObjectFieldValueSeparator(JsonGenerator json) throws IOException {
-      json.writeRaw(": ");
-    }
-
-    @Override
-    public void writeObjectEntrySeparator(JsonGenerator json) throws IOException {
-      json.writeRaw(", ");
-    }
-
-    @Override
-    public void writeArrayValueSeparator(JsonGenerator json) throws IOException {
-      json.writeRaw(", ");
     }
   }
 
@@ -207,9 +201,9 @@ public final class SchemaJson {
     Set<String> names = new HashSet<>();
     List<FeatureColumn> columns = new ArrayList<>();
     for (JsonNode node : tree.get("features")) {
-      columns.add(new Entry(node, names, ranges).column());
+      columns.add(Entry.parse(node, names, ranges, Entry::column));
     }
-    Target target = new Entry(tree.get("target"), names, ranges).target();
+    Target target = Entry.parse(tree.get("target"), names, ranges, Entry::target);
     Map<String, String> units = new HashMap<>();
     tree.path("units")
         .properties()
@@ -223,73 +217,72 @@ public final class SchemaJson {
     private final String name;
     private final Range range;
 
-    Entry(JsonNode entry, Set<String> names, Map<String, Range> ranges) {
-      name = NormalCell.of(entry.path("name").asText(""));
-      if (!(entry instanceof ObjectNode object) || name.isEmpty()) {
-        throw new IllegalArgumentException("each feature and the target need a 'name'");
-      }
-      node = object.put("name", name);
-      if (!names.add(name)) {
-        throw invalid("the name occurs twice", null);
-      }
+    private Entry(ObjectNode node, String name) {
+      this.node = node.put("name", name);
+      this.name = name;
       range = node.has(RANGE) ? range(node.remove(RANGE)) : null;
-      if (range != null) {
-        ranges.put(name, range);
+    }
+
+    /** Reads an entry, adds its name and its range, and names the column in any error. */
+    static <T> T parse(
+        JsonNode node, Set<String> names, Map<String, Range> ranges, Function<Entry, T> reading) {
+      String name = NormalCell.of(node.path("name").asText(""));
+      if (!(node instanceof ObjectNode object) || name.isEmpty()) {
+        throw new DataException("each feature and the target need a 'name'");
+      }
+      try {
+        if (!names.add(name)) {
+          throw new DataException("the name occurs twice");
+        }
+        Entry entry = new Entry(object, name);
+        ranges.compute(name, (same, absent) -> entry.range);
+        return reading.apply(entry);
+      } catch (IllegalArgumentException error) {
+        throw new DataException("column '%s': %s".formatted(name, error.getMessage()), error);
       }
     }
 
-    private Range range(JsonNode ends) {
+    private static Range range(JsonNode ends) {
       if (ends.size() != 2 || !ends.path(0).isNumber() || !ends.path(1).isNumber()) {
-        throw invalid("'range' must be two numbers, such as [0, 100]", null);
+        throw new DataException("'range' must be two numbers, such as [0, 100]");
       }
-      try {
-        return new Range(ends.get(0).asDouble(), ends.get(1).asDouble());
-      } catch (IllegalArgumentException error) {
-        throw invalid(error.getMessage(), error);
-      }
+      return new Range(ends.get(0).asDouble(), ends.get(1).asDouble());
     }
 
     FeatureColumn column() {
       int words = distinct("words");
       ColumnEntry given = bind(ColumnEntry.class);
       if (words > 0 ? range != null : range == null && given.scales() == null) {
-        throw invalid("either 'range' (numeric) or 'words' (categorical) is needed", null);
+        throw new DataException("either 'range' (numeric) or 'words' (categorical) is needed");
       }
-      try {
-        int pooled = Boolean.TRUE.equals(given.pooled()) ? 1 : 0;
-        int features =
-            given.time() != null ? given.time().features().size() : Math.max(1, words) + pooled;
-        List<ScaleEntry> scales =
-            given.scales() != null
-                ? SchemaEntries.whole("scales", given.scales())
-                : defaultScales(features, range).stream().map(ScaleEntry::of).toList();
-        double filling =
-            given.filling() != null
-                ? given.filling()
-                : scales.isEmpty() ? 0 : scales.get(0).scale().undo(0);
-        if (!Double.isFinite(filling)) {
-          throw new IllegalArgumentException("'filling' must be finite");
-        }
-        return new ColumnEntry(name, given.words(), given.pooled(), given.time(), filling, scales)
-            .column();
-      } catch (IllegalArgumentException error) {
-        throw invalid(error.getMessage(), error);
+      int pooled = Boolean.TRUE.equals(given.pooled()) ? 1 : 0;
+      int features =
+          given.time() != null ? given.time().features().size() : Math.max(1, words) + pooled;
+      List<ScaleEntry> scales =
+          given.scales() != null
+              ? SchemaEntries.whole("scales", given.scales())
+              : defaultScales(features, range).stream().map(ScaleEntry::of).toList();
+      double filling =
+          given.filling() != null
+              ? given.filling()
+              : scales.isEmpty() ? 0 : scales.get(0).scale().undo(0);
+      if (!Double.isFinite(filling)) {
+        throw new IllegalArgumentException("'filling' must be finite");
       }
+      return new ColumnEntry(name, given.words(), given.pooled(), given.time(), filling, scales)
+          .column();
     }
 
     Target target() {
       int classes = distinct("classes");
       TargetEntry given = bind(TargetEntry.class);
       if ((classes > 0) == (range != null || given.mean() != null)) {
-        throw invalid("either 'classes' (classification) or 'range' (regression) is needed", null);
+        throw new DataException(
+            "either 'classes' (classification) or 'range' (regression) is needed");
       }
-      try {
-        return range != null && given.mean() == null
-            ? Target.ofNumber(name, range.scale())
-            : given.target();
-      } catch (IllegalArgumentException error) {
-        throw invalid(error.getMessage(), error);
-      }
+      return range != null && given.mean() == null
+          ? Target.ofNumber(name, range.scale())
+          : given.target();
     }
 
     /** Normalizes a list of categories as cells are, and returns their number. */
@@ -299,14 +292,15 @@ public final class SchemaJson {
       }
       JsonNode given = node.get(key);
       if (!given.isArray() || given.isEmpty()) {
-        throw invalid("'%s' must be a list that is not empty".formatted(key), null);
+        throw new DataException("'%s' must be a list that is not empty".formatted(key));
       }
       ArrayNode normalized = node.putArray(key);
       Set<String> seen = new HashSet<>();
       for (JsonNode each : given) {
         String text = NormalCell.of(each.asText());
         if (each.isContainerNode() || each.isNull() || !seen.add(text)) {
-          throw invalid("'%s' must list different texts, but has %s".formatted(key, each), null);
+          throw new DataException(
+              "'%s' must list different texts, but has %s".formatted(key, each));
         }
         normalized.add(text);
       }
@@ -317,18 +311,14 @@ public final class SchemaJson {
       try {
         return MAPPER.treeToValue(node, type);
       } catch (UnrecognizedPropertyException error) {
-        throw invalid("unknown key '%s'".formatted(error.getPropertyName()), error);
+        throw new DataException("unknown key '%s'".formatted(error.getPropertyName()), error);
       } catch (JsonProcessingException error) {
         String key =
             error instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()
                 ? mapping.getPath().get(0).getFieldName()
                 : "a key";
-        throw invalid("'%s' has a value of the wrong type".formatted(key), error);
+        throw new DataException("'%s' has a value of the wrong type".formatted(key), error);
       }
-    }
-
-    private IllegalArgumentException invalid(String reason, Exception cause) {
-      return new IllegalArgumentException("column '%s': %s".formatted(name, reason), cause);
     }
   }
 }

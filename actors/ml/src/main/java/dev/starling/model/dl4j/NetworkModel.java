@@ -36,7 +36,7 @@ final class NetworkModel implements LibraryModel {
   private final RunningStatistics statistics;
   private final List<ParameterBlock> blocks;
   private final int[] frozen;
-  private final Labels labels;
+  private final LabelMatrix labels;
   private final Optional<WeightedLoss> weightedLoss;
   private final List<QuickConvolution> convolutions;
   private final ParameterVector results;
@@ -69,7 +69,7 @@ final class NetworkModel implements LibraryModel {
             .filter(ParameterBlock::isFrozen)
             .flatMapToInt(ParameterBlock::indices)
             .toArray();
-    labels = new Labels(maxBatch, outputs);
+    labels = new LabelMatrix(maxBatch, outputs);
     weightedLoss = WeightedLoss.in(layered.last());
     results = ParameterVector.allocate(Math.multiplyExact(maxBatch, outputs));
   }

@@ -1,7 +1,6 @@
 package dev.starling.run.local;
 
 import dev.starling.data.DataSchema;
-import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.FeatureHistogram;
@@ -39,7 +38,9 @@ public enum OwnSummary {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       if (this == HISTOGRAMS) {
-        write(out, histograms(schema, OwnData.read(folder, run)));
+        write(
+            out,
+            TableHistograms.of(schema, OwnData.read(folder, run), OwnSummary::binnedWithExtremes));
         return bytes.toByteArray();
       }
       List<CategoryIndex> counted = OwnData.countCategories(folder, run);
@@ -67,19 +68,6 @@ public enum OwnSummary {
       }
     }
     return rows;
-  }
-
-  private static TableHistograms histograms(DataSchema schema, DataSet table) {
-    return new TableHistograms(
-        table.size(),
-        TableHistograms.parts(schema).stream()
-            .map(
-                part ->
-                    part.categories() > 0
-                        ? part.categoriesIn(table)
-                        : binnedWithExtremes(table.numbers(part.feature())))
-            .map(FeatureHistogram::of)
-            .toList());
   }
 
   /** Keeps the least and the greatest number, because an embedding is constant beyond its knots. */

@@ -4,6 +4,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.LoadProgress;
 import dev.starling.data.source.DataSource;
 import dev.starling.data.source.ShardedTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,10 +12,13 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -61,18 +65,23 @@ public record TableWorkers(List<Node> nodes) {
     TableTask verify =
         new TableTask(source.name(), seed, plan, new TableTask.KeepSample(List.of()));
     TableTask keep = new TableTask(source.name(), seed, plan, new TableTask.KeepSample(sample));
+    onEach(node -> () -> node.execute(verify, 0).isPresent() && node.execute(keep, 0).isPresent());
+  }
+
+  /** Does some work with all nodes at once, and returns the results in their order; blocks. */
+  public <T> List<T> onEach(Function<Node, Callable<T>> work) {
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
-      threads.invokeAll(
-          nodes.stream()
-              .<Callable<Boolean>>map(
-                  node ->
-                      () ->
-                          node.execute(verify, 0).isPresent() && node.execute(keep, 0).isPresent())
-              .toList());
+      List<T> results = new ArrayList<>();
+      for (Future<T> result : threads.invokeAll(nodes.stream().map(work).toList())) {
+        results.add(result.get());
+      }
+      return results;
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the nodes received the sample", stopped);
+      throw new IllegalStateException("interrupted while the nodes read their data", stopped);
+    } catch (ExecutionException fault) {
+      throw new IllegalStateException("cannot ask the nodes about their data", fault.getCause());
     } finally {
       threads.shutdownNow();
     }

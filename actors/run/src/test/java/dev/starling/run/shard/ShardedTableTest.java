@@ -204,7 +204,7 @@ class ShardedTableTest {
   void shouldStateTheHeapBeforeLoadingAShareThatCannotFit() {
     TablePlan huge =
         new TablePlan(
-            "", plan().deflated(), List.of(1L << 40, 1L, 1L), List.of(), false, plan().points(), 0);
+            "", plan().packed(), List.of(1L << 40, 1L, 1L), List.of(), false, plan().points(), 0);
 
     assertThatThrownBy(
             new LearnerRows(table().scan(plan().points()), huge, 3).load(0, new LoadProgress())

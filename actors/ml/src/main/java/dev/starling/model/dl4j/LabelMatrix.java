@@ -8,12 +8,12 @@ import org.nd4j.linalg.api.ndarray.INDArray;
  * Converts a batch's targets to DL4J labels: one-hot rows, or the target itself for a single
  * output. Used by one thread at a time.
  */
-final class Labels implements AutoCloseable {
+final class LabelMatrix implements AutoCloseable {
   private final int width;
   private final ParameterVector values;
   private final ParameterVector weights;
 
-  Labels(int maxBatch, int width) {
+  LabelMatrix(int maxBatch, int width) {
     this.width = width;
     values = ParameterVector.allocate(Math.multiplyExact(maxBatch, width));
     weights = ParameterVector.allocate(maxBatch);
