@@ -9,6 +9,7 @@ import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
 import dev.starling.policy.Rule;
 import dev.starling.policy.SitePolicy;
+import dev.starling.stored.RunMigration;
 import dev.starling.summary.RunSummary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,6 +68,7 @@ class ManualWordsTest {
   @MethodSource("pages")
   void shouldNameKeysThatExist(ManualPage page) {
     Set<String> known = new HashSet<>(Keys.names());
+    known.addAll(RunMigration.keysOfStoredRuns().keySet());
     Set<String> blocks = known.stream().map(ManualWordsTest::block).collect(Collectors.toSet());
     known.addAll(summaryKeys());
     known.addAll(SitePolicy.keys());

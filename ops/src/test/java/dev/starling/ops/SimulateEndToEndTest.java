@@ -132,6 +132,12 @@ class SimulateEndToEndTest {
     Capture replay = Capture.of("replay", out.toString());
     assertThat(replay.code()).isEqualTo(1);
     assertThat(replay.out()).contains("differs: now ");
+    assertThat(replay.err()).doesNotContain("release");
+
+    Path versions = RunDirectory.open(out).versions();
+    Files.writeString(
+        versions, Files.readString(versions).replaceFirst("starling .*", "starling 0.6.0"));
+    assertThat(Capture.of("replay", out.toString()).err()).contains("comes from release 0.6.0");
   }
 
   @Test

@@ -6,11 +6,16 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tells which release of Starling wrote a stored result. Stateless. */
 public final class Releases {
+  /** The column that names the release of each run of an experiment. */
+  public static final String COLUMN = "release";
+
   /** Releases 0.3 to 0.7 recorded a number after this prefix, which identifies them. */
   private static final String BEHAVIOUR = "behaviour-version ";
 
@@ -31,9 +36,21 @@ public final class Releases {
         .orElseGet(() -> byBehaviour(directory.versions()));
   }
 
-  /** Returns the release of those rows of an experiment that do not name theirs. */
-  public static String ofExperiment(Path directory) {
-    return byBehaviour(directory.resolve("behaviour-version.txt"));
+  /**
+   * Migrates a CSV file of an experiment, so that its last column is {@value #COLUMN}.
+   *
+   * @param lines the header and the rows; not empty
+   * @param directory the experiment's, which tells the release of rows that name none
+   */
+  public static List<String> withColumn(List<String> lines, Path directory) {
+    if (lines.get(0).endsWith("," + COLUMN)) {
+      return lines;
+    }
+    String release = byBehaviour(directory.resolve("behaviour-version.txt"));
+    return Stream.concat(
+            Stream.of(lines.get(0) + "," + COLUMN),
+            lines.stream().skip(1).map(line -> line + "," + release))
+        .toList();
   }
 
   private static String byBehaviour(Path file) {

@@ -179,6 +179,23 @@ class RunMigrationTest {
     assertThat(again.announced()).hasSize(2).isEqualTo(first.announced());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "local-sgd, every=4, sync-period=4",
+    "divshare, every=4, fragments=4",
+    "diloco, outer-momentum=0.5, outer-momentum=0.5",
+    "qg-dmsgd, outer-momentum=0.5, momentum=0.5",
+    "streaming-diloco, share=0.5, fragment-fraction=0.5",
+    "dsgd, every=4, "
+  })
+  void shouldRenameTheSharedSettingsOfAnExperimentByItsAlgorithm(
+      String algorithm, String former, String now) {
+    String name = "algorithm.name=" + algorithm;
+
+    assertThat(RunMigration.ofExperiment(List.of("algorithm." + former, name)))
+        .isEqualTo(now == null ? List.of(name) : List.of("algorithm." + now, name));
+  }
+
   private Path write(String name, String text) throws IOException {
     return Files.writeString(folder.resolve(name), text);
   }

@@ -44,6 +44,13 @@ public record Experiment(
     refused = List.copyOf(refused);
   }
 
+  /** Returns a copy with other points. */
+  public Experiment withPoints(List<SweepPoint> others) {
+    return new Experiment(
+        name, claim, refutedBy, remark, engine, keys, figures, across, against, ranking, axes,
+        others, refused, text);
+  }
+
   /** Returns the total number of runs. */
   public int runs() {
     return points.stream().mapToInt(SweepPoint::seeds).sum();

@@ -178,8 +178,8 @@ final class LearnerSweep implements SweepEngine {
   }
 
   @Override
-  public void resumeIn(Path directory) {
-    host.resumeIn(directory);
+  public void resumeIn(Path directory, String release) {
+    host.resumeIn(directory, release);
   }
 
   private String meaning(String key) {

@@ -68,7 +68,7 @@ public interface SweepEngine {
       Function<ConfigOrigin, String> place);
 
   /** Names the directory for intermediate results, and loads those of an earlier start. */
-  default void resumeIn(Path directory) {}
+  default void resumeIn(Path directory, String release) {}
 
   /** A diagnostic column of the rows, as opposed to a metric. */
   record SweepCheck(String column, String meaning) {}

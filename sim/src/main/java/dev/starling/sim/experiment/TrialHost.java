@@ -20,6 +20,6 @@ public interface TrialHost {
   /** Returns the theoretical predictions by {@link LearnerFigure} ordinal; NaN for none. */
   double[] theory(TrialPlan plan, long seed);
 
-  /** Names the directory for the results of tuning, and loads those of an earlier start. */
-  default void resumeIn(Path directory) {}
+  /** Names the directory for the results of tuning, and loads those that this release has made. */
+  default void resumeIn(Path directory, String release) {}
 }

@@ -6,6 +6,7 @@ import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.experiment.TrialResult;
 import dev.starling.sim.staleness.StalenessTheory;
+import dev.starling.stored.Releases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,20 +20,24 @@ import java.util.Locale;
  * @param checks diagnostics, in the order of the engine's checks
  * @param measured in the order of the engine's metrics; NaN if not measured
  * @param theory in the order of the engine's metrics; NaN if there is no prediction
+ * @param release the version of Starling that made the run
  */
 record SweepRow(
     List<String> identity,
     StalenessTheory.Kind kind,
     List<Double> checks,
     List<Double> measured,
-    List<Double> theory) {
-  static SweepRow of(Experiment experiment, SweepPoint point, long seed, TrialResult result) {
+    List<Double> theory,
+    String release) {
+  static SweepRow of(
+      Experiment experiment, SweepPoint point, long seed, TrialResult result, String release) {
     return new SweepRow(
         identity(experiment, point, seed),
         result.kind(),
         result.checks(),
         result.measured(),
-        result.theory());
+        result.theory(),
+        release);
   }
 
   /** Returns the unique key of a run: arm, settings and seed. */
@@ -55,6 +60,7 @@ record SweepRow(
       cells.add(figure.column());
       cells.add(figure.column() + "_theory");
     }
+    cells.add(Releases.COLUMN);
     return cells;
   }
 
@@ -71,6 +77,7 @@ record SweepRow(
       lines.add(
           List.of(figure.column() + "_theory", "analytical prediction; empty if there is none"));
     }
+    lines.add(List.of(Releases.COLUMN, "version of Starling that made the run"));
     return lines;
   }
 
@@ -82,6 +89,7 @@ record SweepRow(
       cells.add(cell(measured.get(i)));
       cells.add(cell(theory.get(i)));
     }
+    cells.add(release);
     return CommaLine.of(cells);
   }
 
@@ -95,7 +103,7 @@ record SweepRow(
     int figures = identity + 1 + experiment.engine().checks().size();
     List<Double> measured = new ArrayList<>();
     List<Double> theory = new ArrayList<>();
-    for (int i = figures; i < cells.size(); i += 2) {
+    for (int i = figures; i < columns - 1; i += 2) {
       measured.add(number(cells.get(i)));
       theory.add(number(cells.get(i + 1)));
     }
@@ -104,7 +112,8 @@ record SweepRow(
         StalenessTheory.Kind.valueOf(cells.get(identity).toUpperCase(Locale.ROOT)),
         cells.subList(identity + 1, figures).stream().map(SweepRow::number).toList(),
         measured,
-        theory);
+        theory,
+        cells.get(columns - 1));
   }
 
   /** Formats a number at full precision, and NaN as an empty cell. */

@@ -7,19 +7,21 @@ import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.TrialHost;
+import dev.starling.stored.Releases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -35,23 +37,41 @@ public final class SweepRows {
 
   private final Path file;
   private final Experiment experiment;
+  private final String release;
   private final Map<List<String>, SweepRow> rows = new HashMap<>();
+
+  /** The rows of each point after {@link #byRelease}; otherwise empty. */
+  private final Map<SweepPoint, List<SweepRow>> parts;
 
   private final CurveRows curves;
 
-  private SweepRows(Path file, Experiment experiment) {
+  private SweepRows(
+      Path file,
+      Experiment experiment,
+      String release,
+      Map<SweepPoint, List<SweepRow>> parts,
+      CurveRows curves) {
     this.file = file;
     this.experiment = experiment;
-    curves = new CurveRows(directory(), experiment);
+    this.release = release;
+    this.parts = parts;
+    this.curves = curves;
   }
 
   /**
    * Opens or creates {@code rows.csv} in {@code directory}.
    *
+   * @param release the version of Starling that makes the remaining runs
    * @throws RunConfigException if the stored rows belong to another experiment
    */
-  public static SweepRows open(Path directory, Experiment experiment) {
-    SweepRows rows = new SweepRows(directory.resolve(FILE), experiment);
+  public static SweepRows open(Path directory, Experiment experiment, String release) {
+    SweepRows rows =
+        new SweepRows(
+            directory.resolve(FILE),
+            experiment,
+            release,
+            Map.of(),
+            new CurveRows(directory, experiment));
     try {
       rows.readOrBegin();
       rows.curves.resume(rows.rows.keySet());
@@ -70,11 +90,57 @@ public final class SweepRows {
       return false;
     }
     try (Stream<String> lines = Files.lines(file)) {
-      String header = CommaLine.of(SweepRow.header(experiment));
-      return lines.findFirst().filter(stored -> !header.startsWith(stored)).isPresent();
+      return lines.findFirst().filter(stored -> newColumns(stored, experiment) < 0).isPresent();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot use " + file + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Returns how many metrics' columns a stored header lacks; -1 if it differs otherwise. */
+  private static int newColumns(String storedHeader, Experiment experiment) {
+    List<String> all = SweepRow.header(experiment);
+    List<String> stored =
+        CommaLine.cells(storedHeader.replaceFirst("," + Releases.COLUMN + "$", ""));
+    return stored.size() < all.size() && stored.equals(all.subList(0, stored.size()))
+        ? all.size() - 1 - stored.size()
+        : -1;
+  }
+
+  /** Returns the experiment whose points these rows belong to. */
+  public Experiment experiment() {
+    return experiment;
+  }
+
+  String release() {
+    return release;
+  }
+
+  /** Returns the releases that made the runs, in alphabetical order. */
+  public List<String> releases() {
+    return rows.values().stream().map(SweepRow::release).distinct().sorted().toList();
+  }
+
+  /**
+   * Returns the rows of a finished sweep for its results. If several releases made the runs, each
+   * arm is divided into one arm per release, so that no mean mixes them.
+   */
+  public SweepRows byRelease() {
+    List<String> releases = releases();
+    if (releases.size() < 2) {
+      return this;
+    }
+    Map<SweepPoint, List<SweepRow>> divided = new LinkedHashMap<>();
+    for (String each : releases) {
+      for (SweepPoint point : experiment.points()) {
+        List<SweepRow> runs = of(point).stream().filter(row -> row.release().equals(each)).toList();
+        if (!runs.isEmpty() || point.seeds() == 0) {
+          String arm = point.arm() + " (" + each + ")";
+          divided.put(new SweepPoint(arm, point.trial(), point.firstSeed(), runs.size()), runs);
+        }
+      }
+    }
+    return new SweepRows(
+        file, experiment.withPoints(List.copyOf(divided.keySet())), release, divided, curves);
   }
 
   Path directory() {
@@ -103,6 +169,9 @@ public final class SweepRows {
 
   /** Returns the rows of a point in seed order; all of them must exist. */
   List<SweepRow> of(SweepPoint point) {
+    if (parts.containsKey(point)) {
+      return parts.get(point);
+    }
     long first = point.firstSeed();
     return LongStream.range(first, first + point.seeds())
         .mapToObj(seed -> Objects.requireNonNull(find(point, seed), "a run is missing"))
@@ -144,22 +213,18 @@ public final class SweepRows {
       replace(header + END);
       return;
     }
-    String stored = whole.lines().findFirst().orElseThrow();
-    if (header.startsWith(stored + ",")) {
-      // Written by a version with fewer metrics: pad the rows with the new trailing columns.
-      String empty = header.substring(stored.length()).replaceAll("[^,]", "");
-      whole =
-          whole
-              .lines()
-              .skip(1)
-              .map(line -> line + empty + END)
-              .collect(Collectors.joining("", header + END, ""));
-      text = whole;
-      replace(whole);
-    }
-    List<String> lines = whole.lines().toList();
-    if (!lines.get(0).equals(header)) {
+    List<String> stored = Releases.withColumn(whole.lines().toList(), directory());
+    int newColumns = newColumns(stored.get(0), experiment);
+    if (newColumns < 0) {
       throw foreign(1);
+    }
+    List<String> lines = new ArrayList<>(List.of(header));
+    for (String line : stored.subList(1, stored.size())) {
+      // A version with fewer metrics has no cells for the last ones.
+      lines.add(
+          new StringBuilder(line)
+              .insert(Math.max(0, line.lastIndexOf(',')), ",".repeat(newColumns))
+              .toString());
     }
     Set<List<String>> planned = new HashSet<>();
     for (SweepPoint point : experiment.points()) {
@@ -174,8 +239,9 @@ public final class SweepRows {
       }
       rows.put(row.identity(), row);
     }
-    if (whole.length() < text.length()) {
-      replace(whole);
+    String current = String.join(END, lines) + END;
+    if (!current.equals(text)) {
+      replace(current);
     }
   }
 

@@ -28,7 +28,7 @@ public final class SweepRunner {
       throws InterruptedException {
     List<Run> open = open(experiment, rows);
     SweepInputs inputs = SweepInputs.open(rows, experiment, open.isEmpty(), listener);
-    experiment.engine().resumeIn(rows.directory());
+    experiment.engine().resumeIn(rows.directory(), rows.release());
     double work = open.stream().mapToDouble(run -> run.point().trial().work()).sum();
     int total = experiment.runs();
     int done = total - open.size();
@@ -37,7 +37,7 @@ public final class SweepRunner {
     ExecutorService workers = Executors.newFixedThreadPool(jobs, Daemons.named("sweep"));
     try {
       CompletionService<Ended> ended = new ExecutorCompletionService<>(workers);
-      open.forEach(run -> ended.submit(() -> execute(experiment, run)));
+      open.forEach(run -> ended.submit(() -> execute(experiment, run, rows.release())));
       double made = 0;
       for (int i = 0; i < open.size(); i++) {
         Ended one = ended.take().get();
@@ -65,11 +65,11 @@ public final class SweepRunner {
     return open;
   }
 
-  private static Ended execute(Experiment experiment, Run run) {
+  private static Ended execute(Experiment experiment, Run run, String release) {
     SweepPoint point = run.point();
     long seed = point.firstSeed() + run.seedIndex();
     TrialResult result = point.trial().run(seed);
-    return new Ended(run, SweepRow.of(experiment, point, seed, result), result.curve());
+    return new Ended(run, SweepRow.of(experiment, point, seed, result, release), result.curve());
   }
 
   private static RuntimeException fault(ExecutionException e) {

@@ -4,6 +4,7 @@ import dev.starling.config.RunConfigException;
 import dev.starling.data.text.CommaLine;
 import dev.starling.sim.experiment.TrialHost;
 import dev.starling.sim.experiment.TrialPlan;
+import dev.starling.stored.Releases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,20 +20,23 @@ import java.util.function.DoubleSupplier;
  * was chosen, and saves a resumed experiment from tuning again. Thread-safe.
  */
 final class TuningLog {
-  private static final String HEADER = "settings,seed,validation_loss\n";
+  private static final String HEADER = "settings,seed,validation_loss," + Releases.COLUMN + "\n";
 
   private final Map<List<String>, Double> losses = new HashMap<>();
 
   /** Null while the losses are kept only in memory. */
   private Path file;
 
+  private String release;
+
   /**
    * Loads the log of {@code directory}, without a truncated last line, and appends to it from now
-   * on.
+   * on. Losses of other releases stay in the file, but are not used.
    *
    * @throws RunConfigException if a line cannot be read
    */
-  synchronized void open(Path directory) {
+  synchronized void open(Path directory, String release) {
+    this.release = release;
     file = directory.resolve(TrialHost.TUNING_FILE);
     if (!Files.exists(file)) {
       return;
@@ -40,14 +44,17 @@ final class TuningLog {
     try {
       String text = Files.readString(file);
       String whole = text.substring(0, text.lastIndexOf('\n') + 1);
-      List<String> lines = whole.lines().toList();
+      if (whole.isEmpty()) {
+        Files.delete(file);
+        return;
+      }
+      List<String> lines = Releases.withColumn(whole.lines().toList(), directory);
       for (int i = 1; i < lines.size(); i++) {
         load(lines.get(i), i + 1);
       }
-      if (whole.isEmpty()) {
-        Files.delete(file);
-      } else if (whole.length() < text.length()) {
-        Files.writeString(file, whole);
+      String current = String.join("\n", lines) + "\n";
+      if (!current.equals(text)) {
+        Files.writeString(file, current);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot use " + file + ": " + e.getMessage(), e);
@@ -72,10 +79,12 @@ final class TuningLog {
   private void load(String line, int number) {
     try {
       List<String> cells = CommaLine.cells(line);
-      if (cells.size() != 3) {
-        throw new IllegalArgumentException("has " + cells.size() + " cells, not 3");
+      if (cells.size() != 4) {
+        throw new IllegalArgumentException("has " + cells.size() + " cells, not 4");
       }
-      losses.put(List.copyOf(cells.subList(0, 2)), Double.parseDouble(cells.get(2)));
+      if (cells.get(3).equals(release)) {
+        losses.put(List.copyOf(cells.subList(0, 2)), Double.parseDouble(cells.get(2)));
+      }
     } catch (IllegalArgumentException e) {
       throw new RunConfigException(
           file
@@ -93,7 +102,8 @@ final class TuningLog {
     if (file == null) {
       return;
     }
-    String line = CommaLine.of(List.of(key.get(0), key.get(1), Double.toString(loss))) + "\n";
+    String line =
+        CommaLine.of(List.of(key.get(0), key.get(1), Double.toString(loss), release)) + "\n";
     try {
       Files.writeString(
           file,

@@ -34,8 +34,8 @@ public final class VirtualTrials implements TrialHost {
   private final Map<Baseline, SpeedUp> speedUps = new ConcurrentHashMap<>();
 
   @Override
-  public void resumeIn(Path directory) {
-    log.open(directory);
+  public void resumeIn(Path directory, String release) {
+    log.open(directory, release);
   }
 
   @Override

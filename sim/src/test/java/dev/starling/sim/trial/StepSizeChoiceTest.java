@@ -78,19 +78,37 @@ class StepSizeChoiceTest {
       throws IOException {
     TrialPlan plan = plan(0).with("clock.speeds=[0.1,1]");
     TuningLog first = new TuningLog();
-    first.open(directory);
+    first.open(directory, "0.7.0");
     first.loss(plan, 0, () -> 0.25);
     first.loss(plan, -1, () -> Double.POSITIVE_INFINITY);
     Path file = directory.resolve("tuning.csv");
     Files.writeString(file, "\"clock.speeds=[0.1,1]\",-2,0.", StandardOpenOption.APPEND);
 
     TuningLog resumed = new TuningLog();
-    resumed.open(directory);
+    resumed.open(directory, "0.7.0");
 
     assertThat(resumed.loss(plan, 0, () -> 9)).isEqualTo(0.25);
     assertThat(resumed.loss(plan, -1, () -> 9)).isInfinite();
     assertThat(resumed.loss(plan, -2, () -> 9)).isEqualTo(9);
     assertThat(Files.readAllLines(file)).hasSize(4);
+  }
+
+  @Test
+  void shouldKeepButNotUseTheLossesOfAnotherRelease(@TempDir Path directory) throws IOException {
+    TrialPlan plan = plan(0);
+    String settings = String.join("; ", plan.overrides().stream().sorted().toList());
+    Path file = directory.resolve("tuning.csv");
+    Files.writeString(file, "settings,seed,validation_loss\n\"" + settings + "\",0,0.25\n");
+    Files.writeString(directory.resolve("behaviour-version.txt"), "behaviour-version 7\n");
+    TuningLog same = new TuningLog();
+    same.open(directory, "0.6.0");
+    assertThat(same.loss(plan, 0, () -> 9)).isEqualTo(0.25);
+
+    TuningLog later = new TuningLog();
+    later.open(directory, "0.8.0");
+
+    assertThat(later.loss(plan, 0, () -> 9)).isEqualTo(9);
+    assertThat(file).content().contains(",0,0.25,0.6.0\n", ",0,9.0,0.8.0\n");
   }
 
   private static Experiment open(List<String> sets) {

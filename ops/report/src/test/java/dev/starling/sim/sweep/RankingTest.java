@@ -2,6 +2,7 @@ package dev.starling.sim.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.ops.process.Versions;
 import dev.starling.ops.report.experiment.ExperimentRun;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
@@ -36,7 +37,7 @@ class RankingTest {
     Experiment experiment =
         ExperimentCatalogue.open("algorithms", SMALL, OptionalInt.of(2), new VirtualTrials());
     ExperimentRun.run(experiment, directory, 1, "again", (done, total, share) -> {});
-    SweepRows rows = SweepRows.open(directory, experiment);
+    SweepRows rows = SweepRows.open(directory, experiment, Versions.starling());
     List<Ranking> rankings =
         Ranking.of(experiment, experiment.figures().get(0), SweepResult.all(experiment, rows));
 
@@ -70,7 +71,8 @@ class RankingTest {
         Ranking.of(
             experiment,
             experiment.figures().get(0),
-            SweepResult.all(experiment, SweepRows.open(directory, experiment)));
+            SweepResult.all(
+                experiment, SweepRows.open(directory, experiment, Versions.starling())));
 
     assertThat(rankings)
         .extracting(Ranking::title)

@@ -1,5 +1,6 @@
 package dev.starling.ops.report.experiment;
 
+import dev.starling.ops.process.Versions;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweptFigure;
@@ -27,6 +28,9 @@ public final class ExperimentRun {
   /** The file with the results as a Markdown section. */
   public static final String SECTION = "results.md";
 
+  private static final String SEVERAL_RELEASES =
+      "The runs come from the releases %s, which may compute other numbers, so each arm is shown once per release. To repeat all runs with one release, choose another directory with --out.";
+
   private ExperimentRun() {}
 
   /**
@@ -37,18 +41,20 @@ public final class ExperimentRun {
    * @return the results table for the terminal, one line per result, followed by notes
    */
   public static List<String> run(
-      Experiment experiment, Path directory, int jobs, String command, SweepListener listener)
+      Experiment planned, Path directory, int jobs, String command, SweepListener listener)
       throws InterruptedException {
     if (jobs < 1) {
       throw new IllegalArgumentException("jobs must be at least 1, was " + jobs);
     }
     try {
       Files.createDirectories(directory);
-      SweepRows rows = SweepRows.open(directory, experiment);
-      List<String> ignored = IneffectiveKeys.beforeRuns(experiment);
+      SweepRows log = SweepRows.open(directory, planned, Versions.starling());
+      List<String> ignored = IneffectiveKeys.beforeRuns(planned);
       ignored.forEach(listener::onWarning);
-      SweepRunner.run(experiment, rows, jobs, listener);
-      rows.sort();
+      SweepRunner.run(planned, log, jobs, listener);
+      log.sort();
+      SweepRows rows = log.byRelease();
+      Experiment experiment = rows.experiment();
       List<SweepResult> results = SweepResult.all(experiment, rows);
       Files.writeString(directory.resolve("summary.csv"), SweepSummary.csv(experiment, results));
       List<MeanCurve> curves = MeanCurve.all(experiment, rows);
@@ -69,8 +75,11 @@ public final class ExperimentRun {
               curves.stream().anyMatch(MeanCurve::lacksSeeds));
       write(pictures, directory);
       write(drawn.plots(), directory);
-      List<String> identical = IneffectiveKeys.afterRuns(experiment, rows);
-      List<String> warnings = Stream.concat(ignored.stream(), identical.stream()).toList();
+      List<String> remarks = new ArrayList<>(IneffectiveKeys.afterRuns(experiment, rows));
+      if (log.releases().size() > 1) {
+        remarks.add(SEVERAL_RELEASES.formatted(String.join(" and ", log.releases())));
+      }
+      List<String> warnings = Stream.concat(ignored.stream(), remarks.stream()).toList();
       Files.writeString(
           directory.resolve("report.html"),
           SweepPage.of(experiment, table, pictures, drawn, warnings, command));
@@ -81,7 +90,7 @@ public final class ExperimentRun {
       experiment.refused().forEach(each -> lines.add("skipped: " + each));
       ResultsSection.best(experiment, results).forEach(each -> lines.add(String.join("  ", each)));
       lines.addAll(table.notes());
-      lines.addAll(identical);
+      lines.addAll(remarks);
       if (curves.isEmpty() && MeanCurve.areRequested(experiment)) {
         lines.add("No run has a learning curve. A run must last longer than measuring.evaluation.");
       }

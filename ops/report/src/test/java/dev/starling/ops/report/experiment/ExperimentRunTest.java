@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.config.RunConfigException;
 import dev.starling.data.text.CommaLine;
+import dev.starling.ops.process.Versions;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.experiment.ExperimentFile;
@@ -115,11 +116,38 @@ class ExperimentRunTest {
     Path stored = Files.createDirectory(directory.resolve("stored"));
     // As commit 2459f93 wrote them, whose last figure was megabytes.
     String text = Files.readString(directory.resolve("whole").resolve("rows.csv"));
-    List<String> lines = text.lines().map(line -> line.replaceFirst("(,[^,]*){26}$", "")).toList();
+    List<String> lines = text.lines().map(line -> line.replaceFirst("(,[^,]*){27}$", "")).toList();
     assertThat(lines.get(0)).endsWith(",megabytes_theory");
     Files.writeString(stored.resolve("rows.csv"), String.join("\n", lines) + "\n");
     run(experiment, stored, 1);
-    assertThat(stored.resolve("rows.csv")).hasContent(text);
+    assertThat(stored.resolve("rows.csv"))
+        .hasContent(text.replace(Versions.starling(), "0.2 or earlier"));
+  }
+
+  @Test
+  void shouldKeepTheRowsOfAnEarlierReleaseButAverageThemApart() throws Exception {
+    Experiment experiment = accuracy("ranking = run.model", "{ label = a }", 3);
+    Path rows = directory.resolve("rows.csv");
+    // The header and two of the three runs, without the column of the release.
+    List<String> stored =
+        Files.readAllLines(rows).stream()
+            .limit(3)
+            .map(line -> line.replaceFirst(",[^,]*$", ""))
+            .toList();
+    Files.write(rows, stored);
+    Files.writeString(directory.resolve("behaviour-version.txt"), "behaviour-version 7\n");
+
+    List<String> table = run(experiment, directory, 1);
+
+    assertThat(Files.readAllLines(rows))
+        .hasSize(4)
+        .startsWith(stored.get(0) + ",release", stored.get(1) + ",0.6.0", stored.get(2) + ",0.6.0");
+    assertThat(table.get(1)).containsPattern("^a \\(0.6.0\\) .* 2 +50.0 %");
+    assertThat(table.get(2))
+        .startsWith("a (" + Versions.starling() + ")")
+        .containsPattern("worst-accuracy +1 ");
+    assertThat(table).anyMatch(line -> line.contains("each arm is shown once per release"));
+    assertThat(run(experiment, directory, 1)).isEqualTo(table);
   }
 
   @Test
@@ -247,7 +275,7 @@ class ExperimentRunTest {
         """
             .formatted(arms, more));
     Experiment experiment = ExperimentFile.read(file, List.of(), OptionalInt.of(seeds), ENGINES);
-    SweepRows.open(directory, experiment);
+    SweepRows.open(directory, experiment, Versions.starling());
     Path rows = directory.resolve("rows.csv");
     List<String> lines = new ArrayList<>(Files.readAllLines(rows));
     List<String> header = CommaLine.cells(lines.get(0));
@@ -258,6 +286,7 @@ class ExperimentRunTest {
         cells.addAll(List.of(Integer.toString(seed), "none"));
         cells.addAll(Collections.nCopies(header.size() - cells.size(), ""));
         cells.set(header.indexOf("worst_accuracy"), seed == 1 ? "20.0" : "80.0");
+        cells.set(header.indexOf("release"), Versions.starling());
         lines.add(CommaLine.of(cells));
       }
     }

@@ -3,6 +3,7 @@ package dev.starling.ops.report.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.ops.process.Versions;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.sweep.IneffectiveKeys;
@@ -166,7 +167,7 @@ class SweepChartTest {
 
   private SweepCanvas chart(String... sets) throws IOException, InterruptedException {
     experiment = open(sets);
-    SweepRows rows = SweepRows.open(directory, experiment);
+    SweepRows rows = SweepRows.open(directory, experiment, Versions.starling());
     SweepRunner.run(experiment, rows, 1, (done, total, share) -> {});
     results = SweepResult.all(experiment, rows);
     SeriesNotes notes =
