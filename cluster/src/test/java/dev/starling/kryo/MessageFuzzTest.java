@@ -65,7 +65,7 @@ class MessageFuzzTest {
             SerializationExtension.get(Adapter.toClassic(member.system()))
                 .serializerByIdentity()
                 .apply(StarlingKryoSerializer.IDENTIFIER);
-    Registry registry = new Registry(new FieldCodecs(new ActorRefs(null)));
+    Registry registry = new Registry(new ActorRefs(null));
     new ClusterRegistrations().register(registry);
     types = registry.typesById().values();
     // Each rejected draw fills in two stack traces, which are short outside JUnit's thread.

@@ -1,52 +1,29 @@
 package dev.starling.kryo;
 
+import akka.actor.typed.ActorRef;
 import com.esotericsoftware.kryo.Registration;
 import com.esotericsoftware.kryo.io.Input;
-import com.esotericsoftware.kryo.io.Output;
 import com.esotericsoftware.kryo.util.DefaultClassResolver;
+import java.util.List;
 
 /**
  * Resolves classes by registered id only. Kryo's default resolver also accepts a class name from
  * the input, allocating a string of any length that the input claims and loading that class.
  */
 final class FixedIdResolver extends DefaultClassResolver {
-  /** Offset of ids on the wire, where Kryo reserves 0 for null and 1 for a class name. */
-  private static final int ID_SHIFT = 2;
 
+  /** Registrations of lists and actor references cover all of their implementations. */
   @Override
   @SuppressWarnings("rawtypes") // as Kryo declares it
-  public Registration writeClass(Output output, Class type) {
-    if (type == null) {
-      throw new IllegalArgumentException("a message must not be null");
+  public Registration getRegistration(Class type) {
+    if (List.class.isAssignableFrom(type)) {
+      return super.getRegistration(List.class);
     }
-    Registration registration = registration(type);
-    output.writeVarInt(registration.getId() + ID_SHIFT, true);
-    return registration;
+    return super.getRegistration(ActorRef.class.isAssignableFrom(type) ? ActorRef.class : type);
   }
 
   @Override
-  public Registration readClass(Input input) {
-    int wireId = input.readVarInt(true);
-    // A negative wire id may wrap to a positive one.
-    Registration registration =
-        wireId < Registry.FIRST_ID + ID_SHIFT ? null : getRegistration(wireId - ID_SHIFT);
-    if (registration == null) {
-      throw new MalformedMessageException("no message has the id " + (wireId - ID_SHIFT));
-    }
-    return registration;
-  }
-
-  private Registration registration(Class<?> type) {
-    // Constants of an enum with a body have a class of their own.
-    Class<?> registered =
-        Enum.class.isAssignableFrom(type) && !type.isEnum() ? type.getSuperclass() : type;
-    Registration registration = getRegistration(registered);
-    if (registration == null || registration.getId() < Registry.FIRST_ID) {
-      throw new IllegalArgumentException(
-          type.getName()
-              + " is not registered: add it, with a new id, to a KryoRegistrations that"
-              + " starling.kryo.registrations names");
-    }
-    return registration;
+  protected Registration readName(Input input) {
+    throw new MalformedMessageException("a class is given by name instead of by id");
   }
 }

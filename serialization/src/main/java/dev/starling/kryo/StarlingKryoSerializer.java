@@ -6,6 +6,7 @@ import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.KryoException;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 
 /**
@@ -32,6 +33,7 @@ public final class StarlingKryoSerializer extends JSerializer {
   private static final String REGISTRATIONS = "starling.kryo.registrations";
   private static final int INITIAL_BYTES = 256;
 
+  private final Registry registry;
   private final ThreadLocal<Kryo> kryos;
 
   /**
@@ -40,7 +42,7 @@ public final class StarlingKryoSerializer extends JSerializer {
    * @throws IllegalArgumentException if a registration is invalid or two registrations conflict
    */
   public StarlingKryoSerializer(ExtendedActorSystem system) {
-    Registry registry = new Registry(new FieldCodecs(new ActorRefs(system)));
+    registry = new Registry(new ActorRefs(system));
     for (String className : registrations(system)) {
       instantiate(className, system).register(registry);
     }
@@ -67,12 +69,18 @@ public final class StarlingKryoSerializer extends JSerializer {
    */
   @Override
   public byte[] toBinary(Object message) {
+    if (!registry.isMessage(message)) {
+      throw new IllegalArgumentException(
+          "%s is not registered: add it, with a new id, to a KryoRegistrations that %s names"
+              .formatted(message == null ? null : message.getClass().getName(), REGISTRATIONS));
+    }
     Output output = new Output(INITIAL_BYTES, MAX_MESSAGE_BYTES);
+    output.setVariableLengthEncoding(false);
     try {
       kryos.get().writeClassAndObject(output, message);
     } catch (KryoException e) {
       throw new IllegalArgumentException(
-          "a " + message.getClass().getName() + " cannot be written: " + e.getMessage(), e);
+          "a " + message.getClass().getName() + " cannot be written: " + reason(e), e);
     }
     return output.toBytes();
   }
@@ -85,14 +93,17 @@ public final class StarlingKryoSerializer extends JSerializer {
   @Override
   public Object fromBinaryJava(byte[] bytes, Class<?> ignored) {
     Input input = new Input(bytes);
+    input.setVariableLengthEncoding(false);
     Object message;
     try {
       message = kryos.get().readClassAndObject(input);
-    } catch (MalformedMessageException e) {
-      throw e;
     } catch (RuntimeException e) {
       throw new MalformedMessageException(
-          "the " + bytes.length + " bytes are no message: " + e.getMessage(), e);
+          "the " + bytes.length + " bytes are no message: " + reason(e), e);
+    }
+    if (!registry.isMessage(message)) {
+      throw new MalformedMessageException(
+          "the " + bytes.length + " bytes are a value, and no message");
     }
     if (input.position() != bytes.length) {
       throw new MalformedMessageException(
@@ -101,6 +112,18 @@ public final class StarlingKryoSerializer extends JSerializer {
               + message.getClass().getName());
     }
     return message;
+  }
+
+  /**
+   * Returns the text of the original failure. Kryo wraps every failure, even an error of the JVM.
+   */
+  private static String reason(Throwable fault) {
+    if (fault instanceof Error error) {
+      throw error;
+    }
+    boolean isWrapper =
+        fault instanceof KryoException || fault instanceof InvocationTargetException;
+    return isWrapper && fault.getCause() != null ? reason(fault.getCause()) : fault.getMessage();
   }
 
   private static List<String> registrations(ExtendedActorSystem system) {

@@ -21,23 +21,15 @@
  * <ul>
  *   <li>primitives and their boxes, {@code String}, {@code byte[]}, {@code int[]}, {@code long[]},
  *       {@code float[]}, {@code double[]};
- *   <li>enums (serialized by ordinal, so constants may only be appended);
+ *   <li>enums;
  *   <li>{@code ActorRef<…>} of Akka Typed, and records that are registered as text;
  *   <li>registered records, or an interface that registered records and enums implement;
  *   <li>a {@code List} of any of these.
  * </ul>
  *
- * <p>No component may be null. Numbers are fixed-width and little-endian; lengths and ids are
- * varints:
- *
- * <pre>
- *   message     id + 2, then the record's components in order, or the enum's ordinal
- *   String      byte count, then UTF-8
- *   array       element count, then the elements
- *   List        element count, then the elements
- *   ActorRef    its path with the address, as a String
- *   record or interface as a component: as a message
- * </pre>
+ * <p>No component may be null. The encoding is Kryo's, with numbers of fixed width. It may change
+ * between builds, because only nodes with the same {@link dev.starling.kryo.MessageFingerprint}
+ * form a cluster, and no message is stored.
  *
  * <p>Input is untrusted: lengths are checked against the remaining bytes before any allocation,
  * nesting is bounded, no class is looked up by name, trailing bytes are an error, and every failure

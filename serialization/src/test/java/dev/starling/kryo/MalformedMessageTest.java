@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.esotericsoftware.kryo.io.Output;
 import dev.starling.kryo.SampleMessages.Sample;
 import dev.starling.random.RandomStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,6 +22,10 @@ class MalformedMessageTest {
   private static final long SEED = 20_260_002;
   private static final int INPUTS = 50_000;
   private static final int PING_ID = 32;
+
+  /** The first free id after those of Kryo, the arrays and lists. */
+  private static final int ACTOR_REF_ID = 15;
+
   private static final int[] EDGES = {0, 1, 0x7F, 0x80, 0xFF};
 
   private static SampleSystem host;
@@ -44,24 +49,28 @@ class MalformedMessageTest {
       delimiter = ';',
       value = {
         "''; no message",
-        "00; no message has the id -2",
-        // Kryo's own: a class name, an int, a String.
-        "01 00 9e; no message has the id -1",
-        "02 02; no message has the id 0",
-        "03 81; no message has the id 1",
-        "7f; no message has the id 125",
-        "ff ff ff ff 0f; no message has the id -3",
-        "ff ff ff ff 07; no message has the id 2147483645",
-        "23 ff ff ff ff 07; a length of 2147483647 at 1 bytes or more each, with 0 bytes left",
-        "23 ff ff ff ff 0f; a length of -1",
-        "23 02 61; a length of 2 at 1 bytes or more each, with 1 bytes left",
-        "25 00 00 80 80 80 01 00; a length of 2097152 at 8 bytes or more each, with 1 bytes left",
-        "26 80 80 80 80 04; a length of 1073741824",
-        "23 00 00; 1 bytes are left over after a",
-        "24 02; a boolean of 2",
-        "ca 01 02; has 2 constants and none numbered 2",
-        "ca 01 ff ff ff ff 0f; none numbered -1",
-        "28 00 00 00 00 00 00 00 40; refuses its components: share must be in [0, 1], was 2.0",
+        // Kryo's own: null, a class name, an int, a String.
+        "00; a value, and no message",
+        "01 00 9e; given by name",
+        "02 02 00 00 00; a value, and no message",
+        "03 01; a value, and no message",
+        "7f; unregistered class ID: 125",
+        "ff ff ff ff 0f; unregistered class ID: -3",
+        "ff ff ff ff 07; unregistered class ID: 2147483645",
+        // A Pong's text, a Vectors' doubles, and the messages of a Lists.
+        "23 01 ff ff ff ff 07; a length of 2147483646 at 1 bytes or more each, with 0 bytes left",
+        "23 01 ff ff ff ff 0f; a length of -2",
+        "23 01 03 61; a length of 2 at 1 bytes or more each, with 1 bytes left",
+        "25 01 01 01 81 80 80 01 00; a length of 2097152 at 8 bytes or more each, with 1 bytes left",
+        "26 10 80 80 80 80 04; a length of 1073741824",
+        "23 01 01 00; 1 bytes are left over after a",
+        "23 00; holds null where a java.lang.String belongs",
+        "26 10 01 03 01 10 00 10 00 10 00; holds a java.lang.String where a",
+        "27 03 01; type mismatch",
+        "ca 01 00; a value, and no message",
+        "ca 01 03; Invalid ordinal",
+        "ca 01 ff ff ff ff 0f; Invalid ordinal",
+        "28 00 00 00 00 00 00 00 40; share must be in [0, 1], was 2.0",
         "28 00; no message"
       })
   void shouldSayWhatIsWrongWithTheBytes(String hex, String message) {
@@ -84,9 +93,11 @@ class MalformedMessageTest {
   void shouldRefuseAReferenceThatLeadsNowhere(String path) {
     Output ping = new Output(256);
     ping.writeVarInt(PING_ID + 2, true);
-    ScalarCodecs.writeString(ping, "hello");
+    // The components travel in the order of their names: count, replyTo.
     ping.writeInt(3);
-    ScalarCodecs.writeString(ping, path);
+    ping.writeVarInt(ACTOR_REF_ID + 2, true);
+    ping.writeVarInt(path.length() + 1, true);
+    ping.writeBytes(path.getBytes(StandardCharsets.UTF_8));
 
     assertThatThrownBy(() -> serializer.fromBinary(ping.toBytes()))
         .isInstanceOf(MalformedMessageException.class)

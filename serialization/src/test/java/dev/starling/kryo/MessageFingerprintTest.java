@@ -11,21 +11,13 @@ class MessageFingerprintTest {
   @Test
   void shouldBeTheSameForTheSameBytes() {
     assertThat(BASE).matches("[0-9a-f]{8}").isEqualTo(MessageFingerprint.of(one(Plain.class)));
-    assertThat(MessageFingerprint.of(one(Renamed.class))).isEqualTo(BASE);
-  }
-
-  @Test
-  void shouldTakeARecordThatTravelsAsTextForAString() {
-    assertThat(
-            MessageFingerprint.of(
-                registry -> registry.text(Name.class, Name::new).record(500, Named.class)))
-        .isEqualTo(MessageFingerprint.of(one(Name.class)));
   }
 
   @Test
   void shouldChangeWithWhateverChangesTheBytes() {
     assertThat(
             List.of(
+                MessageFingerprint.of(one(Renamed.class)),
                 MessageFingerprint.of(one(Longer.class)),
                 MessageFingerprint.of(one(Turned.class)),
                 MessageFingerprint.of(one(Listed.class)),
@@ -62,8 +54,4 @@ class MessageFingerprintTest {
   private record Listed(int count, List<Double> sums, Colour colour) {}
 
   private record OtherConstants(int count, List<Long> sums, Paint colour) {}
-
-  private record Name(String text) {}
-
-  private record Named(Name name) {}
 }

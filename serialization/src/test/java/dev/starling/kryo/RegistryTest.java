@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RegistryTest {
-  private final Registry registry = new Registry(new FieldCodecs(new ActorRefs(null)));
+  private final Registry registry = new Registry(new ActorRefs(null));
 
   record Maybe(Optional<String> value) {}
 
@@ -20,8 +20,6 @@ class RegistryTest {
   record RawList(List values) {}
 
   record Table(Map<String, Long> values) {}
-
-  record Anything(Object value) {}
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Grid(long[][] cells) {}
@@ -57,10 +55,9 @@ class RegistryTest {
 
   @Test
   void shouldNameTheComponentThatCannotTravel() {
-    List<Class<? extends Record>> types =
-        List.of(Maybe.class, RawList.class, Anything.class, Grid.class);
+    List<Class<? extends Record>> types = List.of(Maybe.class, RawList.class, Grid.class);
     for (Class<? extends Record> type : types) {
-      assertThatThrownBy(() -> registry.record(40, type))
+      assertThatThrownBy(new Registry(new ActorRefs(null)).record(40, type)::seal)
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("component " + type.getRecordComponents()[0].getName())
           .hasMessageContaining(type.getName())
@@ -73,7 +70,8 @@ class RegistryTest {
     assertThatThrownBy(registry.record(40, Table.class)::seal)
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("component values of record")
-        .hasMessageContaining("java.util.Map, and no registered record or enum is one");
+        .hasMessageContaining(
+            "java.util.Map<java.lang.String, java.lang.Long>, which cannot be serialized");
   }
 
   @Test
