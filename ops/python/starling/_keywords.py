@@ -11,6 +11,8 @@ from ._frames import is_frame, store
 # The options that take a word for False and for True. For any other option, a bool says whether it is given.
 SWITCHES = {"header": ("no", "yes"), "seal": ("off", "on")}
 REPEATED = ("compare", "set")
+COLUMNS = ("target", "holdout-by", "sample-weights")
+COLUMN_LISTS = ("without", "categorical")
 
 
 def spelled(keyword: str) -> str:
@@ -23,6 +25,10 @@ def arguments(keywords: Mapping[str, Any], folder: Path) -> list[str]:
     words = []
     for keyword, given in keywords.items():
         name, value = spelled(keyword), plain(given, folder)
+        if name in COLUMNS and isinstance(value, list):
+            value = _column(value)
+        elif name in COLUMN_LISTS and isinstance(value, list):
+            value = ",".join(_quoted(_column(each)) for each in value) or None
         if "." in name:
             words += assignments({name: value})
         elif isinstance(value, dict):
@@ -67,6 +73,17 @@ def hocon(value: Any) -> str:
     if isinstance(value, list):
         return "[" + ", ".join(map(hocon, value)) + "]"
     return json.dumps(value, ensure_ascii=False)
+
+
+def _column(label: Any) -> str:
+    """Returns the name that a column has in Parquet. The label of a MultiIndex's column has become a list."""
+    return str(tuple(map(str, label))) if isinstance(label, list) else str(label)
+
+
+def _quoted(name: str) -> str:
+    """Quotes an item of a list of columns as in CSV, if it needs that."""
+    is_plain = "," not in name and not name.startswith('"') and name == name.strip()
+    return name if is_plain else '"' + name.replace('"', '""') + '"'
 
 
 def _text(value: Any) -> str:

@@ -77,6 +77,14 @@ def test_keywords_become_options_and_keys_and_nothing_is_added(launcher):
                        '--set=arms=[{label = "a"}]', "--seeds=2", "--", "loss"]
 
 
+def test_columns_may_have_any_label(launcher):
+    launcher("")
+
+    starling.train(target=("Churn?", 1), without=["Weight, kg", "R&D", ("a", "b")], categorical=[])
+
+    assert words() == ["train", "--target=('Churn?', '1')", """--without="Weight, kg",R&D,"('a', 'b')\""""]
+
+
 def test_arguments_that_have_no_spelling_are_refused(launcher):
     launcher("")
 

@@ -1,7 +1,6 @@
 package dev.starling.kryo;
 
 import akka.actor.typed.ActorRef;
-import dev.starling.data.SourceSpec;
 import dev.starling.random.RandomStream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
@@ -83,9 +82,6 @@ final class MessageGenerator {
     }
     if (plain == String.class) {
       return text(name);
-    }
-    if (plain == SourceSpec.class) {
-      return SourceSpec.parse(text(name));
     }
     if (plain.isArray()) {
       return array(plain.getComponentType());

@@ -1,43 +1,55 @@
 package dev.starling.data;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A parsed data source name: {@code kind:argument?option=value&option=value}.
+ * A data source and its options. It is parsed once from what the user typed, {@code
+ * kind:argument?option=value&option=value}, and then travels as this value, also between nodes.
  *
- * <p>A question mark starts the options only if an equals sign follows it, so that a file name may
- * contain one.
- *
- * @param text the name as written, for error messages. Configurations and messages between nodes
- *     carry only this text, so they must not be given a copy that keeps the text of its original,
- *     as that of {@link #with} does.
+ * @param text the name for people and for {@code summary.json}, which is never parsed. A copy that
+ *     is made for internal use keeps the text of its original.
  */
-public record SourceSpec(
-    String text, SourceKind kind, String argument, Map<String, String> options) {
+public record SourceSpec(String text, SourceKind kind, String argument, List<Option> options) {
   /** The option of a table of which each node holds only some rows. */
   public static final String SHARDED = "sharded";
 
   /** The option that the model {@code tabular} adds. */
   public static final String EMBED = "embed";
 
+  private static final Set<String> COLUMN_LISTS = Set.of("without", "keep", "categorical");
+
+  /** Only the last question mark before {@code name=} starts the options. */
+  private static final Pattern WITH_OPTIONS = Pattern.compile("(?s)(.*)\\?([\\w-]+=.*)");
+
+  /**
+   * @param values the items of a {@link ColumnList}, or the one value of any other option
+   */
+  public record Option(String name, List<String> values) {
+    static Option parse(String name, String typed) {
+      return new Option(
+          name, COLUMN_LISTS.contains(name) ? ColumnList.parse(typed) : List.of(typed));
+    }
+  }
+
+  /** Parses what a user typed. The whole name of an existing file has no options. */
   public static SourceSpec parse(String text) {
-    int question = text.lastIndexOf('?');
-    boolean hasOptions = question >= 0 && text.indexOf('=', question) >= 0;
-    String place = hasOptions ? text.substring(0, question) : text;
-    String options = hasOptions ? text.substring(question + 1) : "";
+    Matcher parts = WITH_OPTIONS.matcher(text);
+    boolean hasOptions =
+        parts.matches() && !new File(text.substring(SourceKind.of(text).prefix.length())).exists();
+    String place = hasOptions ? parts.group(1) : text;
     SourceKind kind = SourceKind.of(place);
     String rest = place.substring(kind.prefix.length());
     String argument = kind.namesFiles() ? rest : rest.replaceFirst("^:", "");
@@ -45,12 +57,29 @@ public record SourceSpec(
       // In "t.csv:", as in "digits:", the first colon begins an empty argument.
       argument = argument.replaceFirst("^([^:]*):$", "$1");
     }
-    return new SourceSpec(text, kind, argument, parseOptions(text, options));
+    SourceSpec source = new SourceSpec(text, kind, argument, List.of());
+    for (String option : hasOptions ? parts.group(2).split("&") : new String[0]) {
+      int equals = option.indexOf('=');
+      if (equals <= 0) {
+        throw source.refused(
+            "'%s' is not an option; the syntax is ?name=value&name=value".formatted(option));
+      }
+      String value = option.substring(equals + 1).replace("%26", "&").replace("%25", "%");
+      source = source.with(option.substring(0, equals), value);
+    }
+    return source;
   }
 
   /** Returns the source of one file, which error messages call by its path. */
-  public static SourceSpec of(SourceKind kind, Path file, Map<String, String> options) {
-    return new SourceSpec(file.toString(), kind, file.toString(), options);
+  public static SourceSpec of(SourceKind kind, Path file) {
+    return new SourceSpec(file.toString(), kind, file.toString(), List.of());
+  }
+
+  /**
+   * Returns the source of one file, with those of this source's options whose names pass a test.
+   */
+  public SourceSpec ofFile(SourceKind fileKind, Path file, Predicate<String> isKept) {
+    return new SourceSpec(file.toString(), fileKind, file.toString(), options(isKept));
   }
 
   /** Returns the text with an absolute path, if it has one, for use in any working directory. */
@@ -75,60 +104,47 @@ public record SourceSpec(
     return start.substring(0, start.length() - 1) + pathAndOptions.substring(question);
   }
 
-  private static Map<String, String> parseOptions(String text, String options) {
-    Map<String, String> parsed = new LinkedHashMap<>();
-    int start = 0;
-    while (start < options.length()) {
-      int ampersand = options.indexOf('&', start);
-      int end = ampersand < 0 ? options.length() : ampersand;
-      int equals = options.indexOf('=', start);
-      if (equals <= start || equals > end) {
-        throw new DataException(
-            "data '%s': '%s' is not an option; the syntax is ?name=value&name=value"
-                .formatted(text, options.substring(start, end)));
-      }
-      parsed.put(options.substring(start, equals), decoded(options.substring(equals + 1, end)));
-      start = end + 1;
-    }
-    return parsed;
-  }
-
-  /** Reverses {@link #encoded}: %26 is a literal ampersand rather than an option separator. */
-  private static String decoded(String value) {
-    return value.replace("%26", "&").replace("%25", "%");
-  }
-
-  /** Percent-encodes {@code value} for use as an option value. */
-  private static String encoded(String value) {
-    return value.replace("%", "%25").replace("&", "%26");
+  private Optional<Option> find(String name) {
+    return options.stream().filter(option -> option.name.equals(name)).findFirst();
   }
 
   /** Returns the value of an option; "" if it is absent. */
   public String option(String name) {
-    return options.getOrDefault(name, "");
+    return option(name, "");
+  }
+
+  public String option(String name, String absent) {
+    return find(name).map(option -> String.join(",", option.values)).orElse(absent);
+  }
+
+  /** Returns the items of an option that is a {@link ColumnList}; empty if it is absent. */
+  public List<String> list(String option) {
+    return find(option).map(Option::values).orElse(List.of());
   }
 
   public boolean has(String option) {
-    return options.containsKey(option);
+    return find(option).isPresent();
   }
 
-  /** Returns the options whose names pass a test. */
-  public Map<String, String> options(Predicate<String> isKept) {
-    Map<String, String> kept = new LinkedHashMap<>(options);
-    kept.keySet().removeIf(isKept.negate());
-    return kept;
+  private List<Option> options(Predicate<String> isKept) {
+    return options.stream().filter(option -> isKept.test(option.name)).toList();
   }
 
-  /** Returns a copy with an option set. */
+  /** Returns a copy with an option set to what a user would type for it. */
   public SourceSpec with(String option, String value) {
-    Map<String, String> changed = new LinkedHashMap<>(options);
-    changed.put(option, value);
-    return new SourceSpec(text, kind, argument, changed);
+    return with(Option.parse(option, value));
+  }
+
+  private SourceSpec with(Option option) {
+    List<Option> changed = new ArrayList<>(options(name -> !name.equals(option.name)));
+    changed.add(option);
+    return new SourceSpec(text, kind, argument, List.copyOf(changed));
   }
 
   /** Returns a copy whose option {@code without} also lists {@code column}, unless that is "". */
   public SourceSpec excluding(String column) {
-    return column.isEmpty() ? this : with("without", option("without") + "," + column);
+    List<String> columns = Stream.concat(list("without").stream(), Stream.of(column)).toList();
+    return column.isEmpty() ? this : with(new Option("without", columns));
   }
 
   /** Returns the error about this source; {@code reason} says what is wrong and what is right. */
@@ -145,8 +161,7 @@ public record SourceSpec(
 
   /** Rejects any option that is not in {@code known}. */
   public void requireOptionsAmong(Set<String> known) {
-    for (String option : options.keySet()) {
-
+    for (String option : options.stream().map(Option::name).toList()) {
       if (!known.contains(option)) {
         throw refused(
             "unknown option '%s'%s; known: %s"
@@ -155,22 +170,21 @@ public record SourceSpec(
     }
   }
 
-  /** Returns this source with an option appended to its text. */
+  /** Like {@link #with}, and the text shows the option too. */
   public SourceSpec appending(String option, String value) {
-    return parse(text + (options.isEmpty() ? '?' : '&') + option + '=' + encoded(value));
+    String shown = option + '=' + value.replace("%", "%25").replace("&", "%26");
+    return new SourceSpec(
+        text + (options.isEmpty() ? '?' : '&') + shown,
+        kind,
+        argument,
+        with(option, value).options);
   }
 
-  /** Returns this source with another value in its text for an option that it has. */
-  public SourceSpec replacing(String option, String value) {
-    return parse(
-        text.replaceFirst(
-            "(?<=[?&]" + option + "=)[^&]*", Matcher.quoteReplacement(encoded(value))));
-  }
-
-  /** Returns this source with another path in its text. */
+  /** Returns this source of files at another path, which its text shows too. */
   public SourceSpec movedTo(Path path) {
-    return parse(
-        kind.prefix + path + (options.isEmpty() ? "" : text.substring(text.lastIndexOf('?'))));
+    int end = text.indexOf('?', kind.prefix.length() + argument.length());
+    String shownOptions = end < 0 ? "" : text.substring(end);
+    return new SourceSpec(kind.prefix + path + shownOptions, kind, path.toString(), options);
   }
 
   /** Returns whether both sources name the same data, ignoring their options. */
@@ -229,20 +243,12 @@ public record SourceSpec(
     return home(argument);
   }
 
-  /** Returns the option's comma-separated values; empty if the option is absent. */
-  public List<String> list(String option) {
-    return Arrays.stream(option(option).split(","))
-        .map(String::strip)
-        .filter(name -> !name.isEmpty())
-        .toList();
-  }
-
   /**
    * Parses the option as an enum constant, ignoring case; returns {@code absent} if it is not
    * given.
    */
   public <E extends Enum<E>> E choice(String option, E absent) {
-    String value = options.get(option);
+    String value = option(option, null);
     if (value == null) {
       return absent;
     }
@@ -274,7 +280,7 @@ public record SourceSpec(
    * not given.
    */
   public double number(String option, double absent, double least) {
-    String value = options.get(option);
+    String value = option(option, null);
     if (value == null) {
       return absent;
     }
@@ -284,8 +290,7 @@ public record SourceSpec(
         return parsed;
       }
     } catch (NumberFormatException e) {
-      throw new DataException(
-          "data '" + text + "': " + option + " must be a number, was '" + value + "'", e);
+      throw refused(option + " must be a number, was '" + value + "'");
     }
     throw refused("%s must be finite and at least %s, was %s".formatted(option, least, value));
   }

@@ -61,7 +61,7 @@ final class SettingLayers {
     }
     config = resolved(config);
     requireKnown(config.root(), "");
-    return config;
+    return TableKeys.withListsAsText(config);
   }
 
   private static Set<String> sections() {

@@ -2,6 +2,7 @@ package dev.starling.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import dev.starling.data.Target;
 import dev.starling.keys.Key;
@@ -211,10 +212,13 @@ public final class SiteConfig {
         Optional.of(new Survey(sites, rows, columns, hasStartModel, hasConstantRate, isTabular)));
   }
 
+  /** Quotes the values, because HOCON could include a file or read an environment variable. */
   private static List<Config> layersOf(Map<String, String> keys) {
     return SettingLayers.read(
         Optional.empty(),
-        keys.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue()).toList());
+        keys.entrySet().stream()
+            .map(key -> key.getKey() + "=" + ConfigUtil.quoteString(key.getValue()))
+            .toList());
   }
 
   /**

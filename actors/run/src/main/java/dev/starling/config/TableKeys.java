@@ -1,5 +1,9 @@
 package dev.starling.config;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigValueFactory;
+import dev.starling.data.ColumnList;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
@@ -12,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Appends the {@code data} keys of a table to its source as options, as in {@code
- * my.csv?target=price}, so that every node parses the table in the same way.
+ * Adds the {@code data} keys of a table to the options of its source, so that every node parses the
+ * table in the same way.
  */
 final class TableKeys {
   private static final String SECTION = "data.";
@@ -35,10 +39,23 @@ final class TableKeys {
           "test",
           "holdout-by");
 
-  /** Default values, which are omitted from the options. */
-  private static final List<String> SILENT = List.of("auto", "fill");
+  /** The value of a key that stands for no option. A column may be called auto. */
+  private static final Map<String, String> SILENT =
+      Map.of("task", "auto", "header", "auto", "encoding", "auto", "missing", "fill");
 
   private TableKeys() {}
+
+  /** Replaces a HOCON list of columns by the text that the key would have on the command line. */
+  static Config withListsAsText(Config config) {
+    Config plain = config;
+    for (String key : List.of(Keys.WITHOUT.name(), Keys.CATEGORICAL.name())) {
+      if (config.getValue(key) instanceof ConfigList list) {
+        String text = ColumnList.format(list.unwrapped().stream().map(String::valueOf).toList());
+        plain = plain.withValue(key, ConfigValueFactory.fromAnyRef(text).withOrigin(list.origin()));
+      }
+    }
+    return plain;
+  }
 
   /** Returns the data source with its options. */
   static SourceSpec source(Settings settings) {
@@ -47,7 +64,7 @@ final class TableKeys {
     Map<String, String> options = new LinkedHashMap<>();
     for (String key : KEYS) {
       String value = settings.text(SECTION + key);
-      options.put(key, SILENT.contains(value) ? "" : value);
+      options.put(key, value.equals(SILENT.get(key)) ? "" : value);
     }
     if (ModelTraits.of(settings.text(Keys.MODEL.name())).embedsColumns() && source.isTable()) {
       options.put(SourceSpec.EMBED, "yes");

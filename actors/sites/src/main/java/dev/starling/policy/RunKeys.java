@@ -59,6 +59,9 @@ public final class RunKeys {
   /** Files that the submitter reads, and sends as content. */
   private static final Set<String> SUBMITTER_FILES = Set.of("run.from", "data.schema");
 
+  private static final Set<String> COLUMN_KEYS =
+      Set.of(Keys.TARGET.name(), Keys.WITHOUT.name(), Keys.CATEGORICAL.name());
+
   private static final Set<String> ALGORITHMS =
       Set.of(Key.AUTO, AlgorithmSettings.GOSSIP.name(), AlgorithmSettings.ANCHORED_GOSSIP);
   private static final Pattern BUILT_IN_MODEL =
@@ -109,11 +112,9 @@ public final class RunKeys {
   }
 
   private static void requireSafe(String key, String value) {
-    // HOCON can include a file or read an environment variable, and "&NAME=" would add an option,
-    // such as a path, to the name of the data source.
-    boolean isHocon = value.startsWith("{") || value.startsWith("[") || value.startsWith("\"");
-    boolean addsOption = value.contains("&") && value.contains("=");
-    if (isHocon || addsOption || value.length() > MAX_VALUE_CHARS) {
+    // A site takes every value literally, so HOCON is a mistake, except in the name of a column.
+    boolean isHocon = value.matches("(?s)[{\\[\"].*") && !COLUMN_KEYS.contains(key);
+    if (isHocon || value.length() > MAX_VALUE_CHARS) {
       throw refused(key + " must be plain text, was " + quote(value));
     }
     if (key.equals(Keys.MODEL.name()) && !isSiteModel(value)) {

@@ -1,6 +1,7 @@
 package dev.starling.site;
 
 import dev.starling.config.SiteConfig;
+import dev.starling.data.ColumnList;
 import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
 import dev.starling.data.schema.AgreedSchema;
@@ -24,8 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Applies a site's policy to one request. The keys are checked before any of them is interpreted.
@@ -144,11 +143,15 @@ final class SiteRules {
     return statistics;
   }
 
+  /** Resolves a list against the allowed columns alone, so that it reveals no other name. */
   private Set<String> names(Key<?> key) {
-    return Stream.of(keys.getOrDefault(key.name(), "").split(","))
-        .map(String::strip)
-        .filter(name -> !name.isEmpty())
-        .collect(Collectors.toSet());
+    List<String> items = ColumnList.parse(keys.getOrDefault(key.name(), ""));
+    if (items.isEmpty()) {
+      return Set.of();
+    }
+    List<String> allowed =
+        site.disk().tables().columns().stream().filter(policy::allowsColumn).toList();
+    return Set.copyOf(ColumnList.resolve(items, allowed));
   }
 
   /** Returns the request's schema, if the policy allows its columns. */

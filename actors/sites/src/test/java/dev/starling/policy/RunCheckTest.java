@@ -48,7 +48,6 @@ class RunCheckTest {
         "run.topology § edges:other.txt § RUN_KEYS",
         "data.source § other.csv § RUN_KEYS",
         "data.test § other.csv § RUN_KEYS",
-        "data.target § y&test=other.csv § RUN_KEYS",
         "churn.trace § other.csv § RUN_KEYS",
         "checkpoint.dir § elsewhere § RUN_KEYS",
         "algorithm.name § class:a.B § RUN_KEYS",
@@ -81,6 +80,13 @@ class RunCheckTest {
                     "run.model", "mlp:16,8:tanh",
                     "data.target", "R&D")))
         .isEqualTo(Map.of("run.model", "mlp:16,8:tanh", "data.target", "R&D"));
+  }
+
+  @Test
+  void shouldAdmitAnyNameOfAColumn() {
+    Map<String, String> keys = Map.of("data.target", "a&b=c", "data.without", "\"a,b\",[kg]");
+
+    assertThat(DEFAULT.admitKeys(keys)).isEqualTo(keys);
   }
 
   @Test

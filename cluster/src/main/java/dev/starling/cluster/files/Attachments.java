@@ -103,7 +103,7 @@ final class Attachments {
             case EDGES ->
                 moved.withTopology(EDGES_PATH.matcher(run.topology()).replaceFirst(quoted));
             case SCHEMA ->
-                moved.withData(run.data().withSource(run.data().source().replacing(SCHEMA, path)));
+                moved.withData(run.data().withSource(run.data().source().with(SCHEMA, path)));
             default -> moved;
           };
     }

@@ -98,7 +98,6 @@ public final class ClusterRegistrations implements KryoRegistrations {
 
   @Override
   public void register(Registry registry) {
-    registry.text(SourceSpec.class, SourceSpec::parse);
     registerLearners(registry);
     registerGroups(registry);
     registerDescription(registry);
@@ -194,6 +193,8 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registry
         .record(120, RunDescription.class)
         .record(121, RunDescription.Data.class)
+        .record(810, SourceSpec.class)
+        .record(811, SourceSpec.Option.class)
         .record(122, RunDescription.Limits.class)
         .record(123, RunDescription.Steps.class)
         .record(124, RunDescription.Clock.class)

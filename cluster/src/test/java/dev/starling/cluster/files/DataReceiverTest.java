@@ -59,14 +59,14 @@ class DataReceiverTest {
     }
     write(submitter, "parts/README.md", "not sent");
 
-    String copy = receive(spec);
+    DataSource copy = new DataSource(locate(spec));
 
-    assertThat(DataSource.parse(copy).files()).allMatch(file -> file.startsWith(cache));
-    assertThat(DataFingerprint.of(DataSources.open(copy, 1), true))
+    assertThat(copy.files()).allMatch(file -> file.startsWith(cache));
+    assertThat(DataFingerprint.of(DataSources.open(copy, 1, null), true))
         .isEqualTo(
             DataFingerprint.of(
-                DataSources.open(run(spec, submitter).data().source().text(), 1), true));
-    assertThat(receive(spec)).isEqualTo(copy);
+                DataSources.open(run(spec, submitter).data().here(), 1, null), true));
+    assertThat(locate(spec)).isEqualTo(copy.name());
     assertThat(cached()).hasSize(reads).hasSameSizeAs(files.split(" ", -1));
   }
 
@@ -216,6 +216,10 @@ class DataReceiverTest {
 
   /** Sends data whose directory @ is another one on the node. */
   private String receive(String spec) {
+    return locate(spec).text();
+  }
+
+  private SourceSpec locate(String spec) {
     FileServer sender = new FileServer(Optional.empty(), () -> 0);
     sender.offerData(SubmitterFiles.dataOf(run(spec, submitter)));
     RemoteFiles source =
@@ -226,8 +230,7 @@ class DataReceiverTest {
               return network.apply(sender.answer(request));
             });
     return new DataReceiver(server, Optional.empty(), new DataCache(cache, "a", maxBytes))
-        .locate(run(spec, node), List.of(source))
-        .text();
+        .locate(run(spec, node), List.of(source));
   }
 
   private static RunDescription run(String spec, Path directory) {

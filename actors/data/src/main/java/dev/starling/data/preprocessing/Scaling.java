@@ -93,7 +93,7 @@ public final class Scaling {
    * Returns whether {@code spec} asks for scaling, or {@code byDefault} if it has no such option.
    */
   public static boolean isEnabled(SourceSpec spec, boolean byDefault) {
-    String wanted = spec.options().getOrDefault(OPTION, byDefault ? STANDARD : NONE);
+    String wanted = spec.option(OPTION, byDefault ? STANDARD : NONE);
     boolean mayBeRobust = spec.kind() == SourceKind.TABLE;
     if (!wanted.equals(STANDARD) && !wanted.equals(NONE) && !(mayBeRobust && isRobust(spec))) {
       throw spec.refused(
@@ -105,13 +105,13 @@ public final class Scaling {
 
   /** Returns whether {@code spec} itself says {@code scale=standard}, even for sparse data. */
   public static boolean asksForCentring(SourceSpec spec) {
-    return STANDARD.equals(spec.options().get(OPTION));
+    return STANDARD.equals(spec.option(OPTION));
   }
 
   /** Returns whether a table gets {@link RobustScaling}, the default since reading version 3. */
   public static boolean isRobust(SourceSpec spec) {
     boolean byDefault = ReadingVersion.of(spec).has(ReadingRule.ROBUST_SCALING);
-    return spec.options().getOrDefault(OPTION, byDefault ? ROBUST : STANDARD).equals(ROBUST);
+    return spec.option(OPTION, byDefault ? ROBUST : STANDARD).equals(ROBUST);
   }
 
   /** Returns a scaled copy of {@code part}. */

@@ -86,7 +86,7 @@ public record HoldOutColumn(String name, Kind kind) {
     if (kind == Kind.GROUP) {
       return SplitKey.GROUP;
     }
-    DateOrder order = DateOrder.parse(source.options().getOrDefault("dates", "auto"));
+    DateOrder order = DateOrder.parse(source.option("dates", "auto"));
     long dayFirst =
         order == DateOrder.MONTH_FIRST ? 0 : countValid(SplitKey.DAY_FIRST_DATE, cells, source);
     long monthFirst =

@@ -191,7 +191,7 @@ public final class OwnData {
   private static SourceSpec specOf(Path file, HeldOutData run) {
     SourceKind kind = Files.isDirectory(file) ? KindGuess.of(file, run.source()) : kindOf(file);
     Set<String> shared = kind == SourceKind.TABLE ? SHARED_OPTIONS : Set.of(ReadingVersion.OPTION);
-    return SourceSpec.of(kind, file, run.source().options(shared::contains));
+    return run.source().ofFile(kind, file, shared::contains);
   }
 
   private static DataSet requireAlike(DataSet own, HeldOutData run) {

@@ -120,8 +120,7 @@ public final class ShardedTable {
   }
 
   private static SourceSpec without(String option, SourceSpec source) {
-    return SourceSpec.of(
-        source.kind(), source.path(), source.options(name -> !name.equals(option)));
+    return source.ofFile(source.kind(), source.path(), name -> !name.equals(option));
   }
 
   /**

@@ -63,7 +63,7 @@ public final class SourceFiles {
   public static SourceSpec moved(SourceSpec spec, String input, Path folder) {
     return input.equals(DATA)
         ? spec.movedTo(copyOf(spec.path(), folder))
-        : spec.replacing(input, copyOf(Path.of(spec.option(input)), folder).toString());
+        : spec.with(input, copyOf(Path.of(spec.option(input)), folder).toString());
   }
 
   private static Path copyOf(Path path, Path folder) {

@@ -1,5 +1,6 @@
 package dev.starling.data.source;
 
+import dev.starling.data.ColumnList;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -110,7 +110,7 @@ public final class UnusedData {
         .filter(column -> column.scales().stream().allMatch(scale -> scale.deviation() == 0))
         .forEach(column -> used.remove(column.name()));
     used.add(schema.target().name());
-    used.addAll(source.list("without"));
+    used.addAll(ColumnList.resolve(source.list("without"), header));
     used.add(HoldOutColumn.parse(source.option(FileSplit.HOLDOUT_BY)).name());
     Stream.of("target", "sample-weights", FileSplit.BY).map(source::option).forEach(used::add);
     return IntStream.range(0, header.size())
@@ -124,10 +124,10 @@ public final class UnusedData {
   /** Returns the columns of the table, or of its first client. */
   private static List<String> header(DataSource source, DataSchema schema) {
     Path file = source.hasClients() ? source.files().get(0) : source.path();
-    Map<String, String> options = source.name().options(Set.of("header", "encoding")::contains);
+    SourceSpec table =
+        source.name().ofFile(SourceKind.TABLE, file, Set.of("header", "encoding")::contains);
     try {
-      return PredictionInputs.open(SourceSpec.of(SourceKind.TABLE, file, options), schema)
-          .columns();
+      return PredictionInputs.open(table, schema).columns();
     } catch (DataException noHeader) {
       // LEAF's JSON has none.
       return List.of();

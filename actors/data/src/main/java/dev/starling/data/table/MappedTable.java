@@ -102,10 +102,9 @@ public final class MappedTable implements AutoCloseable {
             : ReadingVersion.LATEST;
     TableOptions options =
         TableOptions.of(
-            SourceSpec.of(
-                SourceKind.TABLE,
-                path,
-                Map.of("header", header, ReadingVersion.OPTION, reading.toString())));
+            SourceSpec.of(SourceKind.TABLE, path)
+                .with("header", header)
+                .with(ReadingVersion.OPTION, reading.toString()));
     boolean isNullAValue = named.contains(Spelling.HIVE_NULL);
     TableFormat guessed = file.format(options, null);
     TableFormat own = isNullAValue ? guessed.withoutHiveNulls() : guessed;

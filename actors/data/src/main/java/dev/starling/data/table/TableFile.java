@@ -86,8 +86,7 @@ public final class TableFile implements AutoCloseable {
     }
     // A target that the file declares categorical means classification, unless the user says
     // otherwise.
-    boolean isDeclared =
-        format.categorical().contains(target) && !spec.options().containsKey("task");
+    boolean isDeclared = format.categorical().contains(target) && !spec.has("task");
     Labels labels =
         new LabelGuess(
                 file.name(),

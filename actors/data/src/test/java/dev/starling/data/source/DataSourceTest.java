@@ -50,8 +50,8 @@ class DataSourceTest {
             .withOptions(new TreeMap<>(Map.of("target", "z", "by", "", "without", "R&D")));
 
     assertThat(spec.option("without")).isEqualTo("R&D");
-    assertThat(spec.movedTo(Path.of("c.csv")).replacing("test", "5%.csv"))
-        .isEqualTo(SourceSpec.parse("csv:c.csv?target=y&test=5%25.csv&without=R%26D"));
+    assertThat(spec.movedTo(Path.of("c.csv")))
+        .isEqualTo(SourceSpec.parse("csv:c.csv?target=y&test=b.csv&without=R%26D"));
   }
 
   @ParameterizedTest

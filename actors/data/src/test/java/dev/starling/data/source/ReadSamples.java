@@ -46,9 +46,7 @@ public record ReadSamples(
 
   static TextFile file(byte[] bytes, SourceSpec spec) {
     return TextFile.of(
-        "f",
-        () -> DataFile.unzipped(new ByteArrayInputStream(bytes)),
-        spec.options().getOrDefault("encoding", ""));
+        "f", () -> DataFile.unzipped(new ByteArrayInputStream(bytes)), spec.option("encoding"));
   }
 
   static ReadSamples of(SampleFile file, List<String> notes) {

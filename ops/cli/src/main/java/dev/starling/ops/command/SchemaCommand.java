@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.data.ColumnList;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.data.NearestName;
@@ -227,6 +228,8 @@ public final class SchemaCommand implements Callable<Integer> {
 
   private void propose(SiteTables tables, SitePolicy policy) {
     List<String> names = tables.columns();
+    without = ColumnList.resolve(ColumnList.parse(String.join(",", without)), names);
+    categorical = ColumnList.resolve(ColumnList.parse(String.join(",", categorical)), names);
     for (String name : Stream.concat(without.stream(), categorical.stream()).toList()) {
       if (!names.contains(name)) {
         throw new DataException(

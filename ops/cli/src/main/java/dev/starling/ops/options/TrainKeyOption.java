@@ -1,5 +1,6 @@
 package dev.starling.ops.options;
 
+import com.typesafe.config.ConfigUtil;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.util.ArrayList;
@@ -200,8 +201,13 @@ public enum TrainKeyOption {
     sets.forEach(set -> implied.remove(keyOf(set)));
     List<String> overrides = new ArrayList<>(sets);
     implied.forEach((key, value) -> overrides.add(key + "=" + value));
-    given.forEach((option, value) -> overrides.add(option.key() + "=" + value));
+    given.forEach((option, value) -> overrides.add(option.override(value)));
     return overrides;
+  }
+
+  /** Quotes the name of a column, which may look like HOCON, as {@code [kg]} does. */
+  private String override(String value) {
+    return key() + "=" + (label.startsWith("COLUMN") ? ConfigUtil.quoteString(value) : value);
   }
 
   private static String keyOf(String set) {

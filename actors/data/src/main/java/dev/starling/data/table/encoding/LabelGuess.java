@@ -58,7 +58,7 @@ public final class LabelGuess {
     this.file = file;
     this.column = column;
     this.numbers = numbers;
-    String task = spec.options().getOrDefault("task", "");
+    String task = spec.option("task");
     if (!Set.of("", "classification", "regression").contains(task)) {
       throw spec.refused("task must be classification or regression, was '%s'".formatted(task));
     }

@@ -1,5 +1,6 @@
 package dev.starling.data.table.format;
 
+import dev.starling.data.ColumnList;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
@@ -131,8 +132,6 @@ final class ParquetInput extends TableInput {
 
   /** Returns whether each scalar column is the target, is excluded, or identifies the row. */
   private static boolean lacksFeatures(ParquetFile file, TableOptions options) {
-    Set<String> named = new HashSet<>(options.without());
-    named.add(options.target());
     // The options' numbers will count the columns without the type and size of Spark's vectors.
     ParquetFile scalars =
         file.with(
@@ -141,6 +140,8 @@ final class ParquetInput extends TableInput {
             Set.of());
     Set<Integer> declared = scalars.indices();
     List<String> names = scalars.names();
+    Set<String> named = new HashSet<>(ColumnList.resolve(options.without(), names));
+    named.add(options.target());
     return IntStream.range(0, names.size())
             .filter(i -> !declared.contains(i) && !named.contains(Integer.toString(i + 1)))
             .mapToObj(names::get)

@@ -1,5 +1,6 @@
 package dev.starling.data.table.format;
 
+import dev.starling.data.ColumnList;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.NearestName;
@@ -244,7 +245,7 @@ public record TableFormat(
    * Like {@link #columnOf}; the name of a list stands for those of its elements that are columns.
    */
   public List<Integer> columnsOf(List<String> wanted, String file) {
-    return wanted.stream()
+    return ColumnList.resolve(wanted, names).stream()
         .flatMap(
             name ->
                 isOfList(name) && !names.contains(name)

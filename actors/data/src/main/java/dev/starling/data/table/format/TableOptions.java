@@ -132,7 +132,7 @@ public record TableOptions(
         spec.list("categorical"),
         spec.whole("max-categories", embeds ? MAX_EMBEDDED_CATEGORIES : MAX_CATEGORIES, 1),
         embeds,
-        DateOrder.parse(spec.options().getOrDefault("dates", "auto")),
+        DateOrder.parse(spec.option("dates", "auto")),
         sampleWeights,
         Scaling.isRobust(spec),
         spec.choice("header", Header.AUTO),
