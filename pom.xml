@@ -79,6 +79,8 @@
     <juniversalchardet.version>2.5.0</juniversalchardet.version>
     <onnxruntime.version>1.20.0</onnxruntime.version>
     <jackson.version>2.21.9</jackson.version>
+    <!-- Stalled clients hold none of Jetty's threads, as they would in the JDK's server. -->
+    <jetty.version>12.0.25</jetty.version>
     <prometheus.version>1.3.10</prometheus.version>
     <logback.version>1.5.38</logback.version>
     <commons-codec.version>1.19.0</commons-codec.version>
@@ -337,6 +339,11 @@
         <groupId>com.microsoft.onnxruntime</groupId>
         <artifactId>onnxruntime</artifactId>
         <version>${onnxruntime.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-server</artifactId>
+        <version>${jetty.version}</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>

@@ -51,6 +51,7 @@
   <logger name="akka.cluster.sharding" level="ERROR"/>
   <logger name="akka.cluster.singleton" level="ERROR"/>
   <logger name="javax.jmdns" level="ERROR"/>
+  <logger name="org.eclipse.jetty" level="ERROR"/>
   <logger name="org.nd4j" level="ERROR"/>
   <logger name="org.bytedeco" level="ERROR"/>
   <logger name="io.aeron" level="WARN"/>

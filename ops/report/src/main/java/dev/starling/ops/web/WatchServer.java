@@ -1,26 +1,38 @@
 package dev.starling.ops.web;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
-import dev.starling.platform.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.SystemNanoClock;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 
 /**
  * HTTP server for the live page of one run. The static page and the Prometheus metrics are open to
@@ -32,10 +44,13 @@ public final class WatchServer implements AutoCloseable {
   /** Maximum number of concurrent viewers; further ones get HTTP 503. */
   static final int MAX_VIEWERS = 32;
 
+  /**
+   * A connection that neither sends nor reads for this long, as of a suspended browser, is closed.
+   */
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
+
   private static final int MORE_THREADS = 32;
-  private static final int NO_BODY = -1;
   private static final int TOKEN_BYTES = 16;
-  private static final int TIMEOUT_CHECK_MS = 250;
 
   /** Time allowed for a page to reload before its viewer counts as gone. */
   private static final int GRACE_SECONDS = 4;
@@ -51,19 +66,46 @@ public final class WatchServer implements AutoCloseable {
   private static final Map<String, String> TYPES =
       Map.of("html", "text/html", "js", "text/javascript", "css", "text/css");
 
-  private final HttpServer server;
-  private final RequestThreads threads =
-      new RequestThreads(MAX_VIEWERS + MORE_THREADS, SystemNanoClock.INSTANCE);
+  private final Map<String, Endpoint> endpoints =
+      Map.of(
+          "/events", new Endpoint("GET", true, this::sendEvents),
+          "/metrics", new Endpoint("GET", false, this::sendMetrics),
+          "/split", new Endpoint("GET", true, this::sendSplit),
+          "/files", new Endpoint("GET", true, this::sendFile),
+          "/stop", new Endpoint("POST", true, this::stopRun));
+  private final Endpoint page = new Endpoint("GET", false, this::sendPage);
+  private final Server server;
+  private final ServerConnector connector;
+  private final InetAddress host;
   private final RunBoard board;
   private final SharedSnapshot snapshot;
   private final Runnable stop;
   private final String token;
-  private final Viewers viewers = new Viewers(SystemNanoClock.INSTANCE);
+  private final AtomicInteger viewers = new AtomicInteger();
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile boolean hasStopped;
 
-  private WatchServer(HttpServer server, RunBoard board, Runnable stop) {
-    this.server = server;
+  /** Writes a whole response, and blocks until it is sent. */
+  private interface Responder {
+    void respond(Request request, Response response) throws IOException, InterruptedException;
+  }
+
+  private record Endpoint(String method, boolean needsToken, Responder responder) {}
+
+  private WatchServer(InetAddress host, int port, RunBoard board, Runnable stop) {
+    QueuedThreadPool threads = new QueuedThreadPool(MAX_VIEWERS + MORE_THREADS, 1);
+    threads.setName("web");
+    threads.setDaemon(true);
+    server = new Server(threads, new ScheduledExecutorScheduler("web-timeouts", true), null);
+    HttpConfiguration http = new HttpConfiguration();
+    http.setSendServerVersion(false);
+    connector = new ServerConnector(server, 0, 1, new HttpConnectionFactory(http));
+    connector.setHost(host.getHostAddress());
+    connector.setPort(port);
+    connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
+    server.addConnector(connector);
+    server.setHandler(new Router());
+    this.host = host;
     this.board = board;
     this.stop = stop;
     snapshot = new SharedSnapshot(board, SystemNanoClock.INSTANCE);
@@ -82,49 +124,26 @@ public final class WatchServer implements AutoCloseable {
   public static WatchServer start(InetSocketAddress address, RunBoard board, Runnable stop) {
     try {
       InetAddress host = InetAddress.getByName(address.getHostString());
-      HttpServer http = HttpServer.create(new InetSocketAddress(host, address.getPort()), 0);
-      WatchServer server = new WatchServer(http, board, stop);
-      server.open();
-      return server;
-    } catch (BindException taken) {
-      throw new IllegalArgumentException(
-          "--web %s:%d: %s; --web without a value picks a free local port"
-              .formatted(address.getHostString(), address.getPort(), taken.getMessage()),
-          taken);
+      WatchServer watch = new WatchServer(host, address.getPort(), board, stop);
+      watch.connector.open();
+      LifeCycle.start(watch.server);
+      return watch;
     } catch (IOException fault) {
-      throw new UncheckedIOException("--web cannot serve: " + fault.getMessage(), fault);
-    }
-  }
-
-  private void open() {
-    server.createContext("/", guarded("GET", false, this::sendPage));
-    server.createContext("/events", guarded("GET", true, this::sendEvents));
-    server.createContext("/metrics", guarded("GET", false, this::sendMetrics));
-    server.createContext("/split", guarded("GET", true, this::sendSplit));
-    server.createContext("/files/", guarded("GET", true, this::sendFile));
-    server.createContext("/stop", guarded("POST", true, this::stopRun));
-    server.setExecutor(threads);
-    server.start();
-    Daemons.start("web-timeouts", this::enforceTimeLimits);
-  }
-
-  private void enforceTimeLimits() {
-    try {
-      while (!closing.await(TIMEOUT_CHECK_MS, TimeUnit.MILLISECONDS)) {
-        threads.interruptOverdue();
+      if (fault.getCause() instanceof BindException taken) {
+        throw new IllegalArgumentException(
+            "--web %s:%d: %s; --web without a value picks a free local port"
+                .formatted(address.getHostString(), address.getPort(), taken.getMessage()),
+            taken);
       }
-    } catch (InterruptedException ended) {
-      Thread.currentThread().interrupt();
+      throw new UncheckedIOException("--web cannot serve: " + fault.getMessage(), fault);
     }
   }
 
   /** Returns the page's URL with its token; with the loopback address if bound to all addresses. */
   public String url() {
-    InetSocketAddress bound = server.getAddress();
-    InetAddress address = bound.getAddress();
-    String host = address.isAnyLocalAddress() ? "127.0.0.1" : address.getHostAddress();
+    String name = host.isAnyLocalAddress() ? "127.0.0.1" : host.getHostAddress();
     return "http://%s:%d/?token=%s"
-        .formatted(host.contains(":") ? "[" + host + "]" : host, bound.getPort(), token);
+        .formatted(name.contains(":") ? "[" + name + "]" : name, connector.getLocalPort(), token);
   }
 
   /** Returns whether the run was stopped from the page. */
@@ -134,7 +153,7 @@ public final class WatchServer implements AutoCloseable {
 
   /** Returns whether any browser that is not suspended shows the page. */
   public boolean isWatched() {
-    return viewers.isAnyAwake();
+    return viewers.get() > 0;
   }
 
   /** Blocks until no browser shows the page any more, or {@code enough} is counted down. */
@@ -148,156 +167,145 @@ public final class WatchServer implements AutoCloseable {
   @Override
   public void close() {
     closing.countDown();
-    server.stop(0);
-    threads.close();
+    LifeCycle.stop(server);
   }
 
-  private HttpHandler guarded(String method, boolean isSecret, HttpHandler handler) {
-    List<String> allowed = method.equals("GET") ? List.of("GET", "HEAD") : List.of(method);
-    return exchange -> {
-      try (exchange) {
-        // Drains a request body while the time limit still applies.
-        exchange.getRequestBody().close();
-        exchange.getResponseHeaders().set("Cache-Control", "no-store");
-        exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-        exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
-        if (!allowed.contains(exchange.getRequestMethod())) {
-          exchange.getResponseHeaders().set("Allow", String.join(", ", allowed));
-          send(exchange, 405, "this endpoint only accepts " + method);
-        } else if (isSecret && !hasToken(exchange)) {
-          send(exchange, 403, "missing or wrong token: use the full URL that Starling printed");
+  /** Selects the endpoint by the first segment of the path, and checks the method and the token. */
+  private final class Router extends Handler.Abstract {
+    @Override
+    public boolean handle(Request request, Response response, Callback done) {
+      Endpoint endpoint = endpoints.getOrDefault(path(request).replaceFirst("(?<=.)/.*", ""), page);
+      List<String> allowed =
+          endpoint.method().equals("GET") ? List.of("GET", "HEAD") : List.of(endpoint.method());
+      response
+          .getHeaders()
+          .put("Cache-Control", "no-store")
+          .put("X-Content-Type-Options", "nosniff")
+          .put("Referrer-Policy", "no-referrer");
+      try {
+        if (!allowed.contains(request.getMethod())) {
+          response.getHeaders().put("Allow", String.join(", ", allowed));
+          send(response, 405, "this endpoint only accepts " + endpoint.method());
+        } else if (endpoint.needsToken() && !hasToken(request)) {
+          send(response, 403, "missing or wrong token: use the full URL that Starling printed");
         } else {
-          if (isSecret) {
-            threads.liftTimeLimit();
-          }
-          handler.handle(exchange);
+          endpoint.responder().respond(request, response);
         }
+        done.succeeded();
+      } catch (IOException | InterruptedException ended) {
+        // A browser that leaves is no fault to log.
+        done.failed(new EofException(ended));
       }
-    };
+      return true;
+    }
   }
 
-  private boolean hasToken(HttpExchange exchange) {
-    String query = exchange.getRequestURI().getRawQuery();
+  private static String path(Request request) {
+    return Objects.requireNonNullElse(request.getHttpURI().getDecodedPath(), "");
+  }
+
+  private boolean hasToken(Request request) {
+    String query = request.getHttpURI().getQuery();
     byte[] right = ("token=" + token).getBytes(StandardCharsets.UTF_8);
     return query != null
         && Arrays.stream(query.split("&"))
             .anyMatch(part -> MessageDigest.isEqual(part.getBytes(StandardCharsets.UTF_8), right));
   }
 
-  private void sendPage(HttpExchange exchange) throws IOException {
-    String file = PAGE.get(exchange.getRequestURI().getPath());
+  private void sendPage(Request request, Response response) throws IOException {
+    String file = PAGE.get(path(request));
     if (file == null) {
-      send(exchange, 404, "there is no such page");
+      send(response, 404, "there is no such page");
       return;
     }
     try (InputStream resource = WatchServer.class.getResourceAsStream(file)) {
       String type = TYPES.get(file.substring(file.lastIndexOf('.') + 1));
-      exchange
-          .getResponseHeaders()
-          .set(
+      response
+          .getHeaders()
+          .put(
               "Content-Security-Policy",
               "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src"
                   + " data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
-      send(exchange, 200, type + "; charset=utf-8", resource.readAllBytes());
+      send(response, 200, type + "; charset=utf-8", resource.readAllBytes());
     }
   }
 
-  private void sendMetrics(HttpExchange exchange) throws IOException {
-    send(exchange, 200, PrometheusText.CONTENT_TYPE, PrometheusText.of(board.reading()));
+  private void sendMetrics(Request request, Response response) throws IOException {
+    send(response, 200, PrometheusText.CONTENT_TYPE, PrometheusText.of(board.reading()));
   }
 
-  private void sendSplit(HttpExchange exchange) throws IOException {
+  private void sendSplit(Request request, Response response) throws IOException {
     byte[] split = board.split().getBytes(StandardCharsets.UTF_8);
-    send(exchange, 200, "application/json", split);
+    send(response, 200, "application/json", split);
   }
 
-  private void sendEvents(HttpExchange exchange) throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
-    if (isHead(exchange)) {
-      exchange.sendResponseHeaders(200, NO_BODY);
+  private void sendEvents(Request request, Response response)
+      throws IOException, InterruptedException {
+    response.getHeaders().put("Content-Type", "text/event-stream");
+    if (request.getMethod().equals("HEAD")) {
       return;
     }
-    try (Viewers.Viewer viewer = viewers.add()) {
-      if (viewers.count() > MAX_VIEWERS) {
-        send(exchange, 503, MAX_VIEWERS + " browsers are already connected to this run");
+    try {
+      if (viewers.incrementAndGet() > MAX_VIEWERS) {
+        send(response, 503, MAX_VIEWERS + " browsers are already connected to this run");
         return;
       }
-      exchange.sendResponseHeaders(200, 0);
-      OutputStream out = exchange.getResponseBody();
       byte[] sent = null;
       do {
         byte[] next = snapshot.get();
         // Always write, if only a keep-alive: a failed write is the only sign of a disconnected
         // browser.
-        viewer.beginToSend();
-        out.write(next == sent ? ALIVE : next);
-        out.flush();
-        viewer.endSending();
+        Content.Sink.write(response, false, ByteBuffer.wrap(next == sent ? ALIVE : next));
         sent = next;
       } while (!closing.await(1, TimeUnit.SECONDS));
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+    } finally {
+      viewers.decrementAndGet();
     }
   }
 
-  private void sendFile(HttpExchange exchange) throws IOException {
-    String path = exchange.getRequestURI().getPath();
+  private void sendFile(Request request, Response response) throws IOException {
+    String path = path(request);
     String name = path.substring(path.lastIndexOf('/') + 1);
     WatchedFile file =
         board.files().stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
     if (file == null) {
-      send(exchange, 404, "there is no such file yet");
+      send(response, 404, "there is no such file yet");
       return;
     }
-    exchange.getResponseHeaders().set("Content-Type", file.type());
+    response.getHeaders().put("Content-Type", file.type());
     if (file.name().equals(WatchedFile.REPORT)) {
-      exchange
-          .getResponseHeaders()
-          .set(
+      response
+          .getHeaders()
+          .put(
               "Content-Security-Policy",
               "default-src 'none'; style-src 'unsafe-inline'; img-src data:");
     } else {
-      exchange
-          .getResponseHeaders()
-          .set("Content-Disposition", "attachment; filename=\"" + name.replace('"', '_') + "\"");
+      response
+          .getHeaders()
+          .put("Content-Disposition", "attachment; filename=\"" + name.replace('"', '_') + "\"");
     }
-    if (isHead(exchange)) {
-      exchange.sendResponseHeaders(200, NO_BODY);
-      return;
-    }
-    exchange.sendResponseHeaders(200, 0);
-    file.copyTo(exchange.getResponseBody());
+    file.copyTo(Content.Sink.asOutputStream(response));
   }
 
-  private void stopRun(HttpExchange exchange) throws IOException {
+  private void stopRun(Request request, Response response) throws IOException {
     if (!board.canStop()) {
-      send(exchange, 409, "there is nothing to stop now");
+      send(response, 409, "there is nothing to stop now");
       return;
     }
     hasStopped = true;
     board.enter("stopping", false);
     stop.run();
-    send(exchange, 200, "stopping");
+    send(response, 200, "stopping");
   }
 
-  private static void send(HttpExchange exchange, int status, String text) throws IOException {
-    send(exchange, status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+  private static void send(Response response, int status, String text) throws IOException {
+    send(response, status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void send(HttpExchange exchange, int status, String type, byte[] body)
+  private static void send(Response response, int status, String type, byte[] body)
       throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", type);
-    if (isHead(exchange)) {
-      // The JDK logs a warning when the length of a HEAD response is passed as an argument.
-      exchange.getResponseHeaders().set("Content-Length", Integer.toString(body.length));
-      exchange.sendResponseHeaders(status, NO_BODY);
-      return;
-    }
-    exchange.sendResponseHeaders(status, body.length);
-    exchange.getResponseBody().write(body);
-  }
-
-  private static boolean isHead(HttpExchange exchange) {
-    return exchange.getRequestMethod().equals("HEAD");
+    response.setStatus(status);
+    response.getHeaders().put("Content-Type", type);
+    Content.Sink.write(response, true, ByteBuffer.wrap(body));
   }
 }

@@ -44,7 +44,9 @@ class WatchServerTest {
       }
       assertThat(send("GET", "/metrics").body()).contains("starling_training 0.0");
       stalled.get(0).setSoTimeout(60_000);
-      assertThat(stalled.get(0).getInputStream().read()).as("closed by the server").isEqualTo(-1);
+      // Returns only once the server has closed the connection.
+      assertThat(new String(stalled.get(0).getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+          .doesNotContain("200 OK");
     } finally {
       for (Socket socket : stalled) {
         socket.close();
