@@ -74,7 +74,7 @@ class EvaluateEndToEndTest {
     assertThat(json).isEqualTo(mapper.readTree(evaluated("--format", "json")));
     assertThat(evaluated("--importance"))
         .startsWith(evaluated())
-        .contains("5 repeats on 24 samples");
+        .contains("5 repeats on 24 rows");
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.starling.federation.TestScore;
 import dev.starling.federation.Verdict;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.runs.RunStore;
+import dev.starling.ops.runs.SitesSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,7 +119,9 @@ class RunsAmongSitesTest {
 
     assertThat(runs().out())
         .containsPattern("together .*no model released")
-        .containsPattern(RUN + " .*unfinished");
+        .containsPattern(RUN + " .*corrupt");
+    assertThatThrownBy(() -> SitesSummary.read(ofSite))
+        .hasMessageContaining("report.json is corrupt: it is not valid JSON");
   }
 
   @Test

@@ -60,14 +60,17 @@ public final class NumberFormats {
     return String.format(Locale.ROOT, "%,d", value);
   }
 
-  /** Returns "1 learner", "16 learners" and so on. */
-  public static String learners(int learners) {
-    return count(learners) + (learners == 1 ? " learner" : " learners");
+  /** Returns a count with a noun whose plural ends in s: "1 row", "1,024 rows". */
+  public static String counted(long count, String noun) {
+    return count(count) + " " + noun + (count == 1 ? "" : "s");
   }
 
-  /** Returns "1 feature", "784 features" and so on. */
+  public static String learners(int learners) {
+    return counted(learners, "learner");
+  }
+
   public static String features(int features) {
-    return count(features) + (features == 1 ? " feature" : " features");
+    return counted(features, "feature");
   }
 
   /** Formats a size in the decimal unit that leaves one to three digits before the point. */

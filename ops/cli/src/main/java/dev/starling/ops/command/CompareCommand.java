@@ -9,6 +9,7 @@ import dev.starling.ops.report.Plots;
 import dev.starling.ops.report.XAxis;
 import dev.starling.ops.runs.RunStore;
 import dev.starling.ops.runs.RunsJson;
+import dev.starling.ops.runs.RunsTable;
 import dev.starling.ops.runs.SitesSummary;
 import dev.starling.ops.runs.SitesTable;
 import dev.starling.ops.runs.StoredRun;
@@ -136,7 +137,7 @@ public final class CompareCommand implements Callable<Integer> {
     }
     List<String> tables = new ArrayList<>();
     if (!summaries.isEmpty()) {
-      tables.add(CompareTable.of(series.stream().map(MetricsSeries::name).toList(), summaries));
+      tables.add(RunsTable.comparing(series.stream().map(MetricsSeries::name).toList(), summaries));
     }
     if (!amongSites.isEmpty()) {
       tables.add(SitesTable.ofRuns(namesAmongSites, amongSites));

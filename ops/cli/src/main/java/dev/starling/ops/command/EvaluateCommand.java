@@ -18,7 +18,6 @@ import dev.starling.ops.sites.SitesOutput;
 import dev.starling.ops.sites.SitesQueries;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
-import dev.starling.ops.text.ImportanceText;
 import dev.starling.ops.text.ScoreText;
 import dev.starling.saved.SavedModel;
 import dev.starling.summary.EvaluationSet;
@@ -235,7 +234,7 @@ public final class EvaluateCommand implements Callable<Integer> {
       console.result().print(ScoreText.details(score, savedTarget));
       weighted.ifPresent(metrics -> console.result().println("weighted    " + metrics.describe()));
       if (wantsImportance) {
-        console.result().print(ImportanceText.of(importances(saved, samples)));
+        console.result().print(ScoreText.importances(importances(saved, samples)));
       }
     }
   }

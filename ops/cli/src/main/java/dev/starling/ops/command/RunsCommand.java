@@ -105,6 +105,9 @@ public final class RunsCommand implements Callable<Integer> {
       throws InterruptedException {
     Path directory = name == null ? newest(web.address().isPresent()) : store().find(name);
     StoredRun stored = StoredRun.read(directory);
+    if (stored.damage().isPresent()) {
+      throw new IllegalArgumentException(stored.damage().get());
+    }
     if (stored.amongSites().isPresent()) {
       if (web.address().isPresent()) {
         throw new IllegalArgumentException(
@@ -210,10 +213,11 @@ public final class RunsCommand implements Callable<Integer> {
   }
 
   private void refuse(StoredRun run) {
-    throw new IllegalArgumentException(
+    String unfinished =
         run.directory()
-            + " has no results: a cluster may still be training it, or it may be"
-            + " resumable (starling train --resume); use --force to remove it anyway");
+            + " has no results: a cluster may still be training it, or it may be resumable (starling train --resume)";
+    throw new IllegalArgumentException(
+        run.damage().orElse(unfinished) + "; use --force to remove it anyway");
   }
 
   /**

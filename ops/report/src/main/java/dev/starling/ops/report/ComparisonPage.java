@@ -1,27 +1,25 @@
 package dev.starling.ops.report;
 
+import static dev.starling.summary.NumberFormats.count;
+import static dev.starling.summary.NumberFormats.precise;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.metrics.MetricsSeries;
-import dev.starling.ops.text.KeyedFigures;
-import dev.starling.summary.NumberFormats;
+import dev.starling.ops.report.HtmlPage.Role;
+import dev.starling.ops.text.FactTable;
 import dev.starling.summary.RunSummary;
+import dev.starling.summary.SummaryJson;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * HTML page that compares finished runs: overlaid curves against updates, seconds and bytes, and a
- * table of all summary metrics. The file is self-contained, with inline styles and plots and no
- * scripts or external links. All text is escaped. Stateless.
+ * table of all summary metrics. Stateless.
  */
 public final class ComparisonPage {
-  private static final int WIDE_WIDTH = 960;
-  private static final int WIDE_HEIGHT = 520;
-  private static final int HALF_WIDTH = 560;
-  private static final int HALF_HEIGHT = 420;
-
   private ComparisonPage() {}
 
   /**
@@ -34,66 +32,50 @@ public final class ComparisonPage {
    */
   public static String render(
       List<RunSummary> summaries, List<MetricsSeries> series, XAxis first, String command) {
-    Markup page = new Markup();
-    PageHead.open(page, "Starling: " + series.size() + " runs compared");
-    page.open("header").element("p", "Starling", "class", "kicker");
-    page.element("h1", series.size() + " runs side by side");
-    page.element(
-        "p",
-        String.join(" · ", series.stream().map(MetricsSeries::name).toList()),
-        "class",
-        "facts");
-    page.close("header").line();
-    page.open("section").element("h2", "Learning").line();
+    String title = "Starling: " + series.size() + " runs compared";
+    HtmlPage page = new HtmlPage(title, series.size() + " runs side by side", false);
+    List<String> names = series.stream().map(MetricsSeries::name).toList();
+    page.paragraph(Role.FACTS, String.join(" · ", names)).section("Learning");
     boolean accuracy = summaries.get(0).accuracy() != null;
-    Plots.comparison(series, accuracy, first)
-        .ifPresent(plot -> page.figure(plot, WIDE_WIDTH, WIDE_HEIGHT));
-    page.open("div", "class", "pair");
-    Arrays.stream(XAxis.values())
-        .filter(axis -> axis != first)
-        .forEach(
-            axis ->
-                Plots.comparison(series, accuracy, axis)
-                    .ifPresent(plot -> page.figure(plot, HALF_WIDTH, HALF_HEIGHT)));
-    page.close("div").close("section").line();
-    page.open("section").element("h2", "Metrics").line();
-    table(page, summaries, series);
-    page.close("section").line();
+    Plots.comparison(series, accuracy, first).ifPresent(plot -> page.figure(plot, 960, 520));
+    Stream<XAxis> others = Stream.of(XAxis.values()).filter(axis -> axis != first);
+    page.pairs(
+        others.flatMap(axis -> Plots.comparison(series, accuracy, axis).stream()).toList(), 420);
+    page.section("Metrics").table("figures", table(summaries, names));
     if (command != null) {
-      page.open("section").element("h2", "Reproducing this result").element("pre", command);
-      page.close("section").line();
+      page.section("Reproducing this result").code(command);
     }
-    return page.close("main").close("body").close("html").line().toString();
+    return page.finish();
   }
 
-  /** Adds a row for each metric that any run has, with a dash for runs that lack it. */
-  private static void table(Markup page, List<RunSummary> summaries, List<MetricsSeries> series) {
-    page.open("div", "class", "wide").open("table").open("thead").open("tr").element("th", "");
-    series.forEach(run -> page.element("th", run.name()));
-    page.close("tr").close("thead").open("tbody").line();
-    figures(summaries)
-        .forEach(
-            (key, values) -> {
-              page.open("tr").element("th", key, "class", "key");
-              values.forEach(value -> page.element("td", value));
-              page.close("tr").line();
-            });
-    page.close("tbody").close("table").close("div").line();
+  /** Returns a row for each metric that any run has, with a dash for runs that lack it. */
+  private static FactTable<String> table(List<RunSummary> summaries, List<String> names) {
+    List<Map<String, String>> runs = new ArrayList<>();
+    for (RunSummary summary : summaries) {
+      runs.add(flatten("", SummaryJson.tree(summary), new LinkedHashMap<>()));
+    }
+    List<String> keys = runs.stream().flatMap(run -> run.keySet().stream()).distinct().toList();
+    FactTable<String> table = new FactTable<>(keys).words("", key -> key);
+    for (int run = 0; run < runs.size(); run++) {
+      table.figures(names.get(run), runs.get(run)::get);
+    }
+    return table;
   }
 
-  private static Map<String, List<String>> figures(List<RunSummary> summaries) {
-    Map<String, List<String>> figures = new LinkedHashMap<>();
-    for (int run = 0; run < summaries.size(); run++) {
-      int column = run;
-      KeyedFigures.of(summaries.get(run))
-          .forEach(
-              (key, value) ->
-                  figures.computeIfAbsent(key, any -> dashes(summaries.size())).set(column, value));
+  /**
+   * Adds the rounded values to {@code figures} by dotted key, such as {@code accuracy.min}, in file
+   * order; omits arrays and nulls.
+   */
+  private static Map<String, String> flatten(
+      String key, JsonNode value, Map<String, String> figures) {
+    if (value.isObject()) {
+      String path = key.isEmpty() ? "" : key + ".";
+      value.properties().forEach(each -> flatten(path + each.getKey(), each.getValue(), figures));
+    } else if (value.isIntegralNumber()) {
+      figures.put(key, count(value.longValue()));
+    } else if (!value.isArray() && !value.isNull()) {
+      figures.put(key, value.isNumber() ? precise(value.doubleValue()) : value.asText());
     }
     return figures;
-  }
-
-  private static List<String> dashes(int runs) {
-    return new ArrayList<>(Collections.nCopies(runs, NumberFormats.ABSENT));
   }
 }

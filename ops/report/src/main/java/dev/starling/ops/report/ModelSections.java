@@ -1,10 +1,18 @@
 package dev.starling.ops.report;
 
+import static dev.starling.summary.NumberFormats.count;
+import static dev.starling.summary.NumberFormats.precise;
+import static dev.starling.summary.NumberFormats.share;
+
 import dev.starling.data.Target;
 import dev.starling.data.text.TextCell;
 import dev.starling.ops.predict.ColumnImportances;
+import dev.starling.ops.report.HtmlPage.Role;
 import dev.starling.ops.results.ModelReport;
 import dev.starling.ops.results.NamedScore;
+import dev.starling.ops.text.FactTable;
+import dev.starling.ops.text.ScoreText;
+import dev.starling.summary.ClassScore;
 import dev.starling.summary.ClassesSummary;
 import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.ModelScore;
@@ -16,12 +24,12 @@ import java.util.stream.Stream;
 
 /**
  * The part of a page that describes a model: its scores, learning curve, predictions and important
- * columns. Whatever the {@link ModelReport} lacks is left out. A page opens with {@link PageHead},
- * writes its header from {@link #headline} and {@link #lead}, and then calls {@link #write}. Not
- * thread-safe.
+ * columns. Whatever the {@link ModelReport} lacks is left out. A page takes its header from {@link
+ * #headline} and {@link #lead}, and then calls {@link #write}. Not thread-safe.
  */
 public final class ModelSections {
   private static final int NAME_COLUMNS_MAX = 60;
+  private static final int IMPORTANCES_MAX = 20;
 
   private final ModelReport report;
   private final NamedScore first;
@@ -51,7 +59,7 @@ public final class ModelSections {
     String task =
         target.isNumber()
             ? "regression"
-            : "classification into " + NumberFormats.count(target.classes().size()) + " classes";
+            : "classification into " + count(target.classes().size()) + " classes";
     return target.name().isEmpty()
         ? "A model for " + task
         : "Predicting " + TextCell.cut(target.name(), NAME_COLUMNS_MAX) + ": " + task;
@@ -75,41 +83,34 @@ public final class ModelSections {
   private String mainScores(ModelScore score) {
     List<String> parts = new ArrayList<>();
     if (score.accuracy() != null) {
-      parts.add("an accuracy of " + NumberFormats.share(score.accuracy()));
+      parts.add("an accuracy of " + share(score.accuracy()));
     }
     if (score.rmse() != null) {
-      parts.add("an RMSE of " + NumberFormats.precise(score.rmse()));
+      parts.add("an RMSE of " + precise(score.rmse()));
     } else if (score.loss() != null) {
       parts.add(
-          (report.target().isNumber() ? "a loss of " : "a log loss of ")
-              + NumberFormats.precise(score.loss()));
+          (report.target().isNumber() ? "a loss of " : "a log loss of ") + precise(score.loss()));
     }
     return String.join(" and ", parts);
   }
 
   /** Appends the sections to {@code page}. */
-  public void write(Markup page) {
-    scores(page);
-    curve.ifPresent(
-        plot -> open(page, "Learning curve").figure(plot, 960, 400).close("section").line());
+  public void write(HtmlPage page) {
+    page.section("Scores").table("scores", ModelTables.scores(report.target(), report.scores()));
+    page.paragraph(Role.CAPTION, scoresCaption());
+    report.notes().forEach(page::paragraph);
+    curve.ifPresent(plot -> addLearningCurve(page, plot));
     predictions(page);
     importances(page);
   }
 
-  private void scores(Markup page) {
-    open(page, "Scores");
-    ModelTables.scores(page, report.target(), report.scores());
-    page.element("p", scoresCaption(), "class", "caption");
-    report.notes().forEach(note -> page.element("p", note).line());
-    page.close("section").line();
+  static void addLearningCurve(HtmlPage page, Plot curve) {
+    page.section("Learning curve").figure(curve, 960, 400);
   }
 
   private String scoresCaption() {
-    int samples = first.score().samples();
-    String text =
-        "Measured on %s (%s %s)."
-            .formatted(
-                report.rowsName(), NumberFormats.count(samples), samples == 1 ? "row" : "rows");
+    String rows = NumberFormats.counted(first.score().samples(), "row");
+    String text = "Measured on " + report.rowsName() + " (" + rows + ").";
     boolean isNumber = report.target().isNumber();
     if (first.constant().filter(report.scores()::contains).isPresent()) {
       text +=
@@ -130,57 +131,48 @@ public final class ModelSections {
         : text;
   }
 
-  private void predictions(Markup page) {
+  private void predictions(HtmlPage page) {
     ClassesSummary classes = first.score().classes();
-    boolean hasClasses = classes != null && classes.rows() != null;
-    if (!hasPredictions && !hasClasses) {
+    List<ClassScore> byClass = classes == null ? null : classes.rows();
+    if (!hasPredictions && byClass == null) {
       return;
     }
-    open(page, "Predictions");
+    page.section("Predictions");
     if (hasPredictions && report.predictions().rows() < first.score().samples()) {
-      page.element(
-          "p",
-          "The figures use a sample of %s rows."
-              .formatted(NumberFormats.count(report.predictions().rows())));
+      page.paragraph(
+          "The figures use a sample of " + count(report.predictions().rows()) + " rows.");
     }
-    page.open("div", "class", "pair");
-    ofPredictions.forEach(plot -> page.figure(plot, 560, 440));
-    page.close("div").open("div", "class", "tables");
+    page.pairs(ofPredictions, 440);
+    page.group("tables", () -> classTables(page, byClass));
+  }
+
+  private void classTables(HtmlPage page, List<ClassScore> byClass) {
     if (hasPredictions && !report.target().isNumber()) {
-      ModelTables.confusion(page.open("div"), report.target().classes(), report.predictions());
-      page.close("div");
+      page.group(
+          "",
+          () -> ModelTables.addConfusions(page, report.target().classes(), report.predictions()));
     }
-    if (hasClasses) {
-      LearnerTables.classes(page.open("div").element("h3", "Recall and precision"), classes.rows());
-      page.close("div");
+    if (byClass != null) {
+      FactTable<ClassScore> table = ScoreText.classTable(byClass, LearnerTables.ROWS_MAX);
+      page.group("", () -> page.heading("Recall and precision").table("classes", table));
     }
-    page.close("div").close("section").line();
   }
 
-  private void importances(Markup page) {
+  private void importances(HtmlPage page) {
     ColumnImportances importances = report.importances();
-    if (importances == null && report.importanceCommand() == null) {
-      return;
+    if (importances != null) {
+      page.section("Permutation importance");
+      page.paragraph(
+          "The %s of %s. Columns that carry the same information can each look unimportant."
+              .formatted(ScoreText.importanceCaption(importances), report.rowsName()));
+      page.table(
+          "classes importance",
+          ScoreText.importanceTable(importances, IMPORTANCES_MAX)
+              .bars(column -> column.mean() == null ? 0 : column.mean()));
+    } else if (report.importanceCommand() != null) {
+      page.section("Permutation importance");
+      page.paragraph("To see which columns the model relies on, run:")
+          .code(report.importanceCommand());
     }
-    open(page, "Permutation importance");
-    if (importances == null) {
-      page.element("p", "To see which columns the model relies on, run:");
-      page.element("pre", report.importanceCommand());
-    } else {
-      page.element(
-          "p",
-          ("The increase in the loss when a column is shuffled, over %d repeats on %s rows of %s."
-                  + " Columns that carry the same information can each look unimportant.")
-              .formatted(
-                  importances.repeats(),
-                  NumberFormats.count(importances.samples()),
-                  report.rowsName()));
-      ModelTables.importances(page, importances);
-    }
-    page.close("section").line();
-  }
-
-  static Markup open(Markup page, String title) {
-    return page.open("section").element("h2", title).line();
   }
 }

@@ -11,10 +11,10 @@ import dev.starling.federation.TestScore;
 import dev.starling.federation.Verdict;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.ops.predict.PermutationImportance;
+import dev.starling.ops.report.HtmlPage.Role;
 import dev.starling.ops.results.ModelReport;
 import dev.starling.ops.results.NamedScore;
 import dev.starling.ops.results.RowPredictions;
-import dev.starling.summary.ClassScore;
 import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.ModelScore;
 import dev.starling.summary.NumberFormats;
@@ -34,7 +34,6 @@ final class SitePage {
   private final SiteReport report;
   private final Benefit benefit;
   private final Target target;
-  private final Markup page = new Markup();
 
   SitePage(SiteResults results) {
     this.results = results;
@@ -46,51 +45,34 @@ final class SitePage {
   String render() {
     Optional<ModelSections> model =
         report.together().rows() > 0 ? Optional.of(new ModelSections(model())) : Optional.empty();
+    Verdict verdict = benefit.verdict();
+    boolean isHarmed = verdict.isPresent() && verdict.outcome() == Verdict.Outcome.HARMED;
     String title = "Starling run %s at site %s".formatted(results.runId(), report.site());
-    PageHead.open(page, title);
-    header(title, model);
+    HtmlPage page = new HtmlPage(title, headline(), isHarmed || !results.isAgreed());
+    if (!results.withheld().isEmpty()) {
+      page.paragraph(Role.PROBLEM, "The submitter gets no model: " + results.withheld() + ".");
+    }
+    if (verdict.isPresent()) {
+      page.paragraph(Role.LEAD, HtmlPage.sentence(verdict.text("the " + finalModelName())));
+    }
+    if (!benefit.choice().isEmpty()) {
+      page.paragraph(Role.LEAD, personal());
+    }
+    if (report.privacy().isPrivate()) {
+      page.paragraph(Role.PROBLEM, privacy());
+    }
+    String lead = model.map(of -> " " + of.lead()).orElse("");
+    page.paragraph(Role.LEAD, ModelSections.headline(target) + "." + lead);
+    page.paragraph(Role.FACTS, facts());
     if (model.isPresent()) {
       model.get().write(page);
     } else {
-      SitePageParts.lines(page, "Scores", List.of("The site has no test scores" + reason()));
+      String reason = report.note().isEmpty() ? "." : ": " + report.note() + ".";
+      page.section("Scores").paragraph("The site has no test scores" + reason);
       SitePageParts.curveSection(page, results.curve(), results.isAgreed());
     }
-    SitePageParts.lines(page, "Warnings", warnings());
-    return SitePageParts.close(page);
-  }
-
-  private String reason() {
-    return report.note().isEmpty() ? "." : ": " + report.note() + ".";
-  }
-
-  private void header(String title, Optional<ModelSections> model) {
-    Verdict verdict = benefit.verdict();
-    boolean isHarmed = verdict.isPresent() && verdict.outcome() == Verdict.Outcome.HARMED;
-    page.open("header", "class", isHarmed || !results.isAgreed() ? "failed" : "");
-    page.element("p", title, "class", "kicker").element("h1", headline());
-    if (!results.withheld().isEmpty()) {
-      page.element(
-          "p", "The submitter gets no model: " + results.withheld() + ".", "class", "problem");
-    }
-    if (verdict.isPresent()) {
-      lead(SitePageParts.sentence(verdict.text("the " + finalModelName())));
-    }
-    if (!benefit.choice().isEmpty()) {
-      lead(personal());
-    }
-    if (report.privacy().isPrivate()) {
-      page.element("p", privacy(), "class", "problem");
-    }
-    page.element(
-        "p",
-        ModelSections.headline(target) + "." + model.map(of -> " " + of.lead()).orElse(""),
-        "class",
-        "lead");
-    page.element("p", facts(), "class", "facts").close("header").line();
-  }
-
-  private void lead(String text) {
-    page.element("p", text, "class", "lead");
+    page.section("Warnings", warnings());
+    return page.finish();
   }
 
   private String headline() {
@@ -122,7 +104,7 @@ final class SitePage {
     // The verdict on any other choice repeats the first, or compares the baseline with itself.
     boolean isFineTuned = benefit.choice().equals(PersonalModel.Kind.FINE_TUNED.label());
     return isFineTuned && benefit.personalVerdict().isPresent()
-        ? text + " " + SitePageParts.sentence(benefit.personalVerdict().text("the personal model"))
+        ? text + " " + HtmlPage.sentence(benefit.personalVerdict().text("the personal model"))
         : text;
   }
 
@@ -131,7 +113,7 @@ final class SitePage {
             .formatted(
                 NumberFormats.precise(report.privacy().epsilon()),
                 Setting.format(report.privacy().delta()))
-        + (benefit.choice().isEmpty() ? "" : " " + SitePageParts.sentence(Benefit.NOT_PRIVATE));
+        + (benefit.choice().isEmpty() ? "" : " " + HtmlPage.sentence(Benefit.NOT_PRIVATE));
   }
 
   private String facts() {
@@ -155,32 +137,25 @@ final class SitePage {
     add(scores, "personal model (" + benefit.choice() + ")", benefit.personal(), models.personal());
     add(scores, "start model", benefit.start(), models.start());
     first.constant().ifPresent(scores::add);
-    ModelReport model =
-        ModelReport.of(scoredTarget(first.score()), "the site's test set", scores)
-            .withCurve(
-                results
-                    .curve()
-                    .map(curve -> SitePageParts.curve(curve, results.isAgreed()))
-                    .orElse(null))
-            .withImportances(results.test().flatMap(this::importances).orElse(null), command());
-    String baseline = "The local-only baseline was trained on this site's rows alone.";
-    if (results.test().isEmpty()) {
-      return model.withNotes(
-          List.of(
-              baseline
-                  + " The site's tables have changed since the run began, so this page has only the recorded scores."));
-    }
-    model =
-        model.withNotes(
-            List.of(
-                baseline
-                    + " The predictions and importances below are those of the "
-                    + first.name()
-                    + "."));
-    DataSet test = results.test().get();
-    return first.score().classes() == null && first.score().rmse() == null
-        ? model
-        : model.withPredictions(RowPredictions.of(results.model().spec(), models.shared(), test));
+    String scope =
+        results.test().isEmpty()
+            ? "The site's tables have changed since the run began, so this page has only the recorded scores."
+            : "The predictions and importances below are those of the " + first.name() + ".";
+    return ModelReport.of(target, "the site's test set", scores)
+        .withNotes(
+            List.of("The local-only baseline was trained on this site's rows alone. " + scope))
+        .withCurve(
+            results
+                .curve()
+                .map(curve -> SitePageParts.curve(curve, results.isAgreed()))
+                .orElse(null))
+        .withImportances(results.test().flatMap(this::importances).orElse(null), command())
+        .withPredictions(
+            results
+                .test()
+                .filter(any -> first.score().classes() != null || first.score().rmse() != null)
+                .map(test -> RowPredictions.of(results.model().spec(), models.shared(), test))
+                .orElse(null));
   }
 
   /** Returns those of the final model; empty if they would take too long. */
@@ -217,14 +192,6 @@ final class SitePage {
         .filter(any -> theta.length > 0)
         .map(test -> new EvaluationSet(test, target).evaluate(results.model().spec(), theta))
         .orElseGet(() -> SitePageParts.score(recorded, target));
-  }
-
-  /** A binary classifier on a numeric target has classes that the schema lacks. */
-  private Target scoredTarget(ModelScore score) {
-    return score.classes() == null
-        ? target
-        : Target.ofClasses(
-            target.name(), score.classes().rows().stream().map(ClassScore::name).toList());
   }
 
   private List<String> warnings() {

@@ -57,34 +57,9 @@ final class SitePageParts {
   }
 
   /** Adds the section of the learning curve, if there is one. */
-  static void curveSection(Markup page, Optional<LearningCurve> curve, boolean hasMean) {
+  static void curveSection(HtmlPage page, Optional<LearningCurve> curve, boolean hasMean) {
     curve
         .flatMap(losses -> ModelPlots.learningCurve(curve(losses, hasMean)))
-        .ifPresent(
-            plot ->
-                ModelSections.open(page, "Learning curve")
-                    .figure(plot, 960, 400)
-                    .close("section")
-                    .line());
-  }
-
-  /** Adds a section with a paragraph per line, unless there is no line. */
-  static void lines(Markup page, String title, List<String> lines) {
-    if (!lines.isEmpty()) {
-      ModelSections.open(page, title);
-      lines.forEach(line -> page.element("p", line).line());
-      page.close("section").line();
-    }
-  }
-
-  /** Turns a clause into a sentence. */
-  static String sentence(String clause) {
-    return clause.isEmpty()
-        ? ""
-        : Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
-  }
-
-  static String close(Markup page) {
-    return page.close("main").close("body").close("html").line().toString();
+        .ifPresent(plot -> ModelSections.addLearningCurve(page, plot));
   }
 }

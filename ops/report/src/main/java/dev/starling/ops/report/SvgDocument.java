@@ -78,7 +78,7 @@ final class SvgDocument {
     number(out.append(" font-size=\""), font.getSize2D());
     number(out.append("\" x=\""), start.getX());
     number(out.append("\" y=\""), start.getY());
-    out.append("\">").append(Markup.escaped(text)).append("</text>\n");
+    out.append("\">").append(HtmlPage.escaped(text)).append("</text>\n");
     lastStroke = "";
   }
 

@@ -9,6 +9,7 @@ import dev.starling.measure.LastLearners;
 import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.text.ProblemText;
+import dev.starling.ops.text.QualityText;
 import dev.starling.ops.text.SummaryText;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.RunSummary;
@@ -156,7 +157,7 @@ public final class RunBoard {
     files.clear();
     files.addAll(WatchedFile.in(directory));
     RunSummary summary = directory.readSummary();
-    notice = SummaryText.overfitted(summary).orElse("");
+    notice = QualityText.overfitted(summary).orElse("");
     results = ProblemText.of(summary) + SummaryText.of(summary, Optional.empty(), false);
     changes++;
   }

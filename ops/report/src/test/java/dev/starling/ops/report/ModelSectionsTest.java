@@ -118,8 +118,9 @@ class ModelSectionsTest {
   }
 
   private static String render(ModelReport report) {
-    Markup page = new Markup();
+    HtmlPage page = new HtmlPage("", "", false);
     new ModelSections(report).write(page);
-    return page.toString();
+    String html = page.finish();
+    return html.substring(html.indexOf("<main>"));
   }
 }

@@ -2,6 +2,8 @@ package dev.starling.ops.results;
 
 import dev.starling.data.Target;
 import dev.starling.ops.predict.ColumnImportances;
+import dev.starling.summary.ClassScore;
+import dev.starling.summary.ClassesSummary;
 import java.util.List;
 import java.util.Objects;
 
@@ -39,7 +41,13 @@ public record ModelReport(
 
   /** Returns a report that has only scores. */
   public static ModelReport of(Target target, String rowsName, List<NamedScore> scores) {
-    return new ModelReport(target, rowsName, scores, List.of(), null, null, null, null);
+    ClassesSummary classes = scores.isEmpty() ? null : scores.get(0).score().classes();
+    // A binary classifier on a numeric target has classes that the schema lacks.
+    Target scored =
+        target.isNumber() && classes != null
+            ? Target.ofClasses(target.name(), classes.rows().stream().map(ClassScore::name).toList())
+            : target;
+    return new ModelReport(scored, rowsName, scores, List.of(), null, null, null, null);
   }
 
   public ModelReport withNotes(List<String> sentences) {

@@ -5,7 +5,7 @@ import dev.starling.keys.Keys;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.ModelTraits;
-import dev.starling.ops.text.SummaryText;
+import dev.starling.ops.text.QualityText;
 import dev.starling.run.BestModel;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.BaselineSummary;
@@ -178,7 +178,7 @@ public final class ProblemDetector {
   /** A model also memorizes a target that is pure noise, and then no stop would have helped. */
   private Problem overfitting(String what) {
     String cause = "overfitting: " + summary.fit().describeGap();
-    String remedy = SummaryText.overfittingRemedy(summary);
+    String remedy = QualityText.overfittingRemedy(summary);
     boolean hasSignal =
         hasSignificantAuc()
             || isPooledBetter()

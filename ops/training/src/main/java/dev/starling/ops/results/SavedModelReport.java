@@ -1,6 +1,5 @@
 package dev.starling.ops.results;
 
-import dev.starling.data.Target;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.ops.predict.PermutationImportance;
@@ -10,13 +9,11 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
-import dev.starling.summary.ClassScore;
 import dev.starling.summary.ModelScore;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 
 /** Gathers the {@link ModelReport} of a run's saved model. Used by one thread. */
@@ -56,17 +53,13 @@ final class SavedModelReport {
         isStartSaved
             ? RunCurve.Saved.START
             : keepsBest ? RunCurve.Saved.EARLY_STOPPED : RunCurve.Saved.LAST;
+    List<NamedScore> scores = new ArrayList<>(List.of(saved));
+    if (summary.start() != null) {
+      scores.add(new NamedScore("start model", summary.start().test()));
+    }
+    saved.constant().ifPresent(scores::add);
     ModelReport report =
-        ModelReport.of(
-                target(test),
-                "the test set",
-                Stream.of(
-                        Stream.of(saved),
-                        Stream.ofNullable(summary.start())
-                            .map(start -> new NamedScore("start model", start.test())),
-                        saved.constant().stream())
-                    .flatMap(scores -> scores)
-                    .toList())
+        ModelReport.of(assembly.data().schema().target(), "the test set", scores)
             .withNotes(notes(summary))
             .withCurve(RunCurve.of(rows, summary.validation(), origin, keepsBest && isRealTime));
     if (run.privacy().isEnabled()) {
@@ -87,15 +80,6 @@ final class SavedModelReport {
     return report.withImportances(
         importances(theta, isRealTime, summary),
         "starling evaluate " + ShellWord.of(directory.root().toString()) + " --importance");
-  }
-
-  /** A binary classifier on a numeric target has classes that the schema lacks. */
-  private Target target(ModelScore test) {
-    Target target = assembly.data().schema().target();
-    return test.classes() == null
-        ? target
-        : Target.ofClasses(
-            target.name(), test.classes().rows().stream().map(ClassScore::name).toList());
   }
 
   private List<String> notes(RunSummary summary) {
@@ -129,21 +113,22 @@ final class SavedModelReport {
             assembly.data().schema(),
             assembly.data().test(),
             PermutationImportance.SEED)) {
-      double passCost = importance.rows();
-      double spent =
-          (double) PASSES_PER_STEP
-              * summary.updates().total()
-              * run.steps().perUpdate()
-              * run.steps().batch();
-      if (isRealTime) {
-        spent = clock.nanoTime() - startNs;
-        // The first pass also loads and compiles code.
-        importance.timePassNs(clock);
-        passCost = importance.timePassNs(clock);
-      }
-      return ImportanceBudget.allows(importance.passes(), passCost, spent)
-          ? importance.measure()
-          : null;
+      boolean isAffordable = isRealTime ? hasTimeFor(importance) : hasWorkFor(importance, summary);
+      return isAffordable ? importance.measure() : null;
     }
+  }
+
+  private boolean hasTimeFor(PermutationImportance importance) {
+    long spentNs = clock.nanoTime() - startNs;
+    // The first pass also loads and compiles code.
+    importance.timePassNs(clock);
+    return ImportanceBudget.allows(importance.passes(), importance.timePassNs(clock), spentNs);
+  }
+
+  /** Counts the work in rows that pass through the model. */
+  private boolean hasWorkFor(PermutationImportance importance, RunSummary summary) {
+    double steps = (double) summary.updates().total() * run.steps().perUpdate();
+    double spentRows = PASSES_PER_STEP * steps * run.steps().batch();
+    return ImportanceBudget.allows(importance.passes(), importance.rows(), spentRows);
   }
 }

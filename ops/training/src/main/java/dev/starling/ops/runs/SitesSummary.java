@@ -32,21 +32,31 @@ public record SitesSummary(JsonNode json) {
             || Files.isRegularFile(directory.resolve("request.json")));
   }
 
-  /** Returns empty if the directory has neither file, or that file is corrupt. */
+  /**
+   * Returns empty if the directory has neither file.
+   *
+   * @throws IllegalArgumentException if the file is corrupt
+   */
   public static Optional<SitesSummary> read(Path directory) {
     Path file = directory.resolve(isAtASite(directory) ? OF_SITE : OF_SUBMITTER);
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
     try {
-      return Optional.of(new JsonMapper().readTree(Files.readAllBytes(file)))
-          .filter(json -> json.path("run").isTextual())
-          .map(SitesSummary::new);
-    } catch (JacksonException corrupt) {
-      return Optional.empty();
+      JsonNode json = new JsonMapper().readTree(Files.readAllBytes(file));
+      if (!json.path("run").isTextual()) {
+        throw corrupt(file, "it names no run", null);
+      }
+      return Optional.of(new SitesSummary(json));
+    } catch (JacksonException fault) {
+      throw corrupt(file, "it is not valid JSON", fault);
     } catch (IOException fault) {
       throw new UncheckedIOException("cannot read " + file + ": " + IoErrors.reason(fault), fault);
     }
+  }
+
+  private static IllegalArgumentException corrupt(Path file, String why, Exception cause) {
+    return new IllegalArgumentException(file + " is corrupt: " + why, cause);
   }
 
   String runId() {
@@ -55,7 +65,7 @@ public record SitesSummary(JsonNode json) {
 
   /** Names the owner of the scored rows. */
   String scope() {
-    return json.has("site") ? "site " + SitesTable.plain(json.path("site").asText()) : "all sites";
+    return json.has("site") ? "site " + json.path("site").asText() : "all sites";
   }
 
   /** Returns the number of sites that took part. Early releases list only those of the mean. */

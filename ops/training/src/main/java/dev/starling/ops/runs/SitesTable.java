@@ -1,25 +1,24 @@
 package dev.starling.ops.runs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.starling.ops.terminal.AlignedTable;
+import dev.starling.ops.text.FactTable;
 import dev.starling.summary.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /** Formats the scores of runs among sites as a terminal table. Stateless. */
 public final class SitesTable {
-  private record Metric(String title, String key, Function<Double, String> format) {
-    String of(JsonNode score) {
-      return score.path(key).isNumber()
-          ? format.apply(score.path(key).asDouble())
-          : NumberFormats.ABSENT;
+  private record Metric(String title, String key, Function<Double, String> format) {}
+
+  private record Row(String run, String scope, JsonNode scores) {
+    /** Returns a score of the model {@code together} or {@code alone}; null if it is absent. */
+    Double score(String model, String key) {
+      JsonNode score = scores.path(model).path(key);
+      return score.isNumber() ? score.asDouble() : null;
     }
   }
-
-  private record Row(String run, String scope, JsonNode scores) {}
 
   private static final List<Metric> METRICS =
       List.of(
@@ -32,11 +31,8 @@ public final class SitesTable {
 
   /** Returns a row per run, in the order of {@code names}. */
   public static String ofRuns(List<String> names, List<SitesSummary> runs) {
-    List<Row> rows = new ArrayList<>();
-    for (int i = 0; i < runs.size(); i++) {
-      rows.add(row(names.get(i), runs.get(i)));
-    }
-    return text(rows);
+    return text(
+        IntStream.range(0, runs.size()).mapToObj(i -> row(names.get(i), runs.get(i))).toList());
   }
 
   /** Returns the row of one run, and for the submitter also a row per site. */
@@ -44,7 +40,7 @@ public final class SitesTable {
     List<Row> rows = new ArrayList<>(List.of(row(name, run)));
     if (!run.json().has("site")) {
       for (JsonNode site : run.json().path("sites")) {
-        rows.add(new Row("", "site " + plain(site.path("site").asText()), site));
+        rows.add(new Row("", "site " + site.path("site").asText(), site));
       }
     }
     return text(rows);
@@ -56,35 +52,20 @@ public final class SitesTable {
   }
 
   private static String text(List<Row> rows) {
-    List<Metric> metrics =
-        METRICS.stream()
-            .filter(
-                metric ->
-                    rows.stream().anyMatch(row -> row.scores().path("together").has(metric.key())))
-            .toList();
-    AlignedTable table = new AlignedTable(Set.of(0, 1, 2));
-    table.add(
-        Stream.concat(
-                Stream.of("run", "scored at", "verdict", "test rows"),
-                metrics.stream().flatMap(metric -> Stream.of(metric.title(), "local-only")))
-            .toList());
-    for (Row row : rows) {
-      JsonNode together = row.scores().path("together");
-      JsonNode alone = row.scores().path("alone");
-      table.add(
-          Stream.concat(
-                  Stream.of(
-                      row.run(),
-                      row.scope(),
-                      plain(row.scores().at("/verdict/outcome").asText(NumberFormats.ABSENT)),
-                      together.has("rows")
-                          ? NumberFormats.count(together.path("rows").asLong())
-                          : NumberFormats.ABSENT),
-                  metrics.stream()
-                      .flatMap(metric -> Stream.of(metric.of(together), metric.of(alone))))
-              .toList());
+    FactTable<Row> table =
+        new FactTable<>(rows)
+            .words("run", Row::run)
+            .words("scored at", Row::scope)
+            .words("verdict", row -> row.scores().at("/verdict/outcome").textValue())
+            .figures("test rows", row -> NumberFormats.fixed(row.score("together", "rows"), 0));
+    for (Metric metric : METRICS) {
+      if (rows.stream().anyMatch(row -> row.score("together", metric.key()) != null)) {
+        table.figures(
+            metric.title(), row -> metric.format().apply(row.score("together", metric.key())));
+        table.figures("local-only", row -> metric.format().apply(row.score("alone", metric.key())));
+      }
     }
-    return table.text() + "local-only: the same score of a model trained on one site's rows\n";
+    return table.note("local-only: the same score of a model trained on one site's rows").text();
   }
 
   /** Returns the accuracy, or else the RMSE. */
@@ -99,10 +80,5 @@ public final class SitesTable {
     return score.has("rmse")
         ? "RMSE " + NumberFormats.precise(score.path("rmse").asDouble())
         : NumberFormats.ABSENT;
-  }
-
-  /** Returns another party's text without control characters. */
-  static String plain(String text) {
-    return text.replaceAll("\\p{Cntrl}", "?");
   }
 }

@@ -13,7 +13,9 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A run directory and the metadata shown in run listings.
@@ -22,24 +24,42 @@ import java.util.Optional;
  * @param bytes the total size of the run's files
  * @param summary empty until the run has finished, and for a run among sites
  * @param amongSites empty unless the run is a finished run among sites
+ * @param damage why the file of the results cannot be read; empty if it can, or if there is none
  */
 public record StoredRun(
     Path directory,
     LocalDateTime begun,
     long bytes,
     Optional<RunSummary> summary,
-    Optional<SitesSummary> amongSites) {
+    Optional<SitesSummary> amongSites,
+    Optional<String> damage) {
   private static final String DATED_FILE = "metrics-columns.csv";
 
   /**
-   * Reads a run's metadata; a corrupt summary is treated as absent.
+   * Reads a run's metadata; a corrupt file of results is no error, so that the run can be listed
+   * and removed.
    *
    * @throws UncheckedIOException if the directory cannot be read
    */
   public static StoredRun read(Path directory) {
-    Optional<RunSummary> summary = summary(directory);
-    Optional<SitesSummary> amongSites =
-        summary.isPresent() ? Optional.empty() : SitesSummary.read(directory);
+    try {
+      return Files.isRegularFile(RunDirectory.at(directory).summary())
+          ? read(
+              directory,
+              Optional.of(RunDirectory.open(directory).readSummary()),
+              Optional.empty(),
+              Optional.empty())
+          : read(directory, Optional.empty(), SitesSummary.read(directory), Optional.empty());
+    } catch (IllegalArgumentException corrupt) {
+      return read(directory, Optional.empty(), Optional.empty(), Optional.of(corrupt.getMessage()));
+    }
+  }
+
+  private static StoredRun read(
+      Path directory,
+      Optional<RunSummary> summary,
+      Optional<SitesSummary> amongSites,
+      Optional<String> damage) {
     String id =
         summary
             .map(of -> of.run().id())
@@ -48,7 +68,12 @@ public record StoredRun(
     try {
       LocalDateTime begun = RunId.time(id).orElse(null);
       return new StoredRun(
-          directory, begun == null ? age(directory) : begun, bytes(directory), summary, amongSites);
+          directory,
+          begun == null ? age(directory) : begun,
+          bytes(directory),
+          summary,
+          amongSites,
+          damage);
     } catch (IOException fault) {
       throw new UncheckedIOException(
           "cannot read " + directory + ": " + IoErrors.reason(fault), fault);
@@ -76,8 +101,10 @@ public record StoredRun(
 
   /** Deletes the directory recursively, without following symbolic links. */
   public void remove() {
-    try {
-      Files.walkFileTree(directory, new Removal());
+    try (Stream<Path> tree = Files.walk(directory)) {
+      for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
     } catch (IOException fault) {
       throw new UncheckedIOException(
           "cannot remove " + directory + ": " + IoErrors.reason(fault), fault);
@@ -86,14 +113,6 @@ public record StoredRun(
 
   private static String name(Path directory) {
     return directory.toAbsolutePath().normalize().getFileName().toString();
-  }
-
-  private static Optional<RunSummary> summary(Path directory) {
-    try {
-      return Optional.of(RunDirectory.open(directory).readSummary());
-    } catch (IllegalArgumentException none) {
-      return Optional.empty();
-    }
   }
 
   /** Returns the modification time of a file that is written once, at the start of the run. */
@@ -122,23 +141,6 @@ public record StoredRun(
     /** Ignores files that disappear: a run in progress renames files during the walk. */
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException gone) {
-      return FileVisitResult.CONTINUE;
-    }
-  }
-
-  private static final class Removal extends SimpleFileVisitor<Path> {
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-      Files.delete(file);
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult postVisitDirectory(Path emptied, IOException fault) throws IOException {
-      if (fault != null) {
-        throw fault;
-      }
-      Files.delete(emptied);
       return FileVisitResult.CONTINUE;
     }
   }

@@ -12,8 +12,10 @@ import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteReportJson;
 import dev.starling.federation.SiteRequest;
 import dev.starling.keys.Keys;
+import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.runs.RunId;
-import dev.starling.ops.terminal.AlignedTable;
+import dev.starling.ops.text.FactTable;
+import dev.starling.ops.text.SiteScores;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
 import dev.starling.saved.SavedModel;
@@ -24,7 +26,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -110,7 +111,7 @@ public final class SitesQueries {
                     List.copyOf(entries.values()),
                     "",
                     output.warnings())
-                : SitesText.table(reports, description.data().target(), false));
+                : SiteScores.ofEvaluation(reports, description.data().target()));
   }
 
   /**
@@ -136,33 +137,29 @@ public final class SitesQueries {
   }
 
   private static String table(Map<String, SiteStatistics> bySite, List<PooledColumn> columns) {
-    AlignedTable table = new AlignedTable(Set.of(0, 1, 7));
-    table.add(
-        List.of("column", "type", "sites", "values", "missing", "mean", "deviation", "categories"));
-    for (PooledColumn column : columns) {
-      String categories =
-          column.categories().entrySet().stream()
-              .limit(MAX_SHOWN_CATEGORIES)
-              .map(category -> category.getKey() + " " + category.getValue())
-              .collect(
-                  Collectors.joining(
-                      ", ", "", column.categories().size() > MAX_SHOWN_CATEGORIES ? ", …" : ""));
-      table.add(
-          List.of(
-              SitesText.plain(column.name()),
-              type(column) + (column.isTarget() ? " target" : ""),
-              Integer.toString(column.sites()),
-              Long.toString(column.count()),
-              Long.toString(column.missing()),
-              number(column.mean()),
-              number(column.deviation()),
-              SitesText.plain(categories)));
-    }
     String rows =
         bySite.entrySet().stream()
             .map(site -> site.getKey() + " " + site.getValue().rows())
             .collect(Collectors.joining(", "));
-    return table.text() + SitesText.plain("training rows: " + rows) + "\n";
+    return new FactTable<>(columns)
+        .words("column", PooledColumn::name)
+        .words("type", column -> type(column) + (column.isTarget() ? " target" : ""))
+        .counts("sites", PooledColumn::sites)
+        .counts("values", PooledColumn::count)
+        .counts("missing", PooledColumn::missing)
+        .figures("mean", column -> number(column.mean()))
+        .figures("deviation", column -> number(column.deviation()))
+        .words("categories", SitesQueries::categories)
+        .note("training rows: " + rows)
+        .text();
+  }
+
+  private static String categories(PooledColumn column) {
+    String more = column.categories().size() > MAX_SHOWN_CATEGORIES ? ", …" : "";
+    return column.categories().entrySet().stream()
+        .limit(MAX_SHOWN_CATEGORIES)
+        .map(category -> category.getKey() + " " + category.getValue())
+        .collect(Collectors.joining(", ", "", more));
   }
 
   private static String type(PooledColumn column) {
@@ -170,7 +167,7 @@ public final class SitesQueries {
   }
 
   private static String number(double value) {
-    return Double.isFinite(value) ? String.format(Locale.ROOT, "%.4g", value) : "-";
+    return Double.isFinite(value) ? String.format(Locale.ROOT, "%.4g", value) : null;
   }
 
   private String json(Map<String, SiteStatistics> bySite, List<PooledColumn> columns) {

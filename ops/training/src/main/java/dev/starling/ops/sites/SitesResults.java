@@ -14,6 +14,7 @@ import dev.starling.ops.process.Versions;
 import dev.starling.ops.results.ModelFiles;
 import dev.starling.ops.results.ReleasedResults;
 import dev.starling.ops.results.ReportWriter;
+import dev.starling.ops.text.SiteScores;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
@@ -245,10 +246,9 @@ final class SitesResults {
     output
         .text()
         .print(
-            SitesText.table(
+            SiteScores.ofRun(
                 entries.stream().flatMap(entry -> entry.report().stream()).toList(),
-                schema.target(),
-                true));
+                schema.target()));
     output
         .text()
         .print(

@@ -2,33 +2,22 @@ package dev.starling.ops.sites;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.data.HeapFullException;
-import dev.starling.data.Target;
-import dev.starling.federation.Benefit;
 import dev.starling.federation.LearningCurve;
 import dev.starling.federation.Participation;
-import dev.starling.federation.PrivacySpent;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
-import dev.starling.federation.SiteReport;
-import dev.starling.federation.TestScore;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.RunFailedException;
-import dev.starling.ops.terminal.AlignedTable;
 import dev.starling.run.RunDescription;
 import dev.starling.site.Answer;
 import dev.starling.site.PooledValidation;
 import dev.starling.site.SiteState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** Formats the results of a run among sites for a terminal. Stateless. */
+/** Words the progress and the faults of a run among sites for a terminal. Stateless. */
 final class SitesText {
-  private static final String ABSENT = "-";
-
   static final String TRY_TABULAR =
       "with this many rows, --model tabular is usually better than a linear model; each site must"
           + " list tabular under models in its site.conf";
@@ -149,75 +138,6 @@ final class SitesText {
             .collect(Collectors.joining(" or ")));
   }
 
-  /**
-   * Returns each site's scores on its own test rows, and the scores over all those rows.
-   *
-   * @param isOfRun whether the sites have trained, and so have training rows and a baseline
-   */
-  static String table(List<SiteReport> reports, Target target, boolean isOfRun) {
-    AlignedTable table = new AlignedTable(Set.of(0));
-    List<String> header =
-        new ArrayList<>(
-            isOfRun ? List.of("site", "train rows", "test rows") : List.of("site", "test rows"));
-    figures(target)
-        .forEach(
-            figure ->
-                header.addAll(isOfRun ? List.of(figure.name, "alone") : List.of(figure.name)));
-    table.add(header);
-    reports.forEach(
-        each ->
-            table.add(
-                row(
-                    plain(each.site()),
-                    each.trainRows(),
-                    each.together(),
-                    each.alone(),
-                    target,
-                    isOfRun)));
-    TestScore together = TestScore.pooled(reports.stream().map(SiteReport::together).toList());
-    TestScore alone = TestScore.pooled(reports.stream().map(SiteReport::alone).toList());
-    boolean areRowsKnown = reports.stream().allMatch(each -> each.trainRows() > 0);
-    int rows = areRowsKnown ? reports.stream().mapToInt(SiteReport::trainRows).sum() : 0;
-    table.add(row("all", rows, together, alone, target, isOfRun));
-    StringBuilder text = new StringBuilder(table.text());
-    text.append(isOfRun ? "alone: the local-only baseline, trained on the site's own rows\n" : "");
-    for (SiteReport each : reports) {
-      if (!each.note().isEmpty()) {
-        text.append(plain(each.site() + ": " + each.note())).append('\n');
-      }
-      for (Benefit benefit : each.benefit()) {
-        benefitLines(benefit, target)
-            .forEach(line -> text.append(plain(each.site() + ": " + line)).append('\n'));
-      }
-    }
-    reports.stream()
-        .filter(each -> each.privacy().isPrivate())
-        .forEach(each -> text.append(spent(each)));
-    int aucRows = together.histogram().rows();
-    if (aucRows > 0 && aucRows < together.rows()) {
-      text.append(
-          "all: the AUC covers %d of the %d test rows\n".formatted(aucRows, together.rows()));
-    }
-    return text.toString();
-  }
-
-  private static List<String> benefitLines(Benefit benefit, Target target) {
-    List<String> lines = new ArrayList<>();
-    if (benefit.start().rows() > 0) {
-      lines.add(
-          figures(target).stream()
-              .map(figure -> figure.name + " " + figure.of(benefit.start()))
-              .collect(Collectors.joining(", ", "the start model has ", "")));
-    }
-    if (benefit.verdict().isPresent()) {
-      lines.add(benefit.verdict().text("the shared model"));
-    }
-    if (benefit.personalVerdict().isPresent()) {
-      lines.add(benefit.personalVerdict().text("its personal, " + benefit.choice() + " model"));
-    }
-    return lines;
-  }
-
   /** Returns the line that announces a run with DP-SGD. */
   static String privacy(RunDescription run) {
     return "DP-SGD: each site spends ε = %s, δ = %s on %d steps"
@@ -225,57 +145,5 @@ final class SitesText {
             Setting.format(run.privacy().epsilon()),
             Setting.format(run.privacy().delta()),
             run.stepsPerLearner());
-  }
-
-  private static String spent(SiteReport report) {
-    PrivacySpent spent = report.privacy();
-    return String.format(
-        Locale.ROOT,
-        "%s: runs with DP-SGD have spent ε = %.3f%s at δ = %s%s\n",
-        plain(report.site()),
-        spent.epsilon(),
-        spent.budget() > 0 ? " of " + Setting.format(spent.budget()) : "",
-        Setting.format(spent.delta()),
-        spent.isRowCountNoisy() ? "; its number of train rows has noise" : "");
-  }
-
-  private static List<String> row(
-      String site,
-      int trainRows,
-      TestScore together,
-      TestScore alone,
-      Target target,
-      boolean isOfRun) {
-    List<String> row = new ArrayList<>(List.of(site));
-    if (isOfRun) {
-      row.add(count(trainRows));
-    }
-    row.add(count(together.rows()));
-    for (Figure figure : figures(target)) {
-      row.addAll(
-          isOfRun ? List.of(figure.of(together), figure.of(alone)) : List.of(figure.of(together)));
-    }
-    return row;
-  }
-
-  private static String count(int rows) {
-    return rows == 0 ? ABSENT : Integer.toString(rows);
-  }
-
-  private static List<Figure> figures(Target target) {
-    if (target.isNumber()) {
-      return List.of(new Figure("RMSE", "%.4g", TestScore::rmse));
-    }
-    Figure accuracy = new Figure("accuracy", "%.3f", TestScore::accuracy);
-    return target.classes().size() == 2
-        ? List.of(accuracy, new Figure("AUC", "%.3f", TestScore::rocAuc))
-        : List.of(accuracy, new Figure("loss", "%.3f", TestScore::loss));
-  }
-
-  private record Figure(String name, String format, ToDoubleFunction<TestScore> value) {
-    String of(TestScore score) {
-      double number = value.applyAsDouble(score);
-      return Double.isFinite(number) ? String.format(Locale.ROOT, format, number) : ABSENT;
-    }
   }
 }

@@ -1,2 +1,2 @@
-/** Terminal output: streams, tables, shell quoting and progress bars. */
+/** Terminal output: streams, shell quoting and progress bars. */
 package dev.starling.ops.terminal;

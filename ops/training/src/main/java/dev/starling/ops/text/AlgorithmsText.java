@@ -6,14 +6,10 @@ import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Describes algorithms and their settings as text, from their declarations. Stateless. */
 public final class AlgorithmsText {
-  private static final List<String> TITLES =
-      List.of("--algorithm", "mixes", "models sent per update", "mean kept", "needs");
-
   private static final String NOTES =
       """
 
@@ -43,12 +39,19 @@ public final class AlgorithmsText {
 
   /** Returns a row for each algorithm, followed by its summary, source and settings. */
   public static String table(List<AlgorithmSpec> specs) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(TITLES);
-    specs.forEach(spec -> rows.add(cells(spec)));
-    StringBuilder text = new StringBuilder(line(rows, 0)).append('\n');
+    List<String> rows =
+        new FactTable<>(specs)
+            .words("--algorithm", AlgorithmSpec::name)
+            .words("mixes", AlgorithmsText::timing)
+            .words("models sent per update", AlgorithmSpec::traffic)
+            .words("mean kept", spec -> spec.meanPreservation().toString())
+            .words("needs", spec -> spec.graph().toString())
+            .text()
+            .lines()
+            .toList();
+    StringBuilder text = new StringBuilder(rows.get(0)).append('\n');
     for (int index = 0; index < specs.size(); index++) {
-      text.append(line(rows, index + 1)).append('\n');
+      text.append(rows.get(index + 1)).append('\n');
       details(specs.get(index)).forEach(each -> text.append("    ").append(each).append('\n'));
     }
     return text.toString();
@@ -68,15 +71,12 @@ public final class AlgorithmsText {
     return text.toString();
   }
 
-  private static List<String> cells(AlgorithmSpec spec) {
-    String timing =
-        switch (spec.timing()) {
-          case GOSSIP -> "at random times";
-          case ASYNCHRONOUS -> "asynchronously";
-          case SYNCHRONOUS -> "synchronously";
-        };
-    return List.of(
-        spec.name(), timing, spec.traffic(), "" + spec.meanPreservation(), "" + spec.graph());
+  private static String timing(AlgorithmSpec spec) {
+    return switch (spec.timing()) {
+      case GOSSIP -> "at random times";
+      case ASYNCHRONOUS -> "asynchronously";
+      case SYNCHRONOUS -> "synchronously";
+    };
   }
 
   private static List<String> details(AlgorithmSpec spec) {
@@ -126,15 +126,5 @@ public final class AlgorithmsText {
         .filter(spec -> spec.has(capability))
         .map(AlgorithmSpec::name)
         .collect(Collectors.joining(", "));
-  }
-
-  private static String line(List<List<String>> rows, int row) {
-    StringBuilder line = new StringBuilder();
-    for (int column = 0; column < TITLES.size(); column++) {
-      int at = column;
-      int width = rows.stream().mapToInt(each -> each.get(at).length()).max().orElse(0);
-      line.append(String.format(Locale.ROOT, "%-" + (width + 2) + "s", rows.get(row).get(column)));
-    }
-    return line.toString().stripTrailing();
   }
 }

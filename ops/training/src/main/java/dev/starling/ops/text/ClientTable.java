@@ -1,6 +1,5 @@
 package dev.starling.ops.text;
 
-import dev.starling.data.text.TextCell;
 import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ClientSummary;
 import dev.starling.summary.NumberFormats;
@@ -8,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 
 /**
  * The table that shows whom collaboration helps and whom it harms: each client's score on its own
@@ -19,35 +18,15 @@ import java.util.stream.IntStream;
 public final class ClientTable {
 
   private static final int TERMINAL_ROWS_MAX = 20;
-  private static final int NAME_COLUMNS_MAX = 24;
   private static final int DECIMALS = 3;
 
-  private enum Measure {
-    ROC_AUC("ROC AUC"),
-    ACCURACY("accuracy"),
-    RMSE("rmse");
-
-    private final String label;
-
-    Measure(String label) {
-      this.label = label;
-    }
+  private record Measure(String label, Function<ClientSummary.Scores, Double> value) {
+    static final Measure ROC_AUC = new Measure("ROC AUC", ClientSummary.Scores::rocAuc);
+    static final Measure ACCURACY = new Measure("accuracy", ClientSummary.Scores::accuracy);
+    static final Measure RMSE = new Measure("rmse", ClientSummary.Scores::rmse);
 
     Double of(ClientSummary.Scores scores) {
-      if (scores == null) {
-        return null;
-      }
-      return switch (this) {
-        case ROC_AUC -> scores.rocAuc();
-        case ACCURACY -> scores.accuracy();
-        case RMSE -> scores.rmse();
-      };
-    }
-
-    String text(ClientSummary.Scores scores) {
-      return this == RMSE
-          ? NumberFormats.compact(of(scores))
-          : NumberFormats.fixed(of(scores), DECIMALS);
+      return scores == null ? null : value.apply(scores);
     }
   }
 
@@ -86,7 +65,7 @@ public final class ClientTable {
     if (areBaselinesCut || joined == null || local == null) {
       return null;
     }
-    return measure == Measure.RMSE ? local - joined : joined - local;
+    return measure.equals(Measure.RMSE) ? local - joined : joined - local;
   }
 
   /** Returns a sentence that names the measure and counts the clients that gain and lose. */
@@ -106,78 +85,49 @@ public final class ClientTable {
                 clients.size());
   }
 
-  public List<String> header() {
-    List<String> header = new ArrayList<>(List.of("client", "train", "test", "collaborative"));
-    header.addAll(hasBaselines ? List.of("local-only", "gain", "centralised") : List.of());
-    return header;
-  }
-
-  /** Returns the cells of each client, from the most harmed to the most helped. */
-  public List<List<String>> rows() {
-    return clients.stream()
-        .sorted(Comparator.comparing(this::gain, Comparator.nullsLast(Comparator.naturalOrder())))
-        .map(this::row)
-        .toList();
-  }
-
-  private List<String> row(ClientSummary client) {
-    List<String> cells =
-        new ArrayList<>(
-            List.of(
-                client.name(),
-                NumberFormats.count(client.trainSamples()),
-                NumberFormats.count(client.testSamples()),
-                measure.text(client.collaborative())));
+  /**
+   * Returns the table, from the most harmed client to the most helped. Of too many clients, it has
+   * both ends of that order.
+   */
+  public FactTable<ClientSummary> table(int rowsMax) {
+    List<ClientSummary> shown = new ArrayList<>(clients);
+    shown.sort(Comparator.comparing(this::gain, Comparator.nullsLast(Comparator.naturalOrder())));
+    // Clients without a gain come last, and only fill the remaining rows.
+    while (shown.size() > rowsMax) {
+      int last = shown.size() - 1;
+      shown.remove(gain(shown.get(last)) == null ? last : rowsMax / 2);
+    }
+    String which = hasBaselines ? "clients, the most harmed and the most helped" : "clients";
+    FactTable<ClientSummary> table =
+        new FactTable<>(shown)
+            .outOf(clients.size(), which + "; summary.json has all")
+            .names("client", ClientSummary::name)
+            .counts("train", ClientSummary::trainSamples)
+            .counts("test", ClientSummary::testSamples)
+            .figures("collaborative", client -> text(measure.of(client.collaborative())));
     if (hasBaselines) {
-      Double gain = gain(client);
-      cells.add(measure.text(client.localOnly()));
-      cells.add(
-          (gain != null && gain > 0 ? "+" : "")
-              + (measure == Measure.RMSE
-                  ? NumberFormats.compact(gain)
-                  : NumberFormats.fixed(gain, DECIMALS)));
-      cells.add(measure.text(client.centralised()));
+      table.figures("local-only", client -> text(measure.of(client.localOnly())));
+      table.figures("gain", client -> signed(gain(client)));
+      table.figures("centralised", client -> text(measure.of(client.centralised())));
     }
-    return cells;
+    return table;
   }
 
-  /** Appends the table; of many clients only the most harmed and the most helped. */
-  void addTo(SummaryLines lines) {
-    if (clients.stream().allMatch(client -> client.collaborative() == null)) {
-      return;
-    }
-    List<List<String>> all = rows();
-    List<List<String>> shown = new ArrayList<>(List.of(header()));
-    int half = TERMINAL_ROWS_MAX / 2;
-    int compared = (int) clients.stream().map(this::gain).filter(Objects::nonNull).count();
-    int end = Math.max(compared, Math.min(all.size(), TERMINAL_ROWS_MAX));
-    shown.addAll(all.subList(0, Math.min(half, end)));
-    shown.addAll(all.subList(Math.max(Math.min(half, end), end - half), end));
-    int[] widths =
-        IntStream.range(0, header().size())
-            .map(
-                column ->
-                    shown.stream()
-                        .mapToInt(
-                            row -> TextCell.width(TextCell.cut(row.get(column), NAME_COLUMNS_MAX)))
-                        .max()
-                        .orElseThrow())
-            .toArray();
-    lines.add("clients", "%s", caption());
-    for (List<String> row : shown) {
-      StringBuilder line = new StringBuilder(TextCell.left(row.get(0), widths[0]));
-      for (int column = 1; column < widths.length; column++) {
-        line.append("  ").append(TextCell.right(row.get(column), widths[column]));
-      }
-      lines.add("", "%s", line);
-    }
-    if (all.size() > TERMINAL_ROWS_MAX) {
-      lines.add(
-          "",
-          "showing %d of %s clients%s; summary.json has all",
-          TERMINAL_ROWS_MAX,
-          NumberFormats.count(all.size()),
-          hasBaselines ? ", the most harmed and the most helped" : "");
+  private String text(Double score) {
+    return measure.equals(Measure.RMSE)
+        ? NumberFormats.compact(score)
+        : NumberFormats.fixed(score, DECIMALS);
+  }
+
+  private String signed(Double gain) {
+    return (gain != null && gain > 0 ? "+" : "") + text(gain);
+  }
+
+  /** Appends the caption and the table, unless no client has a score. */
+  void addTo(FactList facts) {
+    if (clients.stream().anyMatch(client -> client.collaborative() != null)) {
+      facts.put("clients", caption());
+      facts.add(table(TERMINAL_ROWS_MAX));
     }
   }
 }

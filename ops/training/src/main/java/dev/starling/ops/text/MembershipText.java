@@ -1,5 +1,8 @@
 package dev.starling.ops.text;
 
+import static dev.starling.summary.NumberFormats.count;
+import static dev.starling.summary.NumberFormats.fixed;
+
 import dev.starling.measure.NodeOutages;
 import dev.starling.summary.NodeArrival;
 import dev.starling.summary.NodeDeparture;
@@ -7,41 +10,48 @@ import dev.starling.summary.NumberFormats;
 import dev.starling.summary.ReturnsSummary;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.UnlistedEvents;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 
-/** Formats a run's membership events: departures, arrivals, recoveries and outages. Stateless. */
-final class MembershipText {
+/** Words a run's membership events: departures, arrivals, recoveries and outages. Stateless. */
+public final class MembershipText {
   private MembershipText() {}
 
-  static void add(RunSummary summary, SummaryLines lines) {
-    if (summary.departures() != null) {
-      summary.departures().forEach(gone -> departure(gone, lines));
-    }
-    if (summary.arrivals() != null) {
-      summary.arrivals().forEach(come -> arrival(come, lines));
-    }
+  /** Appends the events; nothing if there were none. */
+  public static void add(RunSummary summary, FactList facts) {
+    each(summary.departures()).forEach(gone -> departure(gone, facts));
+    each(summary.arrivals()).forEach(come -> arrival(come, facts));
     if (summary.returns() != null) {
-      returns(summary.returns(), lines);
+      returns(summary.returns(), facts);
     }
-    if (summary.outages() != null) {
-      summary.outages().forEach(each -> outage(each, lines));
+    for (NodeOutages outages : each(summary.outages())) {
+      facts.topic("outages");
+      facts.add(
+          "node %s: %,d of its media driver, %s s in all",
+          outages.node(), outages.count(), seconds(outages.seconds()));
     }
-    if (summary.unlisted() != null) {
-      unlisted(summary.unlisted(), lines);
+    UnlistedEvents more = summary.unlisted();
+    if (more != null) {
+      facts.topic("not listed");
+      facts.add(
+          "%,d departures, %,d arrivals, outages of %,d nodes",
+          more.departures(), more.arrivals(), more.outages());
     }
+  }
+
+  private static <T> List<T> each(List<T> eventsOrNull) {
+    return eventsOrNull == null ? List.of() : eventsOrNull;
   }
 
   /**
    * Returns the number of nodes that took part. A node that restarted under its name counts once.
    */
   static String nodes(RunSummary summary) {
-    List<NodeArrival> arrivals = summary.arrivals() == null ? List.of() : summary.arrivals();
+    List<NodeArrival> arrivals = each(summary.arrivals());
     int atEnd = summary.run().nodes();
     long gone =
-        Stream.ofNullable(summary.departures())
-            .flatMap(List::stream)
+        each(summary.departures()).stream()
             .filter(departure -> arrivals.stream().noneMatch(come -> isReturn(come, departure)))
             .map(NodeDeparture::node)
             .distinct()
@@ -51,7 +61,7 @@ final class MembershipText {
       return "changing nodes (" + atEnd + " at the end)";
     }
     if (gone == 0) {
-      return atEnd + (atEnd == 1 ? " node" : " nodes");
+      return NumberFormats.counted(atEnd, "node");
     }
     return (atEnd + gone) + " nodes (" + atEnd + " at the end)";
   }
@@ -62,17 +72,17 @@ final class MembershipText {
             || come.atSeconds() + come.beginSeconds() >= gone.atSeconds());
   }
 
-  private static void departure(NodeDeparture gone, SummaryLines lines) {
-    if (gone.cause().equals("failed")) {
-      lines.add("departed", "node %s failed and left the run", gone.node());
-      return;
+  private static void departure(NodeDeparture gone, FactList facts) {
+    facts.topic("departed");
+    switch (gone.cause()) {
+      case "failed" -> facts.add("node %s failed and left the run", gone.node());
+      case "lost" -> loss(gone, facts);
+      default -> facts.add("node %s %s gracefully", gone.node(), gone.cause());
     }
-    if (!gone.cause().equals("lost")) {
-      lines.add("departed", "node %s %s gracefully", gone.node(), gone.cause());
-      return;
-    }
-    lines.add(
-        "departed",
+  }
+
+  private static void loss(NodeDeparture gone, FactList facts) {
+    facts.add(
         "node %s was lost: detected after %s s, removed after %s s more (at %s s), %s",
         gone.node(),
         seconds(gone.detectionSeconds()),
@@ -80,45 +90,24 @@ final class MembershipText {
         seconds(gone.atSeconds()),
         recovery(gone));
     if (gone.fromCheckpoint() + gone.fromPush() > 0) {
-      lines.add(
-          "",
-          "%s recovered from a checkpoint, %s from pushes of peers",
-          NumberFormats.count(gone.fromCheckpoint()),
-          NumberFormats.count(gone.fromPush()));
+      facts.add(
+          "%,d recovered from a checkpoint, %,d from pushes of peers",
+          gone.fromCheckpoint(), gone.fromPush());
     }
   }
 
-  private static void arrival(NodeArrival come, SummaryLines lines) {
-    lines.add(
-        "joined",
-        "node %s at %s s, started training %s s later%s",
-        come.node(),
-        seconds(come.atSeconds()),
-        seconds(come.beginSeconds()),
-        // Moves after the next departure are not counted, so 0 does not mean that none came.
+  private static void arrival(NodeArrival come, FactList facts) {
+    // Moves after the next departure are not counted, so 0 does not mean that none came.
+    String moves =
         come.learners() == 0
             ? ""
             : "; %s moved there within %s s"
                 .formatted(
-                    NumberFormats.learners(come.learners()), seconds(come.takeoverSeconds())));
-  }
-
-  private static void outage(NodeOutages each, SummaryLines lines) {
-    lines.add(
-        "outages",
-        "node %s: %s of its media driver, %s s in all",
-        each.node(),
-        NumberFormats.count(each.count()),
-        seconds(each.seconds()));
-  }
-
-  private static void unlisted(UnlistedEvents more, SummaryLines lines) {
-    lines.add(
-        "not listed",
-        "%s departures, %s arrivals, outages of %s nodes",
-        NumberFormats.count(more.departures()),
-        NumberFormats.count(more.arrivals()),
-        NumberFormats.count(more.outages()));
+                    NumberFormats.learners(come.learners()), seconds(come.takeoverSeconds()));
+    facts.topic("joined");
+    facts.add(
+        "node %s at %s s, started training %s s later%s",
+        come.node(), seconds(come.atSeconds()), seconds(come.beginSeconds()), moves);
   }
 
   private static String recovery(NodeDeparture gone) {
@@ -132,52 +121,38 @@ final class MembershipText {
     return learners + " recovered " + seconds(gone.recoverySeconds()) + " s later";
   }
 
-  private static void returns(ReturnsSummary returns, SummaryLines lines) {
+  private static void returns(ReturnsSummary returns, FactList facts) {
+    facts.topic("returned");
     if (returns.live() == 0) {
-      lines.add(
-          "returned",
-          "none of %s that were lost or migrated",
-          NumberFormats.learners(returns.missing()));
+      facts.add("none of %s that were lost or migrated", NumberFormats.learners(returns.missing()));
       return;
     }
-    lines.add(
-        "returned",
+    facts.add(
         "%s of lost or migrated learners, within %s s each (%s)%s",
-        NumberFormats.count(returns.live()) + (returns.live() == 1 ? " return" : " returns"),
+        NumberFormats.counted(returns.live(), "return"),
         seconds(returns.slowestSeconds()),
         origins(returns),
-        returns.missing() == 0
-            ? ""
-            : "; " + NumberFormats.count(returns.missing()) + " not recovered");
+        returns.missing() == 0 ? "" : "; " + count(returns.missing()) + " not recovered");
     if (returns.worstAccuracyChange() != null) {
       long lostTenths = Math.round(-1000 * returns.worstAccuracyChange());
-      if (lostTenths > 0) {
-        lines.add(
-            "",
-            "a learner returned with up to %s points less accuracy than at its previous evaluation",
-            NumberFormats.fixed(lostTenths / 10.0, 1));
-      } else {
-        lines.add("", "no learner returned with less accuracy than at its previous evaluation");
-      }
+      facts.add(
+          "%s less accuracy than at its previous evaluation",
+          lostTenths > 0
+              ? "a learner returned with up to " + fixed(lostTenths / 10.0, 1) + " points"
+              : "no learner returned with");
     }
   }
 
   private static String origins(ReturnsSummary returns) {
-    List<String> origins = new ArrayList<>();
-    addOrigin(returns.fromCheckpoint(), "from a checkpoint", origins);
-    addOrigin(returns.handedOver(), "by handover", origins);
-    addOrigin(returns.fromPush(), "from a peer's push", origins);
-    addOrigin(returns.fresh(), "fresh", origins);
-    return String.join(", ", origins);
-  }
-
-  private static void addOrigin(long count, String what, List<String> origins) {
-    if (count > 0) {
-      origins.add(NumberFormats.count(count) + " " + what);
-    }
+    Map<String, Number> counts = new LinkedHashMap<>();
+    counts.put("from a checkpoint", returns.fromCheckpoint());
+    counts.put("by handover", returns.handedOver());
+    counts.put("from a peer's push", returns.fromPush());
+    counts.put("fresh", returns.fresh());
+    return FactList.listed(counts);
   }
 
   private static String seconds(Double known) {
-    return NumberFormats.fixed(known == null ? Double.NaN : known, 1);
+    return fixed(known, 1);
   }
 }

@@ -10,13 +10,13 @@ public final class ProblemText {
 
   /** Returns newline-terminated lines; empty if there are no problems. */
   public static String of(RunSummary summary) {
-    SummaryLines lines = new SummaryLines();
+    FactList facts = new FactList();
     for (Problem problem : problems(summary)) {
-      lines.add("problem", "%s", problem.what());
-      lines.add("likely", "%s", problem.cause());
-      lines.add("try", "%s", problem.remedy());
+      facts.put("problem", problem.what());
+      facts.put("likely", problem.cause());
+      facts.put("try", problem.remedy());
     }
-    return lines.text(true);
+    return facts.text();
   }
 
   /** Returns one line per problem. */

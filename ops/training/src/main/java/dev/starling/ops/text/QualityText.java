@@ -1,172 +1,159 @@
 package dev.starling.ops.text;
 
+import static dev.starling.ops.text.FactList.clause;
+import static dev.starling.summary.NumberFormats.compact;
+import static dev.starling.summary.NumberFormats.count;
+import static dev.starling.summary.NumberFormats.fixed;
+import static dev.starling.summary.NumberFormats.share;
+
 import dev.starling.summary.BaselineSummary;
-import dev.starling.summary.NumberFormats;
+import dev.starling.summary.FitSummary;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
 import dev.starling.summary.StartSummary;
-import dev.starling.summary.ValidationSummary;
 import dev.starling.summary.WeightedMetrics;
 import dev.starling.summary.WeightedScore;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * Formats the model quality section of a run summary: test metrics, baselines and the model's path.
- * Not thread-safe.
- */
-final class QualityText {
-  private final SummaryLines lines;
-
-  private QualityText(SummaryLines lines) {
-    this.lines = lines;
-  }
+/** Words the quality of a run's models: test metrics, baselines and the model's path. Stateless. */
+public final class QualityText {
+  private QualityText() {}
 
   /**
-   * Appends the available quality metrics to {@code lines}.
+   * Appends the available quality metrics, without those per class.
    *
    * @param model the median learner's model file; empty if there is none
    */
-  static void add(RunSummary summary, Optional<Path> model, SummaryLines lines) {
-    QualityText text = new QualityText(lines);
-    text.accuracy(summary);
-    text.numbers(summary);
-    text.loss(summary.loss());
-    text.weighted(summary.weighted(), summary.weightedMetrics());
-    text.start(summary.start());
-    SummaryText.overfitted(summary).ifPresent(line -> lines.add("overfitted", "%s", line));
-    if (summary.bounds() != null) {
-      text.bounds(summary.bounds(), summary.bounds().areAccuracies(summary.accuracy()));
+  public static void add(RunSummary summary, Optional<Path> model, FactList facts) {
+    if (summary.accuracy() != null) {
+      accuracy(summary, facts);
     }
-    ValidationSummary validation = summary.validation();
-    boolean isBest = validation != null && validation.bestUpdates() != null;
-    model.ifPresent(
-        file ->
-            lines.add(
-                "model",
-                "%s  %s; all models are in models/",
-                file,
-                summary.start() != null && summary.start().saved()
-                    ? "the start model"
-                    : isBest ? "best by validation loss" : "median learner"));
-    if (isBest) {
-      lines.add(
-          "best model",
-          "%s",
-          validation.bestUpdates() == 0
-              ? "the %s model was kept: training did not lower its held-out loss"
-                  .formatted(summary.start() == null ? "initial" : "start")
-              : "after " + NumberFormats.count(validation.bestUpdates()) + " updates per learner");
+    if (summary.rmse() != null) {
+      regression(summary, facts);
     }
-    if (summary.notes() != null) {
-      summary.notes().forEach(note -> lines.add("note", "%s", note));
-    }
-  }
-
-  private void start(StartSummary start) {
+    facts.put(
+        "loss", summary.loss() == null ? "not finite for any learner" : compacts(summary.loss()));
+    weighted(summary.weighted(), summary.weightedMetrics(), facts);
+    StartSummary start = summary.start();
     if (start != null) {
-      lines.add(
-          "start model",
-          "%s on the test set%s",
-          start.test().describe(),
-          start.weightedLoss() == null
-              ? ""
-              : "; weighted loss " + NumberFormats.compact(start.weightedLoss()));
+      String weighted = clause("; weighted loss %s", start.weightedLoss());
+      facts.put("start model", start.test().describe() + " on the test set" + weighted);
+    }
+    overfitted(summary).ifPresent(line -> facts.put("overfitted", line));
+    if (summary.bounds() != null) {
+      baselines(summary.bounds(), summary.bounds().areAccuracies(summary.accuracy()), facts);
+    }
+    savedModel(summary, model, facts);
+    if (summary.notes() != null) {
+      summary.notes().forEach(note -> facts.put("note", note));
     }
   }
 
-  private void weighted(WeightedScore weighted, WeightedMetrics metrics) {
+  /** Returns a one-line overfitting warning; empty unless the model clearly overfits. */
+  public static Optional<String> overfitted(RunSummary summary) {
+    return Optional.ofNullable(summary.fit())
+        .filter(FitSummary::isOverfitted)
+        .map(fit -> fit.describeGap() + ": try " + overfittingRemedy(summary));
+  }
+
+  /** Returns what helps against overfitting. */
+  public static String overfittingRemedy(RunSummary summary) {
+    boolean hasStoppedEarly = isBest(summary) || "patience".equals(summary.run().exit());
+    return (hasStoppedEarly ? "" : "early stopping with --patience, ")
+        + "more data, a higher steps.weight-decay or a smaller --model";
+  }
+
+  private static boolean isBest(RunSummary summary) {
+    return summary.validation() != null && summary.validation().bestUpdates() != null;
+  }
+
+  private static void savedModel(RunSummary summary, Optional<Path> model, FactList facts) {
+    String origin =
+        summary.start() != null && summary.start().saved()
+            ? "the start model"
+            : isBest(summary) ? "best by validation loss" : "median learner";
+    model.ifPresent(
+        file -> facts.put("model", file + "  " + origin + "; all models are in models/"));
+    if (isBest(summary)) {
+      long updates = summary.validation().bestUpdates();
+      String kept = summary.start() == null ? "initial" : "start";
+      facts.put(
+          "best model",
+          updates == 0
+              ? "the " + kept + " model was kept: training did not lower its held-out loss"
+              : "after " + count(updates) + " updates per learner");
+    }
+  }
+
+  private static void weighted(WeightedScore weighted, WeightedMetrics metrics, FactList facts) {
+    facts.topic("weighted");
     if (metrics != null) {
-      lines.add("weighted", "%s", metrics.describe());
+      facts.add("%s", metrics.describe());
     }
     if (weighted != null) {
-      lines.add(
-          metrics == null ? "weighted" : "",
+      facts.add(
           "loss %s; the best constant prediction gives %s. The other scores are unweighted",
-          NumberFormats.compact(weighted.loss()),
-          NumberFormats.compact(weighted.lossOfConstant()));
+          compact(weighted.loss()), compact(weighted.lossOfConstant()));
     }
   }
 
-  private void accuracy(RunSummary summary) {
-    if (summary.accuracy() == null) {
-      return;
-    }
-    lines.add(
-        "accuracy", "%s  across learners, on the test set", shares(summary.accuracy().spread()));
+  private static void accuracy(RunSummary summary, FactList facts) {
+    facts.put(
+        "accuracy", shares(summary.accuracy().spread()) + "  across learners, on the test set");
     if (summary.classes() != null) {
-      lines.add("", "%s", ScoreText.largest(summary.classes()));
+      ScoreText.addMajority(summary.classes(), facts);
     }
     Double seconds = summary.accuracy().worstSecondsTo80();
-    lines.detail(
-        "",
+    facts.detail(
         "worst learner reached 80 %% validation accuracy: %s",
-        seconds == null ? "never" : "after " + NumberFormats.fixed(seconds, 1) + " s");
+        seconds == null ? "never" : "after " + fixed(seconds, 1) + " s");
   }
 
-  private void numbers(RunSummary summary) {
-    if (summary.rmse() == null) {
-      return;
-    }
-    lines.add(
-        "rmse",
-        "%s%s",
-        compacts(summary.rmse()),
-        ScoreText.unit(summary.target() == null ? "" : summary.target()));
-    if (summary.r2() == null) {
-      lines.add("R²", "undefined: all test samples have the same target");
+  private static void regression(RunSummary summary, FactList facts) {
+    facts.put("rmse", compacts(summary.rmse()) + ScoreText.unit(summary.target()));
+    Spread r2 = summary.r2();
+    facts.topic("R²");
+    if (r2 == null) {
+      facts.add("undefined: all test samples have the same target");
     } else {
-      lines.add(
-          "R²",
+      facts.add(
           "worst %s  median %s  best %s  %s",
-          NumberFormats.fixed(summary.r2().min(), 3),
-          NumberFormats.fixed(summary.r2().median(), 3),
-          NumberFormats.fixed(summary.r2().max(), 3),
-          ScoreText.R2_MEANING);
+          fixed(r2.min(), 3), fixed(r2.median(), 3), fixed(r2.max(), 3), ScoreText.R2_MEANING);
     }
   }
 
-  private void loss(Spread loss) {
-    lines.add("loss", "%s", loss == null ? "not finite for any learner" : compacts(loss));
-  }
-
-  private void bounds(BaselineSummary bounds, boolean accuracy) {
-    if (bounds.centralised() != null) {
-      lines.add(
-          "centralised",
-          "%s  baseline: one model trained on the pooled data",
-          accuracy
-              ? NumberFormats.percent(bounds.centralised()) + " %"
-              : "loss " + NumberFormats.compact(bounds.centralised()));
+  private static void baselines(BaselineSummary bounds, boolean areAccuracies, FactList facts) {
+    Double centralised = bounds.centralised();
+    if (centralised != null) {
+      String score = areAccuracies ? share(centralised) : "loss " + compact(centralised);
+      facts.put("centralised", score + "  baseline: one model trained on the pooled data");
     }
-    if (bounds.isolated() != null) {
-      lines.add(
-          "local-only",
-          "%s  baseline: the same learners, no gossip",
-          accuracy ? shares(bounds.isolated()) : "loss " + compacts(bounds.isolated()));
+    Spread local = bounds.isolated();
+    if (local != null) {
+      String scores = areAccuracies ? shares(local) : "loss " + compacts(local);
+      facts.put("local-only", scores + "  baseline: the same learners, no gossip");
     }
     if (bounds.shortenedTo() != null) {
-      lines.add(
-          "",
-          "the baselines were cut to %s updates per learner; with --updates they are as long as the run",
-          NumberFormats.count(bounds.shortenedTo()));
-      lines.add("", "a lead over these baselines may come from the longer training alone");
+      facts.topic("");
+      facts.add("%s", shortened(bounds));
+      facts.add("a lead over these baselines may come from the longer training alone");
     }
+  }
+
+  /** Says that the baselines were shorter than the run. */
+  public static String shortened(BaselineSummary bounds) {
+    return "the baselines were cut to %s updates per learner; with --updates they are as long as the run"
+        .formatted(count(bounds.shortenedTo()));
   }
 
   private static String compacts(Spread spread) {
     return "min %s  median %s  max %s"
-        .formatted(
-            NumberFormats.compact(spread.min()),
-            NumberFormats.compact(spread.median()),
-            NumberFormats.compact(spread.max()));
+        .formatted(compact(spread.min()), compact(spread.median()), compact(spread.max()));
   }
 
   private static String shares(Spread spread) {
-    return "worst %s %%  median %s %%  best %s %%"
-        .formatted(
-            NumberFormats.percent(spread.min()),
-            NumberFormats.percent(spread.median()),
-            NumberFormats.percent(spread.max()));
+    return "worst %s  median %s  best %s"
+        .formatted(share(spread.min()), share(spread.median()), share(spread.max()));
   }
 }

@@ -1,151 +1,126 @@
 package dev.starling.ops.text;
 
-import static dev.starling.ops.text.SummaryLines.figure;
+import static dev.starling.ops.text.FactList.clause;
+import static dev.starling.summary.NumberFormats.compact;
+import static dev.starling.summary.NumberFormats.fixed;
+import static dev.starling.summary.NumberFormats.share;
 
 import dev.starling.summary.ControlSummary;
 import dev.starling.summary.InformationAge;
+import dev.starling.summary.LaggingLearner;
+import dev.starling.summary.LearnerNames;
 import dev.starling.summary.MeasuredStaleness;
-import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Settling;
 
 /**
- * Formats the staleness section of a run summary. Not thread-safe.
+ * Words the staleness section of a run summary. Stateless.
  *
  * <p>Where a controller counts several steps as one update, the line gives the staleness in steps,
  * then in those gossip periods, and then their mean length. The length varies during a run, so the
  * last two multiply only roughly to the first.
  */
-final class StalenessText {
-  private final SummaryLines lines;
+public final class StalenessText {
+  private StalenessText() {}
 
-  private StalenessText(SummaryLines lines) {
-    this.lines = lines;
-  }
-
-  /** Appends the available staleness metrics to {@code lines}. */
-  static void add(RunSummary summary, SummaryLines lines) {
-    StalenessText text = new StalenessText(lines);
+  /** Appends the staleness and its settling times; nothing if they are unknown. */
+  public static void add(RunSummary summary, FactList facts) {
     if (summary.staleness() != null) {
-      text.staleness(summary);
+      staleness(summary, facts);
     }
     if (summary.settling() != null) {
-      text.settling(summary.settling());
+      settling(summary.settling(), facts);
+    }
+    if (summary.anchor() != null) {
+      facts.topic("anchor");
+      facts.detail(
+          "trails the pushed model by %s updates; %s steps pending",
+          fixed(summary.anchor().lagUpdates(), 1), fixed(summary.anchor().pendingSteps(), 2));
     }
   }
 
-  private void staleness(RunSummary summary) {
+  private static void staleness(RunSummary summary, FactList facts) {
     MeasuredStaleness staleness = summary.staleness();
     if (staleness.mean() == null) {
-      lines.add("staleness", "not measured: the run was too short");
+      facts.put("staleness", "not measured: the run was too short");
       return;
     }
-    lines.add(
-        "staleness",
-        "%s%s",
+    String mean =
         summary.isStalenessInSteps()
             ? inSteps(staleness, summary.gossip().control())
-            : inUpdates(staleness, summary.run().topology()),
-        staleness.tooShort() == null ? "" : "; run too short for a reliable estimate");
-    lines.detail(
-        "",
+            : inUpdates(staleness) + law(staleness, summary.run().topology());
+    String caveat = staleness.tooShort() == null ? "" : "; run too short for a reliable estimate";
+    facts.put("staleness", mean + caveat);
+    facts.detail(
         "median %s, p99 %s, max %s, highest learner mean %s, learners' local estimate %s",
-        figure(staleness.p50()),
-        figure(staleness.p99()),
-        figure(staleness.max()),
-        figure(staleness.worstHolder()),
-        figure(staleness.local()));
+        compact(staleness.p50()),
+        compact(staleness.p99()),
+        compact(staleness.max()),
+        compact(staleness.worstHolder()),
+        compact(staleness.local()));
     if (staleness.neverHeard() != null && staleness.neverHeard() > 0) {
-      lines.detail(
-          "",
-          "%s learner pairs have seen none of each other's updates: coverage %s %%",
-          NumberFormats.count(staleness.neverHeard()),
-          NumberFormats.percent(staleness.coverage()));
+      facts.detail(
+          "%,d learner pairs have seen none of each other's updates: coverage %s",
+          staleness.neverHeard(), share(staleness.coverage()));
     }
-    if (staleness.age() != null) {
-      age(staleness.age());
+    InformationAge age = staleness.age();
+    if (age != null) {
+      facts.detail(
+          "age of information %s ms, of which %s ms in transit%s",
+          compact(age.mean()), compact(age.travelled()), clause(" (predicted %s)", age.law()));
     }
-    if (staleness.stalest() != null && staleness.stalest().staleness() != null) {
-      lines.last(
-          "stalest",
-          staleness.stalest(),
-          summary.clientNames(),
-          NumberFormats.fixed(staleness.stalest().staleness(), 2) + " updates");
+    LaggingLearner stalest = staleness.stalest();
+    if (stalest != null && stalest.staleness() != null) {
+      String name = LearnerNames.of(stalest.learner(), summary.clientNames());
+      facts.topic("stalest");
+      facts.detail(
+          "learner %s: %s updates, %s", name, fixed(stalest.staleness(), 2), Symptoms.why(stalest));
     }
   }
 
-  private static String inUpdates(MeasuredStaleness staleness, String topology) {
-    return "%s%s%s updates%s"
-        .formatted(
-            steps(staleness),
-            NumberFormats.fixed(staleness.mean(), 3),
-            staleness.se() == null ? "" : " ± " + NumberFormats.fixed(staleness.se(), 3),
-            law(staleness, topology));
+  /** Gives the staleness in SGD steps too, unless an update is one step. */
+  private static String inUpdates(MeasuredStaleness staleness) {
+    boolean differs =
+        staleness.steps() != null && Math.abs(staleness.steps() - staleness.mean()) > 1e-3;
+    String steps = differs ? fixed(staleness.steps(), 2) + " SGD steps or " : "";
+    return steps + fixed(staleness.mean(), 3) + clause(" ± %s", staleness.se(), 3) + " updates";
   }
 
   /** Leaves out the target, which an update that grows with the staleness would always meet. */
   private static String inSteps(MeasuredStaleness staleness, ControlSummary control) {
-    String cause = control.leftStalenessToLink() ? ", set by the link" : "";
     return "%s SGD steps%s%s; %s gossip periods of %s steps"
         .formatted(
-            NumberFormats.fixed(staleness.steps(), 1),
-            cause,
-            control.maxStaleness() == null ? "" : " (bound " + figure(control.maxStaleness()) + ")",
-            NumberFormats.fixed(staleness.mean(), 2),
-            NumberFormats.fixed(control.stepsPerUpdate(), 1));
-  }
-
-  private void age(InformationAge age) {
-    lines.detail(
-        "",
-        "age of information %s ms, of which %s ms in transit%s",
-        figure(age.mean()),
-        figure(age.travelled()),
-        age.law() == null ? "" : " (predicted " + figure(age.law()) + ")");
-  }
-
-  /** Returns the staleness in SGD steps, unless an update is one step. */
-  private static String steps(MeasuredStaleness staleness) {
-    boolean differs =
-        staleness.steps() != null && Math.abs(staleness.steps() - staleness.mean()) > 1e-3;
-    return differs ? NumberFormats.fixed(staleness.steps(), 2) + " SGD steps or " : "";
+            fixed(staleness.steps(), 1),
+            control.leftStalenessToLink() ? ", set by the link" : "",
+            clause(" (bound %s)", control.maxStaleness()),
+            fixed(staleness.mean(), 2),
+            fixed(control.stepsPerUpdate(), 1));
   }
 
   private static String law(MeasuredStaleness staleness, String topology) {
-    String law =
-        staleness.law() == null
-            ? ""
-            : "predicted "
-                + NumberFormats.fixed(staleness.law(), 3)
-                + (Boolean.TRUE.equals(staleness.lawIsBound())
-                    ? " for equal speeds and no delay"
-                    : "");
+    String proviso =
+        Boolean.TRUE.equals(staleness.lawIsBound()) ? " for equal speeds and no delay" : "";
+    String law = clause("predicted %s" + proviso, staleness.law(), 3);
     String scope = topology == null || topology.equals("complete") ? "" : " between neighbours";
-    String target =
-        staleness.target() == null
-            ? ""
-            : "target " + NumberFormats.compact(staleness.target()) + scope;
+    String target = clause("target %s" + scope, staleness.target());
     String both = law.isEmpty() || target.isEmpty() ? law + target : law + ", " + target;
     return both.isEmpty() ? "" : " (" + both + ")";
   }
 
-  private void settling(Settling settling) {
-    lines.add(
-        "settling",
+  private static void settling(Settling settling, FactList facts) {
+    facts.topic("settling");
+    facts.add(
         "within ±%.0f %% of the target, moving average over %s s",
-        100 * settling.band(),
-        NumberFormats.compact(settling.windowSeconds()));
+        100 * settling.band(), compact(settling.windowSeconds()));
     for (Settling.Change change : settling.changes()) {
-      lines.add(
-          "",
-          "%s s, %s: %s; overshoot %s %%, undershoot %s %%",
-          NumberFormats.fixed(change.atSeconds(), 1),
+      Double seconds = change.settlingSeconds();
+      facts.add(
+          "%s s, %s: %s; overshoot %s, undershoot %s",
+          fixed(change.atSeconds(), 1),
           change.event(),
-          change.settlingSeconds() == null
-              ? "did not settle"
-              : "after " + NumberFormats.fixed(change.settlingSeconds(), 1) + " s",
-          NumberFormats.percent(change.overshoot()),
-          NumberFormats.percent(change.undershoot()));
+          seconds == null ? "did not settle" : "after " + fixed(seconds, 1) + " s",
+          share(change.overshoot()),
+          share(change.undershoot()));
     }
   }
 }

@@ -1,40 +1,52 @@
 package dev.starling.ops.text;
 
-import static dev.starling.ops.text.SummaryLines.figure;
-import static dev.starling.ops.text.SummaryLines.late;
+import static dev.starling.ops.text.FactList.clause;
+import static dev.starling.summary.NumberFormats.bytes;
+import static dev.starling.summary.NumberFormats.compact;
+import static dev.starling.summary.NumberFormats.count;
+import static dev.starling.summary.NumberFormats.fixed;
+import static dev.starling.summary.NumberFormats.share;
 
-import dev.starling.ops.text.SummaryLines.Line;
 import dev.starling.summary.CheckpointSummary;
 import dev.starling.summary.ChurnSummary;
 import dev.starling.summary.ConsensusSummary;
 import dev.starling.summary.DivergenceSummary;
-import dev.starling.summary.FitSummary;
+import dev.starling.summary.LaggingLearner;
 import dev.starling.summary.LaneShares;
+import dev.starling.summary.LearnerNames;
 import dev.starling.summary.MemorySummary;
 import dev.starling.summary.NumberFormats;
+import dev.starling.summary.PrivacySummary;
 import dev.starling.summary.ResumeSummary;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
+import dev.starling.summary.Spread;
 import dev.starling.summary.StagesSummary;
 import dev.starling.summary.UpdateSummary;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats a run summary as a small table: model quality first, then run statistics. {@link
- * ProblemText} formats the diagnosed problems. Not thread-safe.
+ * Words a run summary: model quality first, then run statistics. {@link ProblemText} words the
+ * diagnosed problems. Not thread-safe.
  */
 public final class SummaryText {
   /** After fewer epochs, a model has hardly seen a row twice, and rarely has converged. */
   private static final int MIN_EPOCHS = 2;
 
-  private final SummaryLines lines = new SummaryLines();
+  private final RunSummary summary;
+  private final FactList facts;
 
-  private SummaryText() {}
+  private SummaryText(RunSummary summary, FactList facts) {
+    this.summary = summary;
+    this.facts = facts;
+  }
 
   /**
    * Renders the summary as newline-terminated lines.
@@ -43,145 +55,106 @@ public final class SummaryText {
    * @param isWhole whether to include the expert details
    */
   public static String of(RunSummary summary, Optional<Path> model, boolean isWhole) {
-    SummaryLines lines = new SummaryLines();
-    QualityText.add(summary, model, lines);
-    if (summary.classes() != null) {
-      ScoreText.addClasses(summary.classes(), lines);
-    }
-    ScoreText.addMetrics(summary.metrics(), lines);
+    FactList facts = new FactList();
+    QualityText.add(summary, model, facts);
+    ScoreText.addClassification(summary.classes(), summary.metrics(), facts);
     if (summary.sites() != null) {
-      new ClientTable(summary.sites(), summary.bounds()).addTo(lines);
+      new ClientTable(summary.sites(), summary.bounds()).addTo(facts);
     }
-    if (summary.privacy() != null) {
-      PrivacyText.add(summary.privacy(), lines);
-    }
-    lines.addAll(lifecycle(summary));
-    lines.addAll(staleness(summary));
-    lines.addAll(membershipEvents(summary));
-    return lines.text(isWhole);
+    addStatistics(summary, facts);
+    StalenessText.add(summary, facts);
+    MembershipText.add(summary, facts);
+    return (isWhole ? facts : facts.withoutDetails()).text();
   }
 
-  /** Returns the model quality lines, without per-class metrics. */
-  public static List<Line> quality(RunSummary summary) {
-    SummaryLines lines = new SummaryLines();
-    QualityText.add(summary, Optional.empty(), lines);
-    return lines.all();
+  /** Appends the run statistics other than the staleness and the membership events. */
+  public static void addStatistics(RunSummary summary, FactList facts) {
+    new SummaryText(summary, facts).statistics();
   }
 
-  /** Returns a one-line overfitting warning; empty unless the model clearly overfits. */
-  public static Optional<String> overfitted(RunSummary summary) {
-    return Optional.ofNullable(summary.fit())
-        .filter(FitSummary::isOverfitted)
-        .map(fit -> fit.describeGap() + ": try " + overfittingRemedy(summary));
+  private void statistics() {
+    section("privacy", summary.privacy(), this::privacy);
+    section("run", summary.run(), this::run);
+    section("consensus", summary.consensus(), this::consensus);
+    section("updates", summary.updates(), this::updates);
+    section("stages", summary.stages(), this::stages);
+    section("gossip", summary.gossip(), gossip -> GossipText.add(gossip, summary.updates(), facts));
+    section("links", summary.transport(), transport -> TransportText.add(transport, facts));
+    section("lanes", summary.lanes(), this::lanes);
+    section("diverged", summary.divergence(), this::divergence);
+    section("memory", summary.memory(), this::memory);
+    section("churn", summary.churn(), this::churn);
+    section("checkpoints", summary.checkpoints(), this::checkpoints);
+    section("resumed", summary.resumed(), this::resumed);
   }
 
-  /** Returns what helps against overfitting. */
-  public static String overfittingRemedy(RunSummary summary) {
-    boolean isBest = summary.validation() != null && summary.validation().bestUpdates() != null;
-    boolean hasStoppedEarly = isBest || "patience".equals(summary.run().exit());
-    return (hasStoppedEarly ? "" : "early stopping with --patience, ")
-        + "more data, a higher steps.weight-decay or a smaller --model";
+  /** Words a section of the summary under its label, unless the section is null. */
+  private <S> void section(String label, S section, Consumer<S> wording) {
+    if (section != null) {
+      facts.topic(label);
+      wording.accept(section);
+    }
   }
 
-  /** Returns the lines on staleness and its settling times; empty if unknown. */
-  public static List<Line> staleness(RunSummary summary) {
-    SummaryLines lines = new SummaryLines();
-    StalenessText.add(summary, lines);
-    if (summary.anchor() != null) {
-      lines.detail(
-          "anchor",
-          "trails the pushed model by %s updates; %s steps pending",
-          NumberFormats.fixed(summary.anchor().lagUpdates(), 1),
-          NumberFormats.fixed(summary.anchor().pendingSteps(), 2));
+  private void privacy(PrivacySummary privacy) {
+    facts.add(
+        "ε = %s, δ = %s for the training rows of each learner; scores and baselines have no noise",
+        exact(privacy.epsilon()), exact(privacy.delta()));
+    facts.add(
+        "DP-SGD: %,d steps, batch size %s, noise multiplier %s, clip norm %s, learning rate %s",
+        privacy.steps(),
+        range(privacy.expectedBatch()),
+        range(privacy.noiseMultiplier()),
+        exact(privacy.clipNorm()),
+        compact(privacy.stepSize()));
+    if (!privacy.protects()) {
+      facts.add("a simulation draws its noise from the seed, so this model is not private");
     }
-    return lines.all();
   }
 
-  /** Returns the lines on departures, arrivals and outages; empty if there were none. */
-  public static List<Line> membershipEvents(RunSummary summary) {
-    SummaryLines lines = new SummaryLines();
-    MembershipText.add(summary, lines);
-    return lines.all();
+  private static String exact(double value) {
+    return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
   }
 
-  /** Returns the run statistics other than {@link #staleness} and {@link #membershipEvents}. */
-  public static List<Line> lifecycle(RunSummary summary) {
-    SummaryText table = new SummaryText();
-    table.run(summary);
-    if (summary.consensus() != null) {
-      table.consensus(summary.consensus());
-    }
-    if (summary.updates() != null) {
-      table.updates(summary);
-    }
-    if (summary.stages() != null) {
-      table.stages(summary.stages());
-    }
-    if (summary.gossip() != null) {
-      GossipText.add(summary.gossip(), summary.updates(), table.lines);
-    }
-    if (summary.transport() != null) {
-      TransportText.add(summary.transport(), table.lines);
-    }
-    if (summary.lanes() != null) {
-      table.lanes(summary.lanes());
-    }
-    if (summary.divergence() != null) {
-      table.divergence(summary.divergence(), summary.run().learners());
-    }
-    if (summary.memory() != null) {
-      table.memory(summary.memory());
-    }
-    if (summary.churn() != null) {
-      table.churn(summary.churn());
-    }
-    if (summary.checkpoints() != null) {
-      table.checkpoints(summary.checkpoints());
-    }
-    if (summary.resumed() != null) {
-      table.resumed(summary.resumed());
-    }
-    return table.lines.all();
+  private static String range(Spread spread) {
+    String least = compact(spread.min());
+    return least.equals(compact(spread.max())) ? least : least + " to " + compact(spread.max());
   }
 
-  private void run(RunSummary summary) {
-    RunIdentity run = summary.run();
-    add(
-        "run",
-        "%s: %s%s",
-        run.id(),
+  private void run(RunIdentity run) {
+    String setup =
         Stream.of(NumberFormats.learners(run.learners()), run.dataName(), run.model(), run.split())
             .filter(Objects::nonNull)
-            .collect(Collectors.joining(", ")),
-        algorithm(run));
-    add(
-        "",
+            .collect(Collectors.joining(", "));
+    facts.add("%s: %s%s", run.id(), setup, algorithm(run));
+    facts.add(
         "trained for %s s %s, stop reason: %s",
-        NumberFormats.fixed(run.seconds(), 1),
+        fixed(run.seconds(), 1),
         "virtual".equals(run.host()) ? "of simulated time" : "on " + MembershipText.nodes(summary),
-        hasEndedOnPlateau(summary) ? "validation loss plateau" : run.exit());
-    if (hasLevelledOff(summary)) {
-      add(
-          "",
-          "the validation loss levelled off, so the learning rate was annealed from update %s to %s",
-          NumberFormats.count(summary.validation().annealFrom()),
-          NumberFormats.count(summary.validation().annealUntil()));
+        hasEndedOnPlateau() ? "validation loss plateau" : run.exit());
+    if (hasLevelledOff()) {
+      facts.add(
+          "the validation loss levelled off, so the learning rate was annealed from update %,d to %,d",
+          summary.validation().annealFrom(), summary.validation().annealUntil());
     }
+  }
+
+  /** Returns the mean number of updates per learner, or the least if the total is unknown. */
+  public static long meanUpdates(RunSummary summary) {
+    RunIdentity run = summary.run();
+    return summary.updates() == null
+        ? run.updatesPerLearner()
+        : summary.updates().total() / run.learners();
   }
 
   /** The stored reason is {@code updates} both at the anneal's end and at an earlier limit. */
-  private static boolean hasEndedOnPlateau(RunSummary summary) {
-    RunIdentity run = summary.run();
-    long meanUpdates =
-        summary.updates() == null
-            ? run.updatesPerLearner()
-            : summary.updates().total() / run.learners();
-    return "updates".equals(run.exit())
-        && hasLevelledOff(summary)
-        && meanUpdates >= summary.validation().annealUntil();
+  private boolean hasEndedOnPlateau() {
+    return "updates".equals(summary.run().exit())
+        && hasLevelledOff()
+        && meanUpdates(summary) >= summary.validation().annealUntil();
   }
 
-  private static boolean hasLevelledOff(RunSummary summary) {
+  private boolean hasLevelledOff() {
     return summary.validation() != null && summary.validation().annealFrom() != null;
   }
 
@@ -194,126 +167,103 @@ public final class SummaryText {
   }
 
   private void consensus(ConsensusSummary consensus) {
-    lines.detail("consensus", "rms %s from the mean model", figure(consensus.rms()));
+    facts.detail("rms %s from the mean model", compact(consensus.rms()));
   }
 
-  private void updates(RunSummary summary) {
-    UpdateSummary updates = summary.updates();
-    add(
-        "updates",
-        "%s by the slowest learner, %s in total, %s/s per learner%s",
-        NumberFormats.count(summary.run().updatesPerLearner()),
-        NumberFormats.count(updates.total()),
-        figure(updates.rate()),
-        updates.configuredRate() == null
-            ? ""
-            : " (configured " + figure(updates.configuredRate()) + ")");
-    if (updates.epochs() != null) {
-      add("epochs", "%s passes over the training set", NumberFormats.compact(updates.epochs()));
-      if (updates.epochs() < MIN_EPOCHS
-          && !hasLevelledOff(summary)
-          && List.of("updates", "seconds").contains(summary.run().exit())) {
-        add("", "the run was probably too short: try --epochs 20");
-      }
-    }
+  private void updates(UpdateSummary updates) {
+    String configured = clause(" (configured %s)", updates.configuredRate());
+    facts.add(
+        "%,d by the slowest learner, %,d in total, %s/s per learner%s",
+        summary.run().updatesPerLearner(), updates.total(), compact(updates.rate()), configured);
+    section("epochs", updates.epochs(), this::epochs);
     if (updates.lateMs() != null) {
-      lines.detail("", "%s", late(updates.lateMs()));
+      facts.detail("%s", GossipText.late(updates.lateMs()));
     }
-    if (updates.slowest() != null) {
-      lines.last(
-          "slowest",
-          updates.slowest(),
-          summary.clientNames(),
-          "%s updates while the median learner made %s"
-              .formatted(
-                  NumberFormats.count(updates.slowest().updates()),
-                  NumberFormats.fixed(updates.slowest().medianUpdates(), 0)));
+    section("slowest", updates.slowest(), this::slowest);
+  }
+
+  private void epochs(double epochs) {
+    facts.add("%s passes over the training set", compact(epochs));
+    if (epochs < MIN_EPOCHS
+        && !hasLevelledOff()
+        && List.of("updates", "seconds").contains(summary.run().exit())) {
+      facts.add("the run was probably too short: try --epochs 20");
     }
+  }
+
+  private void slowest(LaggingLearner slowest) {
+    String name = LearnerNames.of(slowest.learner(), summary.clientNames());
+    facts.detail(
+        "learner %s: %,d updates while the median learner made %s, %s",
+        name, slowest.updates(), fixed(slowest.medianUpdates(), 0), Symptoms.why(slowest));
   }
 
   private void stages(StagesSummary stages) {
-    add(
-        "stages",
-        "%d, in %d %s of the model; gradient delay per stage: %s updates (%s with a full pipeline)",
+    facts.add(
+        "%d, in %s of the model; gradient delay per stage: %s updates (%s with a full pipeline)",
         stages.delay().size(),
-        stages.copies(),
-        stages.copies() == 1 ? "replica" : "replicas",
-        stages.delay().stream()
-            .map(delay -> NumberFormats.fixed(delay, 2))
-            .collect(Collectors.joining(", ")),
+        NumberFormats.counted(stages.copies(), "replica"),
+        stages.delay().stream().map(delay -> fixed(delay, 2)).collect(Collectors.joining(", ")),
         stages.expected().stream().map(String::valueOf).collect(Collectors.joining(", ")));
   }
 
   private void memory(MemorySummary memory) {
-    lines.detail(
-        "memory",
+    Double heap = memory.heapBytesPerLearner();
+    facts.detail(
         "per learner %s%s off-heap, %s of transport logs",
-        memory.heapBytesPerLearner() == null
-            ? ""
-            : NumberFormats.bytes(Math.round(memory.heapBytesPerLearner())) + " of heap, ",
-        NumberFormats.bytes(Math.round(memory.offHeapBytesPerLearner())),
-        NumberFormats.bytes(Math.round(memory.logBytesPerLearner())));
+        heap == null ? "" : bytes(Math.round(heap)) + " of heap, ",
+        bytes(Math.round(memory.offHeapBytesPerLearner())),
+        bytes(Math.round(memory.logBytesPerLearner())));
   }
 
   private void lanes(LaneShares lanes) {
-    lines.detail(
-        "lanes",
-        "%d: steps %s %%, receiving %s %%, sending %s %%, evaluation %s %%, idle %s %%",
+    facts.detail(
+        "%d: steps %s, receiving %s, sending %s, evaluation %s, idle %s",
         lanes.count(),
-        NumberFormats.percent(lanes.step()),
-        NumberFormats.percent(lanes.poll()),
-        NumberFormats.percent(lanes.send()),
-        NumberFormats.percent(lanes.evaluation()),
-        NumberFormats.percent(lanes.idle()));
+        share(lanes.step()),
+        share(lanes.poll()),
+        share(lanes.send()),
+        share(lanes.evaluation()),
+        share(lanes.idle()));
   }
 
-  private void divergence(DivergenceSummary divergence, int learners) {
-    add(
-        "diverged",
-        "%s of %s at the end, %s in total",
-        NumberFormats.learners(divergence.learners()),
-        NumberFormats.count(learners),
-        divergence.times() == 1 ? "once" : NumberFormats.count(divergence.times()) + " times");
+  private void divergence(DivergenceSummary divergence) {
+    String diverged = NumberFormats.learners(divergence.learners());
+    facts.add(
+        "%s of %,d at the end, %s in total",
+        diverged, summary.run().learners(), times(divergence.times()));
   }
 
   private void checkpoints(CheckpointSummary checkpoints) {
-    add(
-        "checkpoints",
-        "%s saved, %s skipped (slow disk), %s failed",
-        NumberFormats.count(checkpoints.saved()),
-        NumberFormats.count(checkpoints.skipped()),
-        NumberFormats.count(checkpoints.failed()));
-    lines.detail(
-        "",
+    facts.add(
+        "%,d saved, %,d skipped (slow disk), %,d failed",
+        checkpoints.saved(), checkpoints.skipped(), checkpoints.failed());
+    facts.detail(
         "%s bytes and %s µs of lane time each",
-        checkpoints.bytes() == null ? "–" : NumberFormats.count(Math.round(checkpoints.bytes())),
-        NumberFormats.fixed(checkpoints.laneMicros(), 0));
+        fixed(checkpoints.bytes(), 0), fixed(checkpoints.laneMicros(), 0));
   }
 
   private void resumed(ResumeSummary resumed) {
-    add(
-        "resumed",
-        "%s, last at %s s: %s from checkpoints, %s from a push; %s updates lost",
-        resumed.times() == 1 ? "once" : NumberFormats.count(resumed.times()) + " times",
-        NumberFormats.fixed(resumed.atSeconds(), 1),
+    facts.add(
+        "%s, last at %s s: %s from checkpoints, %,d from a push; %,d updates lost",
+        times(resumed.times()),
+        fixed(resumed.atSeconds(), 1),
         NumberFormats.learners(resumed.fromCheckpoint()),
-        NumberFormats.count(resumed.fromPush()),
-        NumberFormats.count(resumed.updatesLost()));
+        resumed.fromPush(),
+        resumed.updatesLost());
   }
 
   private void churn(ChurnSummary churn) {
-    add(
-        "churn",
-        "%s left; rejoined: %s from a checkpoint, %s from a push, %s from scratch; %s updates"
-            + " lost",
-        NumberFormats.count(churn.departures()),
-        NumberFormats.count(churn.fromCheckpoint()),
-        NumberFormats.count(churn.fromPush()),
-        NumberFormats.count(churn.anew()),
-        NumberFormats.count(churn.updatesLost()));
+    facts.add(
+        "%,d left; rejoined: %,d from a checkpoint, %,d from a push, %,d from scratch; %,d updates lost",
+        churn.departures(),
+        churn.fromCheckpoint(),
+        churn.fromPush(),
+        churn.anew(),
+        churn.updatesLost());
   }
 
-  private void add(String name, String format, Object... values) {
-    lines.add(name, format, values);
+  private static String times(long times) {
+    return times == 1 ? "once" : count(times) + " times";
   }
 }

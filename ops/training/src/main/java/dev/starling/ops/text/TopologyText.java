@@ -1,5 +1,10 @@
 package dev.starling.ops.text;
 
+import static dev.starling.summary.NumberFormats.compact;
+import static dev.starling.summary.NumberFormats.count;
+import static dev.starling.summary.NumberFormats.precise;
+import static dev.starling.summary.NumberFormats.share;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.summary.NumberFormats;
@@ -33,58 +38,54 @@ public final class TopologyText {
   /** Returns the description as newline-terminated lines. */
   public static String of(
       String name, int learners, GraphFacts facts, Optional<StalenessForecast> forecast) {
-    SummaryLines lines = new SummaryLines();
-    lines.add("graph", "%s, %s", name, NumberFormats.learners(learners));
+    FactList lines = new FactList();
+    lines.put("graph", name + ", " + NumberFormats.learners(learners));
     boolean isPlain = facts.period() == 1 && facts.reads().equals(facts.peers());
+    lines.topic("neighbours");
     lines.add(
-        "neighbours",
         isPlain ? "%s each" : "%2$s each per synchronous round, %1$s when asynchronous",
         span(facts.peers()),
         span(facts.reads()));
-    lines.add(
-        "edges",
-        "%s; %s",
-        facts.isDirected()
-            ? "directed"
-            : "undirected, with "
-                + (facts.isSymmetric() ? "symmetric weights" : "asymmetric weights"),
-        facts.keepsMean()
-            ? "doubly stochastic (preserves the mean model)"
-            : "does not preserve the mean model");
-    lines.add("rounds", "%s", rounds(facts.period()));
-    lines.add("exact mean", "%s", exact(facts));
+    lines.put("edges", edges(facts));
+    lines.put("rounds", rounds(facts.period()));
+    lines.put("exact mean", exact(facts));
     if (facts.exactAfter() == 0) {
-      lines.add("spread", "%s", spread(facts));
+      lines.put("spread", spread(facts));
     }
+    lines.topic("staleness");
     if (forecast.isPresent()) {
       addStaleness(forecast.get(), lines);
     } else if (learners > 1) {
-      lines.add(
-          "staleness", "not predicted above %s edges", NumberFormats.count(EdgeRates.MAX_EDGES));
+      lines.add("not predicted above %,d edges", EdgeRates.MAX_EDGES);
     }
-    return lines.text(true);
+    return lines.text();
   }
 
-  private static void addStaleness(StalenessForecast forecast, SummaryLines lines) {
+  private static String edges(GraphFacts facts) {
+    String weights = facts.isSymmetric() ? "symmetric weights" : "asymmetric weights";
+    return (facts.isDirected() ? "directed; " : "undirected, with " + weights + "; ")
+        + (facts.keepsMean()
+            ? "doubly stochastic (preserves the mean model)"
+            : "does not preserve the mean model");
+  }
+
+  private static void addStaleness(StalenessForecast forecast, FactList lines) {
+    double error = forecast.relativeError();
     lines.add(
-        "staleness",
         "%s·r/λ updates at update rate r and gossip rate λ (%s)",
-        NumberFormats.precise(forecast.atEqualRates()),
-        forecast.relativeError() == 0
-            ? "exact"
-            : "sampled, ± " + NumberFormats.percent(forecast.relativeError()) + " %");
+        precise(forecast.atEqualRates()), error == 0 ? "exact" : "sampled, ± " + share(error));
+    lines.topic("gossip rate");
     lines.add(
-        "gossip rate",
         "λ = %s per second for a mean staleness of %s at r = %s per second",
-        NumberFormats.precise(forecast.requiredGossipRate()),
-        NumberFormats.compact(forecast.target()),
-        NumberFormats.compact(forecast.updateRate()));
+        precise(forecast.requiredGossipRate()),
+        compact(forecast.target()),
+        compact(forecast.updateRate()));
   }
 
   private static String span(Span span) {
     return span.least() == span.most()
-        ? NumberFormats.count(span.least())
-        : NumberFormats.count(span.least()) + " to " + NumberFormats.count(span.most());
+        ? count(span.least())
+        : count(span.least()) + " to " + count(span.most());
   }
 
   private static String rounds(int period) {
@@ -100,8 +101,7 @@ public final class TopologyText {
       return "never";
     }
     return "after "
-        + facts.exactAfter()
-        + (facts.exactAfter() == 1 ? " round" : " rounds")
+        + NumberFormats.counted(facts.exactAfter(), "round")
         + (facts.vectors() == 1 ? "" : ", with two vectors per learner");
   }
 
@@ -114,15 +114,13 @@ public final class TopologyText {
     String left =
         facts.rho() > NEARLY_ALL
             ? "nearly all"
-            : (facts.period() == 0 ? "on average " : "at most ")
-                + NumberFormats.percent(facts.rho())
-                + " %";
+            : (facts.period() == 0 ? "on average " : "at most ") + share(facts.rho());
     return "%s remains after %s (spectral gap %s); a millionth after about %s"
         .formatted(
             left,
             rounds == 1 ? "a round" : rounds + " rounds",
-            NumberFormats.compact(1 - facts.rho()),
-            NumberFormats.count((long) (turns * rounds)));
+            compact(1 - facts.rho()),
+            count((long) (turns * rounds)));
   }
 
   /** Returns one JSON object, omitting values that are unknown or do not apply. */

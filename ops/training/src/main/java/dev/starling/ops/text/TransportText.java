@@ -3,8 +3,9 @@ package dev.starling.ops.text;
 import dev.starling.measure.NodeLink;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.TransportSummary;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Formats the links between nodes: the transport of each, and their silences. Stateless. */
@@ -13,33 +14,24 @@ public final class TransportText {
 
   private TransportText() {}
 
-  /** Returns newline-terminated lines; empty if there are no links. */
-  public static String of(TransportSummary transport) {
-    SummaryLines lines = new SummaryLines();
-    add(transport, lines);
-    return lines.text(true);
-  }
-
-  static void add(TransportSummary transport, SummaryLines lines) {
-    List<String> uses = new ArrayList<>();
-    addUse(transport.tcpLinks(), "TCP", uses);
+  /** Appends the links by transport, and the longest silences; nothing if there are no links. */
+  public static void add(TransportSummary transport, FactList facts) {
     // In a mixed cluster, the links over UDP are the ones that fell back.
     boolean isMixed = transport.tcpLinks() > 0 && transport.udpLinks() > 0;
-    addUse(transport.udpLinks(), isMixed ? "UDP (" + names(overUdp(transport)) + ")" : "UDP", uses);
-    addUse(transport.sharedMemoryLinks(), "shared memory", uses);
+    Map<String, Number> links = new LinkedHashMap<>();
+    links.put("over TCP", transport.tcpLinks());
+    links.put(
+        isMixed ? "over UDP (" + names(overUdp(transport)) + ")" : "over UDP",
+        transport.udpLinks());
+    links.put("over shared memory", transport.sharedMemoryLinks());
+    String uses = FactList.listed(links);
     if (!uses.isEmpty()) {
-      lines.add("links", "%s", String.join(", ", uses));
+      facts.put("links", uses);
     }
     List<NodeLink> silent = transport.links().stream().filter(NodeLink::hasBeenSilent).toList();
-    silent.stream().limit(MAX_NAMED).forEach(link -> lines.add("silent", "%s", silence(link)));
+    silent.stream().limit(MAX_NAMED).forEach(link -> facts.put("silent", silence(link)));
     if (silent.size() > MAX_NAMED) {
-      lines.add("", "and further links, for a shorter time");
-    }
-  }
-
-  private static void addUse(int links, String transport, List<String> uses) {
-    if (links > 0) {
-      uses.add(NumberFormats.count(links) + " over " + transport);
+      facts.add("and further links, for a shorter time");
     }
   }
 

@@ -42,10 +42,10 @@ class StatusTextTest {
             "--cluster HOST");
     assertThat(text)
         .contains("0:12, 4 learners live, 8 on unreachable nodes, 1,000 updates")
-        .contains("n1                     running          1         4")
-        .contains("n2                     unreachable      1         4")
-        .contains("n3                     silent 4 s       1         4")
-        .contains("n4                     preparing");
+        .contains("n1    running          1         4")
+        .contains("n2    unreachable      1         4")
+        .contains("n3    silent 4 s       1         4")
+        .contains("n4    preparing");
   }
 
   @Test

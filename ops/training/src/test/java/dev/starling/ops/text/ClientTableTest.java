@@ -28,8 +28,10 @@ class ClientTableTest {
             List.of(client("a", 2, 3)), new BaselineSummary(1.0, null, "loss", null, 50L));
 
     assertThat(table.caption()).contains("--updates").doesNotContain("helps");
-    assertThat(table.header()).containsExactly("client", "train", "test", "collaborative");
-    assertThat(table.rows().get(0)).hasSize(4);
+    assertThat(table.table(20).titles())
+        .extracting(FactTable.Cell::text)
+        .containsExactly("client", "train", "test", "collaborative");
+    assertThat(table.table(20).rows().get(0)).hasSize(4);
   }
 
   @Test
@@ -43,20 +45,20 @@ class ClientTableTest {
             null);
 
     assertThat(table.caption()).startsWith("rmse").endsWith("helps 1 and harms 1 of 3");
-    assertThat(table.rows())
-        .extracting(row -> row.get(0))
+    assertThat(table.table(20).rows())
+        .extracting(row -> row.get(0).text())
         .containsExactly("harmed", "helped", "untested");
   }
 
   @Test
   void shouldShowTheExtremesOfManyClients() {
-    SummaryLines lines = new SummaryLines();
+    FactList lines = new FactList();
 
     new ClientTable(
             IntStream.range(0, 50).mapToObj(i -> client("<" + i + ">", 25, i)).toList(), null)
         .addTo(lines);
 
-    assertThat(lines.text(false))
+    assertThat(lines.text())
         .contains("<0>", "<9>", "<40>", "<49>", "showing 20 of 50 clients")
         .doesNotContain("<10>", "<39>");
   }

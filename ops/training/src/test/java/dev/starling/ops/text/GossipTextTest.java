@@ -76,11 +76,11 @@ class GossipTextTest {
   }
 
   private static String text(ControlSummary control) {
-    SummaryLines lines = new SummaryLines();
+    FactList lines = new FactList();
     GossipText.add(
         new GossipSummary(1.0, null, null, 1, 1, 0, 0, 0, null, 1, null, null, null, control),
         null,
         lines);
-    return lines.text(true);
+    return lines.text();
   }
 }

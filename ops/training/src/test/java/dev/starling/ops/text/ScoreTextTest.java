@@ -32,10 +32,10 @@ class ScoreTextTest {
             """
                         majority-class baseline (always predict 運動靴): 75.0 %
             balanced    83.3 %  balanced accuracy of this model (mean recall per class)
-                        class                             samples      recall  precision
-                        運動靴                                  3      66.7 %    100.0 %
-                        a name that is much longer than…        1     100.0 %     50.0 %
-                        %s��[31m                                0           –          –
+                        class                             samples   recall  precision
+                        運動靴                                  3   66.7 %    100.0 %
+                        a name that is much longer than…        1  100.0 %     50.0 %
+                        %s��[31m                                0        –          –
             """);
   }
 
@@ -60,7 +60,7 @@ class ScoreTextTest {
         new ModelScore(100, 0.5, 0.5, null, null, new ClassesSummary("k0", 0.01, 0.5, rows));
 
     assertThat(ScoreText.details(score, Target.ofClasses("", List.of("a", "b"))))
-        .contains("k19 ", "showing the 20 with the lowest recall of 100 classes")
+        .contains("k19 ", "showing 20 of 100 classes, those with the lowest recall")
         .doesNotContain("k20 ");
   }
 }

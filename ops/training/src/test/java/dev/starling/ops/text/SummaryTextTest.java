@@ -114,9 +114,9 @@ class SummaryTextTest {
             """
             model       runs/a/model.npy  median learner; all models are in models/
             balanced    75.0 %  balanced accuracy of this model (mean recall per class)
-                        class  samples      recall  precision
-                        cat          4      50.0 %    100.0 %
-                        dog          6     100.0 %     75.0 %
+                        class  samples   recall  precision
+                        cat          4   50.0 %    100.0 %
+                        dog          6  100.0 %     75.0 %
             run         20261120
             """
                 .strip());

@@ -2,7 +2,7 @@ package dev.starling.ops.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.ops.report.Verdict.Outcome;
+import dev.starling.ops.report.BaselineVerdict.Outcome;
 import dev.starling.summary.AccuracySummary;
 import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.Clamp;
@@ -18,7 +18,7 @@ import dev.starling.summary.WeightedScore;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class VerdictTest {
+class BaselineVerdictTest {
   private static final BaselineSummary BOUNDS =
       BaselineSummary.of(true, 0.857, new Spread(0.18, 0.34, 0.52));
 
@@ -46,7 +46,7 @@ class VerdictTest {
             .weighted(new WeightedScore(0.5, 0.69))
             .build();
 
-    assertThat(Verdict.of(run).outcome()).isEqualTo(Outcome.UNKNOWN);
+    assertThat(BaselineVerdict.of(run).outcome()).isEqualTo(Outcome.UNKNOWN);
   }
 
   @Test
@@ -79,11 +79,11 @@ class VerdictTest {
     RunSummary held =
         RunSummary.builder(sample.run()).accuracy(sample.accuracy()).gossip(gossip).build();
 
-    assertThat(Verdict.of(held).detail())
+    assertThat(BaselineVerdict.of(held).detail())
         .endsWith(
-            "Back-pressure from the link or lane limited gossip for 95.0 % of the learners' time: 41.0 pushes per"
-                + " second, which gives a staleness of 2.40.");
-    assertThat(Verdict.of(sample).detail()).doesNotContain("held");
+            "Gossip was limited by back-pressure from the link or lane for 95.0 % of the time: λ 41.0,"
+ + " which predicts a staleness of 2.40.");
+    assertThat(BaselineVerdict.of(sample).detail()).doesNotContain("held");
   }
 
   @Test
@@ -105,8 +105,9 @@ class VerdictTest {
             .divergence(new DivergenceSummary(3, 17, null))
             .build();
 
-    assertThat(Verdict.of(diverged).outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(Verdict.of(diverged).headline()).startsWith("Training diverged: 3 of 16 learners");
+    assertThat(BaselineVerdict.of(diverged).outcome()).isEqualTo(Outcome.FAILED);
+    assertThat(BaselineVerdict.of(diverged).headline())
+        .startsWith("Training diverged: 3 of 16 learners");
     assertThat(SummaryJson.read(SummaryJson.write(diverged))).isEqualTo(diverged);
   }
 
@@ -117,20 +118,20 @@ class VerdictTest {
             .problems(List.of(new Problem("no better than guessing", "few", "more")))
             .build();
 
-    assertThat(Verdict.of(useless).outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(Verdict.of(useless).headline()).isEqualTo("The run ended with a problem");
+    assertThat(BaselineVerdict.of(useless).outcome()).isEqualTo(Outcome.FAILED);
+    assertThat(BaselineVerdict.of(useless).headline()).isEqualTo("The run ended with a problem");
   }
 
-  private static Verdict ofWorst(double worst, BaselineSummary bounds) {
-    return Verdict.of(
+  private static BaselineVerdict ofWorst(double worst, BaselineSummary bounds) {
+    return BaselineVerdict.of(
         RunSummary.builder(SampleSummary.whole().run())
             .accuracy(new AccuracySummary(worst, 0.9, 0.9, null))
             .bounds(bounds)
             .build());
   }
 
-  private static Verdict ofLoss(double worst, BaselineSummary bounds) {
-    return Verdict.of(
+  private static BaselineVerdict ofLoss(double worst, BaselineSummary bounds) {
+    return BaselineVerdict.of(
         RunSummary.builder(SampleSummary.whole().run())
             .loss(new Spread(0.5, 1, worst))
             .bounds(bounds)
