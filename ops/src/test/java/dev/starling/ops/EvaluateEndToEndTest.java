@@ -72,9 +72,7 @@ class EvaluateEndToEndTest {
     assertThat(json.remove("importance").findValuesAsText("name"))
         .containsExactlyInAnyOrder("height", "colour");
     assertThat(json).isEqualTo(mapper.readTree(evaluated("--format", "json")));
-    assertThat(evaluated("--importance"))
-        .startsWith(evaluated())
-        .contains("5 repeats on 24 rows");
+    assertThat(evaluated("--importance")).startsWith(evaluated()).contains("5 repeats on 24 rows");
   }
 
   @Test

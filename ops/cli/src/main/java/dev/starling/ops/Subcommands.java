@@ -147,7 +147,11 @@ final class Subcommands {
         .orElse("");
   }
 
-  /** Adds {@code --help} and {@code --version} to a command and to its own subcommands. */
+  /**
+   * Adds {@code --help} and {@code --version} to a command and to its own subcommands. A subcommand
+   * that is a method must also declare them in its annotation, because picocli passes options that
+   * were added later as arguments of the method.
+   */
   static void addStandardOptions(CommandLine command) {
     command
         .getCommandSpec()

@@ -69,6 +69,7 @@ public final class CertificateCommand {
 
   @Command(
       name = "authority",
+      mixinStandardHelpOptions = true,
       header = "Creates a certificate authority: DIR/ca.key and DIR/ca.pem.")
   int authority(
       @Parameters(paramLabel = "DIR", description = "Directory of the new authority.")
@@ -89,6 +90,7 @@ public final class CertificateCommand {
 
   @Command(
       name = "request",
+      mixinStandardHelpOptions = true,
       header = "Makes a key, DIR/tls.key, and a request to sign, DIR/tls.csr.",
       description = {"", "An existing key is kept, so the same command starts a renewal.", ""})
   int request(
@@ -110,6 +112,7 @@ public final class CertificateCommand {
 
   @Command(
       name = "sign",
+      mixinStandardHelpOptions = true,
       header = "Signs a request, and writes tls.pem and ca.pem beside it.",
       description = {
         "",

@@ -94,7 +94,10 @@ public final class RunsCommand implements Callable<Integer> {
   }
 
   /** Prints the results of one run as they were printed at its end. */
-  @Command(name = "show", header = "Prints the summary of a stored run.")
+  @Command(
+      name = "show",
+      mixinStandardHelpOptions = true,
+      header = "Prints the summary of a stored run.")
   int show(
       @Parameters(
               paramLabel = "RUN",
@@ -158,6 +161,7 @@ public final class RunsCommand implements Callable<Integer> {
   /** Removes the directories of runs. */
   @Command(
       name = "rm",
+      mixinStandardHelpOptions = true,
       header = "Deletes runs, including their models and all other files in their directories.")
   int remove(
       @Parameters(

@@ -45,7 +45,8 @@ public record ModelReport(
     // A binary classifier on a numeric target has classes that the schema lacks.
     Target scored =
         target.isNumber() && classes != null
-            ? Target.ofClasses(target.name(), classes.rows().stream().map(ClassScore::name).toList())
+            ? Target.ofClasses(
+                target.name(), classes.rows().stream().map(ClassScore::name).toList())
             : target;
     return new ModelReport(scored, rowsName, scores, List.of(), null, null, null, null);
   }
