@@ -49,6 +49,11 @@ public enum Platform {
     return osName.startsWith("Windows") ? WINDOWS : OTHER;
   }
 
+  /** Returns the path of the {@code java} that runs this JVM, for starting another. */
+  public static String javaCommand() {
+    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  }
+
   /** Returns the name for messages. */
   public String title() {
     return title;

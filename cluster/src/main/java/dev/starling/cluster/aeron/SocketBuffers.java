@@ -1,9 +1,7 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.platform.SystemFiles;
 import io.aeron.driver.Configuration;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The sizes of a driver's socket buffers, capped by the system limits. */
@@ -25,12 +23,10 @@ final class SocketBuffers {
   }
 
   private static int allowed(String setting) {
-    // A sysctl file must be read in a single read call, which Files.readString does not do.
-    try (BufferedReader file = Files.newBufferedReader(Path.of(setting))) {
-      long most = Long.parseLong(String.valueOf(file.readLine()).strip());
-      return (int) Math.min(WANTED_BYTES, most);
-    } catch (IOException | NumberFormatException unknown) {
-      return Configuration.SOCKET_RCVBUF_LENGTH_DEFAULT;
-    }
+    return (int)
+        Math.min(
+            WANTED_BYTES,
+            SystemFiles.number(Path.of(setting))
+                .orElse(Configuration.SOCKET_RCVBUF_LENGTH_DEFAULT));
   }
 }

@@ -1,8 +1,8 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.platform.LocalPorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,10 +36,10 @@ public final class TcpPort {
    */
   public static int choose(String host, int udpPort) {
     try {
-      return bind(host, beside(udpPort));
+      return LocalPorts.probeTcp(new InetSocketAddress(host, beside(udpPort)));
     } catch (IOException taken) {
       try {
-        int port = bind(host, 0);
+        int port = LocalPorts.probeTcp(new InetSocketAddress(host, 0));
         if (udpPort < FIRST_EPHEMERAL_PORT) {
           LOG.warn(
               "TCP port {} of {} is in use, so the TCP data port is {}",
@@ -52,14 +52,6 @@ public final class TcpPort {
         throw new DataPlaneException(
             "no TCP port of " + host + " can be used: " + fault.getMessage(), fault);
       }
-    }
-  }
-
-  private static int bind(String host, int port) throws IOException {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(host, port));
-      return socket.getLocalPort();
     }
   }
 }

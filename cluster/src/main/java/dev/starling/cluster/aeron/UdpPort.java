@@ -1,6 +1,6 @@
 package dev.starling.cluster.aeron;
 
-import java.net.DatagramSocket;
+import dev.starling.platform.LocalPorts;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 
@@ -23,10 +23,8 @@ public final class UdpPort {
       throw new DataPlaneException(
           "the host " + host + " is unknown: specify an address of this machine", null);
     }
-    try (DatagramSocket socket = new DatagramSocket(null)) {
-      socket.setReuseAddress(false);
-      socket.bind(address);
-      return socket.getLocalPort();
+    try {
+      return LocalPorts.probeUdp(address);
     } catch (SocketException fault) {
       throw wanted != ANY && String.valueOf(fault.getMessage()).contains("in use")
           ? taken(host, wanted, fault)

@@ -2,12 +2,12 @@ package dev.starling.cluster.client;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.platform.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -38,12 +38,12 @@ public record ClientAddress(Optional<String> host, int port) {
 
   /** Returns the address to bind for a connection to {@code node}. */
   String boundHost(HostPort node) {
-    return host.filter(ClientAddress::isLocal).orElseGet(() -> towards(node));
+    return host.filter(LocalPorts::isLocal).orElseGet(() -> towards(node));
   }
 
   /** Returns the public address, if {@link #host} is not an address of this machine. */
   Optional<HostPort> forwarded() {
-    Optional<String> outside = host.filter(name -> !isLocal(name));
+    Optional<String> outside = host.filter(name -> !LocalPorts.isLocal(name));
     if (outside.isPresent() && port == 0) {
       throw new IllegalArgumentException(
           "cluster.host = "
@@ -60,22 +60,13 @@ public record ClientAddress(Optional<String> host, int port) {
       return;
     }
     String bound = boundHost(node);
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(bound, port));
+    try {
+      LocalPorts.probeTcp(new InetSocketAddress(bound, port));
     } catch (IOException fault) {
       throw new NodeException(
           "cannot listen on TCP port %d of %s (%s): choose another cluster.port, or 0 for any free port"
               .formatted(port, bound, fault.getMessage()),
           fault);
-    }
-  }
-
-  private static boolean isLocal(String host) {
-    try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(host, 0))) {
-      return socket.isBound();
-    } catch (SocketException elsewhere) {
-      return false;
     }
   }
 }

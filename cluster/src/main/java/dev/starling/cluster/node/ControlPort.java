@@ -1,11 +1,11 @@
 package dev.starling.cluster.node;
 
 import dev.starling.cluster.NodeException;
+import dev.starling.platform.LocalPorts;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
@@ -38,10 +38,8 @@ final class ControlPort {
   }
 
   private static boolean isTaken(String host, int port) {
-    try (ServerSocket socket = new ServerSocket()) {
-      // As in Akka, so that connections in TIME_WAIT do not block the bind.
-      socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
+    try {
+      LocalPorts.probeTcp(new InetSocketAddress(InetAddress.getByName(host), port));
       return false;
     } catch (BindException fault) {
       return String.valueOf(fault.getMessage()).contains("in use");

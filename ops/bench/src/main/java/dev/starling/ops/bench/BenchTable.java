@@ -1,16 +1,18 @@
 package dev.starling.ops.bench;
 
+import dev.starling.data.text.CommaLine;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.ComparisonResult;
 import dev.starling.ops.bench.comparison.Samples;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Formats results as text and CSV. Stateless. */
 final class BenchTable {
-  /** The last two columns are always empty, and remain for programs that read them. */
   private static final String CSV_HEAD =
-      "benchmark,case,contender,unit,min,median,max,ratioMin,ratioMedian,ratioMax,rounds,target,"
-          + "reached\n";
+      "benchmark,case,contender,unit,min,median,max,ratioMin,ratioMedian,ratioMax,rounds\n";
 
   private BenchTable() {}
 
@@ -43,30 +45,26 @@ final class BenchTable {
   }
 
   static String csv(ComparisonResult result, int rounds) {
-    StringBuilder csv = new StringBuilder();
+    StringBuilder text = new StringBuilder();
     for (ComparisonResult.Line line : result.lines()) {
-      csv.append(result.benchmark())
-          .append(',')
-          .append(quoted(result.comparison().name()))
-          .append(',')
-          .append(quoted(line.contender()))
-          .append(',')
-          .append(quoted(result.comparison().unit()))
-          .append(numbers(line.figure()))
-          .append(numbers(line.ratio()))
-          .append(',')
-          .append(rounds)
-          .append(",,\n");
+      List<String> cells =
+          new ArrayList<>(
+              List.of(
+                  result.benchmark(),
+                  result.comparison().name(),
+                  line.contender(),
+                  result.comparison().unit()));
+      cells.addAll(numbers(line.figure()));
+      cells.addAll(numbers(line.ratio()));
+      cells.add(Integer.toString(rounds));
+      text.append(CommaLine.of(cells)).append('\n');
     }
-    return csv.toString();
+    return text.toString();
   }
 
-  private static String numbers(Samples samples) {
-    return String.format(
-        Locale.ROOT, ",%.6g,%.6g,%.6g", samples.min(), samples.median(), samples.max());
-  }
-
-  private static String quoted(String text) {
-    return '"' + text.replace("\"", "\"\"") + '"';
+  private static List<String> numbers(Samples samples) {
+    return Stream.of(samples.min(), samples.median(), samples.max())
+        .map(value -> String.format(Locale.ROOT, "%.6g", value))
+        .toList();
   }
 }

@@ -7,24 +7,19 @@ import dev.starling.ops.bench.comparison.ComparisonResult;
 import dev.starling.ops.bench.comparison.Interleaving;
 import dev.starling.ops.bench.comparison.Pace;
 import dev.starling.ops.bench.process.ChildJvm;
+import dev.starling.ops.bench.process.ChildProcess;
 import dev.starling.ops.bench.process.TemporaryFiles;
 import dev.starling.platform.Daemons;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Runs a comparison in a forked JVM to avoid JIT profile pollution: code that ran earlier affects
  * inlining, and with it up to half of the throughput. Stateless.
  */
 final class ComparisonJvm {
-  private static final String SEPARATOR = "\t";
 
   private ComparisonJvm() {}
 
@@ -40,19 +35,15 @@ final class ComparisonJvm {
             String.valueOf(index),
             String.valueOf(pace.rounds()),
             String.valueOf(pace.seconds()));
-    try (ChildJvm child = ChildJvm.startWithInheritedErrors(ComparisonJvm.class, arguments)) {
-      int contenders = Integer.parseInt(child.answer());
-      List<Interleaving.Measurements> figures = new ArrayList<>();
-      for (int i = 0; i < contenders; i++) {
-        figures.add(parse(child.answer()));
-      }
+    try (ChildProcess child = ChildJvm.startWithInheritedErrors(ComparisonJvm.class, arguments)) {
+      List<Interleaving.Measurements> figures =
+          List.of(Orders.decode(child.answer(), Interleaving.Measurements[].class));
       return Interleaving.result(benchmark, comparison, figures);
     }
   }
 
   /**
-   * Runs one comparison and prints the number of contenders, then each contender's name, note and
-   * per-round measurements.
+   * Runs one comparison and replies with each contender's measurements.
    *
    * @param arguments benchmark name, index of the comparison, rounds, seconds
    */
@@ -66,11 +57,7 @@ final class ComparisonJvm {
             Optional.of(Integer.parseInt(arguments[2])),
             Optional.of(Double.parseDouble(arguments[3])));
     Comparison comparison = benchmark.comparisons(pace).get(Integer.parseInt(arguments[1]));
-    PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
-    List<Interleaving.Measurements> figures = Interleaving.measure(comparison, pace);
-    out.println(Orders.ANSWER + figures.size());
-    figures.forEach(each -> out.println(Orders.ANSWER + text(each)));
-    out.flush();
+    Orders.answer(Orders.encode(Interleaving.measure(comparison, pace)));
     System.exit(0);
   }
 
@@ -90,22 +77,5 @@ final class ComparisonJvm {
           TemporaryFiles.removeAll();
           Runtime.getRuntime().halt(1);
         });
-  }
-
-  static String text(Interleaving.Measurements figures) {
-    return figures.contender()
-        + SEPARATOR
-        + figures.note()
-        + SEPARATOR
-        + Arrays.stream(figures.rounds())
-            .mapToObj(String::valueOf)
-            .collect(Collectors.joining(SEPARATOR));
-  }
-
-  static Interleaving.Measurements parse(String text) {
-    List<String> parts = List.of(text.split(SEPARATOR, -1));
-    double[] rounds =
-        parts.subList(2, parts.size()).stream().mapToDouble(Double::parseDouble).toArray();
-    return new Interleaving.Measurements(parts.get(0), rounds, parts.get(1));
   }
 }

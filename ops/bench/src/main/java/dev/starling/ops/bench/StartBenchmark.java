@@ -7,16 +7,12 @@ import dev.starling.ops.bench.process.ChildStart;
 import java.util.List;
 
 /** Measures start-up latency, of a short command and until the first training update. */
-final class StartBenchmark implements Benchmark {
-  @Override
-  public String name() {
-    return "start";
-  }
-
-  @Override
-  public String title() {
-    return "start-up time through the launcher, until a command responds and until the first"
-        + " update";
+final class StartBenchmark extends Benchmark {
+  StartBenchmark() {
+    super(
+        "start",
+        "start-up time through the launcher, until a command responds and until the first"
+            + " update");
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.starling.ops.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.ops.bench.child.Orders;
 import dev.starling.ops.bench.comparison.Amount;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.ComparisonResult;
@@ -38,13 +39,13 @@ class InterleavingTest {
   }
 
   @Test
-  void shouldPrintTheMedianAndRangeAndKeepEveryCsvColumn() {
+  void shouldPrintTheMedianAndRangeAndEndEachCsvRowWithTheRounds() {
     ComparisonResult result =
         Interleaving.run("test", comparison(named("a", 1, 2, 9)), new Pace(3, 0, 1, true));
 
     assertThat(BenchTable.text(result).lines().toList().get(1)).endsWith("2 (1 to 9)");
-    assertThat(BenchTable.csvHead()).endsWith(",rounds,target,reached\n");
-    assertThat(BenchTable.csv(result, 3)).endsWith(",3,,\n");
+    assertThat(BenchTable.csvHead()).endsWith(",rounds\n");
+    assertThat(BenchTable.csv(result, 3)).endsWith(",3\n");
   }
 
   @Test
@@ -66,7 +67,8 @@ class InterleavingTest {
     Interleaving.Measurements figures =
         new Interleaving.Measurements("bare loop", new double[] {0.1, 1e9 / 3, Double.NaN}, "");
 
-    Interleaving.Measurements brought = ComparisonJvm.parse(ComparisonJvm.text(figures));
+    Interleaving.Measurements brought =
+        Orders.decode(Orders.encode(figures), Interleaving.Measurements.class);
 
     assertThat(brought.rounds()).isEqualTo(figures.rounds());
     assertThat(brought).extracting("contender", "note").containsExactly("bare loop", "");

@@ -1,6 +1,7 @@
 package dev.starling.ops.doctor;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.starling.platform.SystemFiles;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 
@@ -9,7 +10,6 @@ import java.nio.file.Path;
  * write could run into, so a file that is too large would wake the kernel's out-of-memory killer.
  */
 public final class AvailableMemory {
-  private static final String KEY = "MemAvailable:";
 
   private AvailableMemory() {}
 
@@ -23,10 +23,8 @@ public final class AvailableMemory {
   /** Reads Linux's files below {@code root}; returns {@link Long#MAX_VALUE} if there are none. */
   static long bytes(Path root) {
     String groups = SystemFiles.text(root.resolve("proc/self/cgroup"));
-    return SystemFiles.text(root.resolve("proc/meminfo"))
-        .lines()
-        .filter(line -> line.startsWith(KEY))
-        .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
-        .reduce(ControlGroups.bytesLeft(groups, root.resolve("sys/fs/cgroup")), Math::min);
+    return Math.min(
+        SystemFiles.bytes(root.resolve("proc/meminfo"), "MemAvailable").orElse(Long.MAX_VALUE),
+        ControlGroups.bytesLeft(groups, root.resolve("sys/fs/cgroup")));
   }
 }

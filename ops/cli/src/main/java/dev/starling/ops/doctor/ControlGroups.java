@@ -1,5 +1,6 @@
 package dev.starling.ops.doctor;
 
+import dev.starling.platform.SystemFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.starling.ops.doctor;
 
 import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.DriverNeeds;
 import dev.starling.cluster.aeron.TransportBudget;
@@ -15,6 +16,7 @@ import dev.starling.params.Kernels;
 import dev.starling.params.OpenBlas;
 import dev.starling.params.ParameterVector;
 import dev.starling.platform.Platform;
+import dev.starling.platform.SystemFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -64,7 +66,7 @@ public final class MachineReader {
                     driver(wanted),
                     NetworkReader.read(wanted),
                     clockSynchronised(),
-                    openFiles(SystemFiles.text(Path.of("/proc/self/limits"))))));
+                    openFiles())));
     if (natives.blasThreads().isPresent()) {
       NodeStrength strength =
           NodeStrength.measure(wanted.bind().orElse("127.0.0.1"), SystemNanoClock.INSTANCE);
@@ -100,11 +102,7 @@ public final class MachineReader {
   private static Memory memory() {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     long available =
-        SystemFiles.text(Path.of("/proc/meminfo"))
-            .lines()
-            .filter(line -> line.startsWith("MemAvailable:"))
-            .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) << 10)
-            .findFirst()
+        SystemFiles.bytes(Path.of("/proc/meminfo"), "MemAvailable")
             .orElseGet(system::getFreeMemorySize);
     return new Memory(
         system.getTotalMemorySize(),
@@ -147,15 +145,10 @@ public final class MachineReader {
         Path.of("/"), System.getProperty("user.name", "unknown"), user);
   }
 
-  /** Parses the soft limit on open files from the contents of {@code /proc/self/limits}. */
-  static OptionalLong openFiles(String limits) {
-    return limits
-        .lines()
-        .filter(line -> line.startsWith("Max open files"))
-        .map(line -> line.substring("Max open files".length()).strip().split(" +", -1)[0])
-        .filter(limit -> limit.matches("[0-9]{1,18}"))
-        .mapToLong(Long::parseLong)
-        .findFirst();
+  private static OptionalLong openFiles() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+        ? OptionalLong.of(unix.getMaxFileDescriptorCount())
+        : OptionalLong.empty();
   }
 
   private static Optional<Boolean> clockSynchronised() {

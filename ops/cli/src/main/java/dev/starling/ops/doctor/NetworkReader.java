@@ -9,12 +9,12 @@ import dev.starling.ops.doctor.MachineFacts.Bbr;
 import dev.starling.ops.doctor.MachineFacts.Firewall;
 import dev.starling.ops.doctor.MachineFacts.Network;
 import dev.starling.ops.doctor.MachineFacts.TcpData;
+import dev.starling.platform.LocalPorts;
+import dev.starling.platform.SystemFiles;
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.ServerSocket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -108,9 +108,8 @@ final class NetworkReader {
   }
 
   private static String tcpProblem(Optional<InetAddress> bound, int port) {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.setReuseAddress(true);
-      socket.bind(at(bound, port));
+    try {
+      LocalPorts.probeTcp(at(bound, port));
       return "";
     } catch (IOException taken) {
       return problem(taken);
@@ -118,8 +117,8 @@ final class NetworkReader {
   }
 
   private static String udpProblem(Optional<InetAddress> bound, int port) {
-    try (DatagramSocket socket = new DatagramSocket(null)) {
-      socket.bind(at(bound, port));
+    try {
+      LocalPorts.probeUdp(at(bound, port));
       return "";
     } catch (SocketException taken) {
       return problem(taken);

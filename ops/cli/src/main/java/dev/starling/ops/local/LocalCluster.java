@@ -1,5 +1,6 @@
 package dev.starling.ops.local;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
@@ -124,10 +125,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private static long physicalBytes() {
-      return ManagementFactory.getOperatingSystemMXBean()
-              instanceof com.sun.management.OperatingSystemMXBean system
-          ? system.getTotalMemorySize()
-          : Runtime.getRuntime().maxMemory();
+      return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.starling.ops.local;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.platform.Daemons;
+import dev.starling.platform.Platform;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -43,7 +44,7 @@ public final class LocalJvm {
    */
   static LocalJvm launch(String name, long heapBytes, List<String> arguments, Path log) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(Platform.javaCommand());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> !flag.startsWith("-Xmx") && !flag.startsWith("-agentlib"))
         .forEach(command::add);

@@ -237,18 +237,11 @@ class DoctorTest {
   }
 
   @Test
-  void shouldReadQuotasAndLimitsAsLinuxWritesThem() {
+  void shouldReadQuotasAsLinuxWritesThem() {
     assertThat(ControlGroups.quota("150000 100000\n")).hasValue(1.5);
     assertThat(ControlGroups.quota("max 100000\n")).isEmpty();
     assertThat(ControlGroups.quota("-1 100000")).isEmpty();
     assertThat(ControlGroups.quota(" ")).isEmpty();
-    String limits =
-        """
-        Limit                     Soft Limit           Hard Limit           Units
-        Max open files            1024                 524288               files
-        """;
-    assertThat(MachineReader.openFiles(limits)).hasValue(1024);
-    assertThat(MachineReader.openFiles(limits.replace("1024  ", "unlimited"))).isEmpty();
   }
 
   private List<Finding> examine() {

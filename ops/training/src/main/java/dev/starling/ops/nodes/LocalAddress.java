@@ -1,5 +1,6 @@
 package dev.starling.ops.nodes;
 
+import dev.starling.platform.LocalPorts;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -33,14 +34,6 @@ public final class LocalAddress {
    * the code that resolves it later reports the error.
    */
   public static boolean canBind(String host) {
-    InetSocketAddress address = new InetSocketAddress(host, 0);
-    if (address.isUnresolved()) {
-      return true;
-    }
-    try (DatagramSocket socket = new DatagramSocket(address)) {
-      return socket.isBound();
-    } catch (SocketException elsewhere) {
-      return false;
-    }
+    return new InetSocketAddress(host, 0).isUnresolved() || LocalPorts.isLocal(host);
   }
 }

@@ -1,11 +1,9 @@
 package dev.starling.ops.process;
 
 import dev.starling.metrics.MetricsRow;
-import java.io.IOException;
+import dev.starling.platform.SystemFiles;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /** Reads this process's heap usage and resident set size. Stateless. */
 public final class ProcessMemory {
@@ -14,28 +12,15 @@ public final class ProcessMemory {
 
   private ProcessMemory() {}
 
+  /** Returns the memory in use; the resident set size is null on systems other than Linux. */
   public static MetricsRow.Memory now() {
+    return read(STATUS);
+  }
+
+  static MetricsRow.Memory read(Path status) {
     double heapBytes = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-    return new MetricsRow.Memory(heapBytes / MEGA, residentMegabytes());
-  }
-
-  /** Returns the resident set size; null on systems other than Linux. */
-  private static Double residentMegabytes() {
-    try (Stream<String> lines = Files.lines(STATUS)) {
-      return residentMegabytes(lines);
-    } catch (IOException e) {
-      return null;
-    }
-  }
-
-  /**
-   * @param status lines of {@code /proc/self/status}, whose unit is KiB
-   */
-  static Double residentMegabytes(Stream<String> status) {
-    return status
-        .filter(line -> line.startsWith("VmRSS:"))
-        .findFirst()
-        .map(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024 / MEGA)
-        .orElse(null);
+    return new MetricsRow.Memory(
+        heapBytes / MEGA,
+        SystemFiles.bytes(status, "VmRSS").map(bytes -> bytes / MEGA).orElse(null));
   }
 }

@@ -3,20 +3,25 @@ package dev.starling.ops.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.metrics.MetricsRow;
-import java.util.stream.Stream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ProcessMemoryTest {
   @Test
-  void shouldCountResidentMemoryInMillionsOfBytes() {
-    Stream<String> status = Stream.of("Name:\tjava", "VmRSS:\t  250000 kB", "Threads:\t9");
+  void shouldCountResidentMemoryInMillionsOfBytes(@TempDir Path folder) throws IOException {
+    Path status =
+        Files.writeString(
+            folder.resolve("status"), "Name:\tjava\nVmRSS:\t  250000 kB\nThreads:\t9\n");
 
-    assertThat(ProcessMemory.residentMegabytes(status)).isEqualTo(256.0);
+    assertThat(ProcessMemory.read(status).residentMegabytes()).isEqualTo(256.0);
   }
 
   @Test
-  void shouldNotKnowResidentMemoryWhereTheMachineDoesNotSay() {
-    assertThat(ProcessMemory.residentMegabytes(Stream.of("Name:\tjava"))).isNull();
+  void shouldNotKnowResidentMemoryWhereTheMachineDoesNotSay(@TempDir Path folder) {
+    assertThat(ProcessMemory.read(folder.resolve("absent")).residentMegabytes()).isNull();
   }
 
   @Test

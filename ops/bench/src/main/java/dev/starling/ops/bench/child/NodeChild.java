@@ -16,8 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -28,9 +26,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * <pre>
  * run KEY=VALUE …   submits a run and replies once its clocks are running; sent to one node only
  * meter AGES        counts the frames of later runs, and times them if AGES is true
- * read              replies with the clock in nanoseconds, local learners, pushes mixed, steps,
- *                   metered bytes, and the median and 99th percentile of the frames' ages since
- *                   the last read, in nanoseconds
+ * read              replies with a {@link Reading}
  * end               ends the run and, once it has finished, replies with the lanes' time breakdown
  * </pre>
  */
@@ -43,6 +39,22 @@ public final class NodeChild {
   private FrameMeter meter = new FrameMeter(SystemNanoClock.INSTANCE, false);
   private int runs;
   private String run;
+
+  /**
+   * The counters of a node, summed over its learners.
+   *
+   * @param pushes pushes mixed completely
+   * @param bytes metered bytes
+   * @param medianAgeNs of the frames since the last reading
+   */
+  public record Reading(
+      long nowNs,
+      long learners,
+      long pushes,
+      long steps,
+      long bytes,
+      long medianAgeNs,
+      long p99AgeNs) {}
 
   private NodeChild(ClusterNode node) {
     this.node = node;
@@ -114,16 +126,15 @@ public final class NodeChild {
     long nowNs = SystemNanoClock.INSTANCE.nanoTime();
     long bytes = meter.mixedBytes();
     Histogram agesNs = meter.takeAgesNs();
-    return LongStream.of(
+    return Orders.encode(
+        new Reading(
             nowNs,
             sums[0],
             sums[1],
             sums[2],
             bytes,
             agesNs.getValueAtPercentile(50),
-            agesNs.getValueAtPercentile(99))
-        .mapToObj(Long::toString)
-        .collect(Collectors.joining(" "));
+            agesNs.getValueAtPercentile(99)));
   }
 
   private String end() throws InterruptedException {

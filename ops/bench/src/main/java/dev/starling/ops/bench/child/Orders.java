@@ -1,7 +1,10 @@
 package dev.starling.ops.bench.child;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -9,6 +12,8 @@ import java.util.List;
 public final class Orders {
   /** Prefix that distinguishes replies from anything that libraries print. */
   public static final String ANSWER = "= ";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   private Orders() {}
 
@@ -34,7 +39,22 @@ public final class Orders {
     }
   }
 
-  private static void answer(String text) {
+  /** Returns a reply that holds a record, or an array of records, as JSON. */
+  public static String encode(Object value) {
+    return JSON.valueToTree(value).toString();
+  }
+
+  /** Parses a reply from {@link #encode}. */
+  public static <T> T decode(String reply, Class<T> type) {
+    try {
+      return JSON.readValue(reply, type);
+    } catch (JsonProcessingException malformed) {
+      throw new UncheckedIOException(malformed);
+    }
+  }
+
+  /** Sends one reply to the parent. */
+  public static void answer(String text) {
     System.out.println(ANSWER + text);
     System.out.flush();
   }

@@ -4,33 +4,46 @@ import java.util.List;
 import java.util.Optional;
 
 /** A benchmark of {@code starling bench}. Stateless. */
-public interface Benchmark {
+public abstract class Benchmark {
+  private final String name;
+  private final String title;
 
-  /** Returns the name used on the command line. */
-  String name();
+  /**
+   * @param name the name on the command line
+   * @param title a one-line description
+   */
+  protected Benchmark(String name, String title) {
+    this.name = name;
+    this.title = title;
+  }
 
-  /** Returns a one-line description. */
-  String title();
+  public final String name() {
+    return name;
+  }
+
+  public final String title() {
+    return title;
+  }
 
   /** Returns whether {@code starling bench} without a name includes this benchmark. */
-  default boolean runsByDefault() {
+  public boolean runsByDefault() {
     return true;
   }
 
   /** Throws an exception with a one-line message if this machine cannot run the benchmark. */
-  default void requireEnvironment() {}
+  public void requireEnvironment() {}
 
   /** Returns the pace for the user's {@code --rounds} and {@code --seconds}, where given. */
-  default Pace pace(Optional<Integer> rounds, Optional<Double> seconds) {
+  public Pace pace(Optional<Integer> rounds, Optional<Double> seconds) {
     return Pace.of(rounds.orElse(5), seconds.orElse(1.0));
   }
 
   /** Returns one line that says how the figures were taken. */
-  default String describe(Pace pace) {
+  public String describe(Pace pace) {
     return "median (min to max) of %d interleaved rounds of %s s"
         .formatted(pace.rounds(), Amount.text(pace.seconds()));
   }
 
   /** Returns the benchmark's cases without starting their contenders. */
-  List<Comparison> comparisons(Pace pace);
+  public abstract List<Comparison> comparisons(Pace pace);
 }

@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.comparison;
 
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -28,5 +29,13 @@ public final class Stopwatch {
       now = CLOCK.nanoTime();
     } while (now < enough);
     return done * NS_PER_SECOND / (now - begun);
+  }
+
+  /** Parks the calling thread for {@code seconds}, while others do the measured work. */
+  public static void pause(double seconds) {
+    long untilNs = CLOCK.nanoTime() + (long) (seconds * NS_PER_SECOND);
+    while (CLOCK.nanoTime() < untilNs) {
+      LockSupport.parkNanos(untilNs - CLOCK.nanoTime());
+    }
   }
 }

@@ -1,8 +1,8 @@
 package dev.starling.ops.bench.lan;
 
+import dev.starling.platform.SystemFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -14,17 +14,14 @@ import java.util.stream.IntStream;
  * @param ids the kernel's numbers of the cores, which need not start at 0 in a container
  */
 record Cores(List<Integer> ids) {
-  private static final String KEY = "Cpus_allowed_list:";
 
   /** Returns the cores of this process, but no more than its CPU quota covers. */
   static Cores allowed() {
-    try {
-      String status = Files.readString(Path.of("/proc/self/status"));
-      String line = status.lines().filter(each -> each.startsWith(KEY)).findFirst().orElseThrow();
-      return parse(line.substring(KEY.length()), Runtime.getRuntime().availableProcessors());
-    } catch (IOException fault) {
-      throw new UncheckedIOException("cannot read the CPU affinity: " + fault, fault);
-    }
+    String list =
+        SystemFiles.field(Path.of("/proc/self/status"), "Cpus_allowed_list")
+            .orElseThrow(
+                () -> new UncheckedIOException("cannot read the CPU affinity", new IOException()));
+    return parse(list, Runtime.getRuntime().availableProcessors());
   }
 
   /** Returns the first {@code limit} cores of a list such as {@code 0-3,8}. */

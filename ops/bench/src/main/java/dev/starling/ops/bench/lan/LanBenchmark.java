@@ -23,7 +23,7 @@ import java.util.Optional;
  * single-process emulation with three seeds; fp16 takes the rate of DDP. Periods from 8 to 128 were
  * tried. Starling takes the same rate, without tuning.
  */
-public final class LanBenchmark implements Benchmark {
+public final class LanBenchmark extends Benchmark {
   private static final int DEFAULT_ROUNDS = 3;
   private static final double DEFAULT_LIMIT_SECONDS = 120;
   private static final int UNLIMITED = 0;
@@ -38,14 +38,10 @@ public final class LanBenchmark implements Benchmark {
 
   private static final Method DDP = new Method("DDP", "ddp", 0, LEARNING_RATE);
 
-  @Override
-  public String name() {
-    return "lan";
-  }
-
-  @Override
-  public String title() {
-    return "time and bytes to a target accuracy over shaped links, beside PyTorch (only if named; needs root)";
+  public LanBenchmark() {
+    super(
+        "lan",
+        "time and bytes to a target accuracy over shaped links, beside PyTorch (only if named; needs root)");
   }
 
   @Override

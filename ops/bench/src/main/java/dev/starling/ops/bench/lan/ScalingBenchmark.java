@@ -19,18 +19,14 @@ import java.util.function.IntFunction;
  * Measures the {@link SpeedUp} of two cores, JVMs and machines, and of PyTorch on the same cores.
  * All contenders form one case, so that they share the runs of the one learner.
  */
-public final class ScalingBenchmark implements Benchmark {
+public final class ScalingBenchmark extends Benchmark {
   private static final int DEFAULT_ROUNDS = 1;
   private static final double DEFAULT_SECONDS = 12;
 
-  @Override
-  public String name() {
-    return "scaling";
-  }
-
-  @Override
-  public String title() {
-    return "speed-up of two cores, JVMs and machines over one learner, beside PyTorch (only if named; takes minutes)";
+  public ScalingBenchmark() {
+    super(
+        "scaling",
+        "speed-up of two cores, JVMs and machines over one learner, beside PyTorch (only if named; takes minutes)");
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.lan;
 
+import dev.starling.ops.bench.process.ChildProcess;
 import dev.starling.ops.bench.process.TorchScript;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ final class TorchLanTrainer implements LanTrainer {
 
   /** Returns whether a Python has PyTorch; prints a notice if none has. */
   static boolean isInstalled() {
-    List<TorchScript> started = TorchScript.start(SCRIPT, List.of(List.of()));
+    List<ChildProcess> started = TorchScript.start(SCRIPT, List.of(List.of()));
     CloseHelper.closeAll(started);
     return !started.isEmpty();
   }
@@ -48,15 +49,15 @@ final class TorchLanTrainer implements LanTrainer {
         IntStream.range(0, LanWorkload.NODES)
             .mapToObj(rank -> arguments(rank, seed, port))
             .toList();
-    List<TorchScript> ranks = TorchScript.start(SCRIPT, arguments, lan::prefix);
+    List<ChildProcess> ranks = TorchScript.start(SCRIPT, arguments, lan::prefix);
     if (ranks.isEmpty()) {
       throw new IllegalStateException("PyTorch did not start in the network namespaces");
     }
     try (Throttle unused =
         hasStraggler ? Throttle.of(ranks.get(ranks.size() - 1).handle()) : null) {
       long bytesBefore = lan.sentBytes(LanWorkload.NODES);
-      ranks.forEach(rank -> rank.tell(limitSeconds));
-      double seconds = ranks.get(0).answer();
+      ranks.forEach(rank -> rank.tell(Double.toString(limitSeconds)));
+      double seconds = Double.parseDouble(ranks.get(0).answer());
       return new Cost(seconds, lan.sentBytes(LanWorkload.NODES) - bytesBefore);
     } finally {
       CloseHelper.closeAll(ranks);

@@ -1,6 +1,7 @@
 package dev.starling.ops.bench.lan;
 
 import dev.starling.learning.settings.StepSchedule;
+import dev.starling.ops.bench.process.ChildProcess;
 import dev.starling.ops.bench.process.TorchScript;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,13 +28,13 @@ final class TorchScalingTrainer implements TunedTrainer.Runs {
     runs++;
     List<List<String>> arguments =
         IntStream.range(0, ranks).mapToObj(rank -> arguments(tuning, rank, seed)).toList();
-    List<TorchScript> scripts = TorchScript.start(TorchLanTrainer.SCRIPT, arguments, cores::pin);
+    List<ChildProcess> scripts = TorchScript.start(TorchLanTrainer.SCRIPT, arguments, cores::pin);
     if (scripts.isEmpty()) {
       throw new IllegalStateException("PyTorch did not start under taskset");
     }
     try {
-      scripts.forEach(script -> script.tell(seconds));
-      return scripts.get(0).answer();
+      scripts.forEach(script -> script.tell(Double.toString(seconds)));
+      return Double.parseDouble(scripts.get(0).answer());
     } finally {
       CloseHelper.closeAll(scripts);
     }

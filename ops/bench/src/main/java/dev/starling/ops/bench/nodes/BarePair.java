@@ -5,7 +5,9 @@ import dev.starling.cluster.aeron.DriverProcess;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.ops.bench.child.BareChild;
 import dev.starling.ops.bench.comparison.Contender;
+import dev.starling.ops.bench.comparison.SimpleContender;
 import dev.starling.ops.bench.process.ChildJvm;
+import dev.starling.ops.bench.process.ChildProcess;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
@@ -18,10 +20,10 @@ final class BarePair implements AutoCloseable {
   private static final int TERM_BYTES = 16 << 20;
   private static final int FIRST_STREAM = 7;
 
-  private final List<ChildJvm> drivers;
-  private final List<ChildJvm> children;
+  private final List<ChildProcess> drivers;
+  private final List<ChildProcess> children;
 
-  private BarePair(List<ChildJvm> drivers, List<ChildJvm> children) {
+  private BarePair(List<ChildProcess> drivers, List<ChildProcess> children) {
     this.drivers = drivers;
     this.children = children;
   }
@@ -73,7 +75,7 @@ final class BarePair implements AutoCloseable {
                     channels.get(i),
                     Integer.toString(FIRST_STREAM + i))));
       }
-      pair.children.forEach(ChildJvm::answer);
+      pair.children.forEach(ChildProcess::greeting);
       return pair;
     } catch (RuntimeException | Error fault) {
       CloseHelper.quietClose(pair);
@@ -88,24 +90,11 @@ final class BarePair implements AutoCloseable {
    * @param second role of the second JVM
    */
   Contender as(String name, String first, String second) {
-    return new Contender() {
-      @Override
-      public String name() {
-        return name;
-      }
-
-      @Override
-      public double measure(double seconds) {
-        children.get(0).tell("go " + first + " " + seconds);
-        children.get(1).tell("go " + second + " " + seconds);
-        return children.stream().mapToDouble(child -> Double.parseDouble(child.answer())).sum();
-      }
-
-      @Override
-      public void close() {
-        BarePair.this.close();
-      }
-    };
+    return new SimpleContender(
+        name,
+        seconds ->
+            ChildProcess.sum(children, i -> "go " + (i == 0 ? first : second) + " " + seconds),
+        this);
   }
 
   @Override

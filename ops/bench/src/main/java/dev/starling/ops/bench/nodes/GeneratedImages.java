@@ -28,7 +28,12 @@ public final class GeneratedImages {
    * @param tests size of the test set
    * @param side image width and height in pixels
    */
-  public record Shape(int samples, int tests, int side) {}
+  public record Shape(int samples, int tests, int side) {
+    /** Returns the size of an MLP with one hidden layer that classifies these images. */
+    int parametersOfMlp(int hidden) {
+      return (side * side + 1) * hidden + (hidden + 1) * CLASSES;
+    }
+  }
 
   /** Writes the four IDX files to a new {@link TemporaryFiles} folder, which the caller removes. */
   public static Path write(Shape shape) {

@@ -19,7 +19,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * Measures model transfer between two nodes over a {@link ShapedLink}, in both directions and with
  * mixing, beside plain TCP over the same link.
  */
-public final class LanTransferBenchmark implements Benchmark {
+public final class LanTransferBenchmark extends Benchmark {
   private static final int DEFAULT_ROUNDS = 5;
   private static final double DEFAULT_SECONDS = 1.5;
 
@@ -68,15 +68,11 @@ public final class LanTransferBenchmark implements Benchmark {
           new Case("100 Mbit/s", new LinkShape(100, 0, 0, true), false, "the link"),
           WITHOUT_BBR);
 
-  @Override
-  public String name() {
-    return "transfer-lan";
-  }
-
-  @Override
-  public String title() {
-    return "model throughput over shaped Ethernet links, including mixing, in both directions,"
-        + " beside plain TCP (only if named; needs root)";
+  public LanTransferBenchmark() {
+    super(
+        "transfer-lan",
+        "model throughput over shaped Ethernet links, including mixing, in both directions,"
+            + " beside plain TCP (only if named; needs root)");
   }
 
   @Override

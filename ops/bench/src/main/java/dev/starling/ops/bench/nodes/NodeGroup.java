@@ -3,8 +3,10 @@ package dev.starling.ops.bench.nodes;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.ops.bench.child.NodeChild;
+import dev.starling.ops.bench.child.Orders;
 import dev.starling.ops.bench.comparison.Stopwatch;
 import dev.starling.ops.bench.process.ChildJvm;
+import dev.starling.ops.bench.process.ChildProcess;
 import dev.starling.ops.bench.process.Host;
 import dev.starling.ops.bench.process.TemporaryFiles;
 import java.nio.file.Path;
@@ -13,10 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * A small cluster with one JVM, one lane and one learner per node. Each measurement is a separate
@@ -33,9 +32,8 @@ final class NodeGroup implements AutoCloseable {
   /** Numbers the clusters, because nodes of one name and address would share a media driver. */
   private static final AtomicInteger GROUPS = new AtomicInteger();
 
-  private final List<ChildJvm> nodes = new ArrayList<>();
+  private final List<ChildProcess> nodes = new ArrayList<>();
   private final Path folder;
-  private final NanoClock clock = SystemNanoClock.INSTANCE;
   private String note = "";
 
   private NodeGroup(Path folder) {
@@ -55,47 +53,21 @@ final class NodeGroup implements AutoCloseable {
     }
   }
 
-  private record Reading(
-      double seconds,
-      int learners,
-      double pushes,
-      double steps,
-      double bytes,
-      long medianAgeNs,
-      long p99AgeNs,
-      double cpuSeconds) {
-    static Reading parse(String answer, double cpuSeconds) {
-      String[] words = answer.split(" ", -1);
-      return new Reading(
-          Long.parseLong(words[0]) / Stopwatch.NS_PER_SECOND,
-          Integer.parseInt(words[1]),
-          Long.parseLong(words[2]),
-          Long.parseLong(words[3]),
-          Long.parseLong(words[4]),
-          Long.parseLong(words[5]),
-          Long.parseLong(words[6]),
-          cpuSeconds);
-    }
-
+  private record Reading(NodeChild.Reading node, double cpuSeconds) {
     Rates since(Reading before) {
-      double passed = seconds - before.seconds;
+      double passed = (node.nowNs() - before.node.nowNs()) / Stopwatch.NS_PER_SECOND;
       return new Rates(
-          (pushes - before.pushes) / passed,
-          (steps - before.steps) / passed,
+          (node.pushes() - before.node.pushes()) / passed,
+          (node.steps() - before.node.steps()) / passed,
           new Traffic(
-              (bytes - before.bytes) / passed,
+              (node.bytes() - before.node.bytes()) / passed,
               (cpuSeconds - before.cpuSeconds) / passed,
-              medianAgeNs,
-              p99AgeNs));
+              node.medianAgeNs(),
+              node.p99AgeNs()));
     }
   }
 
-  /** Starts two nodes that share a media driver, so that frames travel over IPC. */
-  static NodeGroup overIpc(GeneratedImages.Shape data) {
-    return overIpc(data, 2);
-  }
-
-  /** Starts the given number of nodes on one shared media driver. */
+  /** Starts nodes that share a media driver, so that frames travel over IPC. */
   static NodeGroup overIpc(GeneratedImages.Shape data, int nodes) {
     return start(
         data,
@@ -129,7 +101,7 @@ final class NodeGroup implements AutoCloseable {
                     Integer.toString(mtuBytes),
                     first,
                     transport.name())));
-        String address = pair.nodes.get(i).answer();
+        String address = pair.nodes.get(i).greeting();
         first = i == 0 ? address : first;
       }
       return pair;
@@ -143,14 +115,11 @@ final class NodeGroup implements AutoCloseable {
    * Starts a run configured by {@code keys} and measures for {@code seconds} after a warm-up. A
    * node is listed shortly after it joins, so a run that started too early to include every node is
    * retried.
+   *
+   * @param isSealed whether frames between hosts are sealed (authenticated encryption)
    */
-  Rates run(List<String> keys, double seconds) {
-    return run(keys, false, seconds * WARMUP, seconds);
-  }
-
-  /** Measures like {@code run}, with frames between hosts sealed (authenticated encryption). */
-  Rates runSealed(List<String> keys, double seconds) {
-    return run(keys, true, seconds * WARMUP, seconds);
+  Rates run(List<String> keys, boolean isSealed, double seconds) {
+    return run(keys, isSealed, seconds * WARMUP, seconds);
   }
 
   /** Measures like {@code run}, after the given warm-up. */
@@ -158,7 +127,7 @@ final class NodeGroup implements AutoCloseable {
     String order = isSealed ? "run-sealed" : "run";
     Optional<Rates> rates = tryRun(order, keys, warmUpSeconds, seconds);
     for (int tries = 1; rates.isEmpty() && tries < MAX_TRIES; tries++) {
-      pause(BETWEEN_TRIES_SECONDS);
+      Stopwatch.pause(BETWEEN_TRIES_SECONDS);
       rates = tryRun(order, keys, warmUpSeconds, seconds);
     }
     return rates.orElseThrow(
@@ -178,14 +147,14 @@ final class NodeGroup implements AutoCloseable {
             "run.seconds=36000",
             "measuring.evaluation=3600s"));
     nodes.get(0).ask(String.join(" ", all));
-    pause(warmUpSeconds);
+    Stopwatch.pause(warmUpSeconds);
     List<Reading> before = read();
-    pause(seconds);
+    Stopwatch.pause(seconds);
     List<Reading> after = read();
     note = nodes.get(0).ask("end");
     Rates sum = new Rates(0, 0, Traffic.NONE);
     for (int i = 0; i < nodes.size(); i++) {
-      if (before.get(i).learners() != 1 || after.get(i).learners() != 1) {
+      if (before.get(i).node().learners() != 1 || after.get(i).node().learners() != 1) {
         return Optional.empty();
       }
       sum = sum.plus(after.get(i).since(before.get(i)));
@@ -205,14 +174,12 @@ final class NodeGroup implements AutoCloseable {
 
   private List<Reading> read() {
     nodes.forEach(node -> node.tell("read"));
-    return nodes.stream().map(node -> Reading.parse(node.answer(), node.cpuSeconds())).toList();
-  }
-
-  private void pause(double seconds) {
-    long until = clock.nanoTime() + (long) (seconds * Stopwatch.NS_PER_SECOND);
-    while (clock.nanoTime() < until) {
-      LockSupport.parkNanos(until - clock.nanoTime());
-    }
+    return nodes.stream()
+        .map(
+            node ->
+                new Reading(
+                    Orders.decode(node.answer(), NodeChild.Reading.class), node.cpuSeconds()))
+        .toList();
   }
 
   /** Stops the nodes and deletes their data. Idempotent. */

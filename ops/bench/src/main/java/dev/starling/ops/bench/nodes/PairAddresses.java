@@ -1,10 +1,10 @@
 package dev.starling.ops.bench.nodes;
 
+import dev.starling.platform.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.util.List;
 
 /** Two loopback addresses that stand in for two machines. */
@@ -18,10 +18,19 @@ final class PairAddresses {
     return HOSTS.stream().map(host -> host + ":" + freePort(host)).toList();
   }
 
+  /** Returns two free TCP ports. */
+  static List<Integer> tcpPorts() {
+    try (ServerSocket first = new ServerSocket(0);
+        ServerSocket second = new ServerSocket(0)) {
+      return List.of(first.getLocalPort(), second.getLocalPort());
+    } catch (IOException fault) {
+      throw new UncheckedIOException("there are no free ports", fault);
+    }
+  }
+
   private static int freePort(String host) {
-    try (DatagramSocket socket =
-        new DatagramSocket(new InetSocketAddress(InetAddress.getByName(host), 0))) {
-      return socket.getLocalPort();
+    try {
+      return LocalPorts.probeUdp(new InetSocketAddress(host, 0));
     } catch (IOException fault) {
       throw new UncheckedIOException(host + " has no free UDP port", fault);
     }

@@ -3,11 +3,9 @@ package dev.starling.ops.bench.nodes;
 import dev.starling.ops.bench.child.SocketChild;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.process.ChildJvm;
+import dev.starling.ops.bench.process.ChildProcess;
 import dev.starling.ops.bench.process.Host;
 import dev.starling.ops.bench.process.PeerClasses;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +18,7 @@ final class PeerPair implements Contender {
   static final String SOCKETS = "NIO sockets";
 
   private final String name;
-  private final List<ChildJvm> children = new ArrayList<>();
+  private final List<ChildProcess> children = new ArrayList<>();
 
   private PeerPair(String name) {
     this.name = name;
@@ -62,10 +60,10 @@ final class PeerPair implements Contender {
    * @param launcher starts end 0, which gets the lower port, or end 1 with the given arguments
    */
   private static PeerPair start(
-      String name, int parameters, BiFunction<Integer, List<String>, ChildJvm> launcher) {
+      String name, int parameters, BiFunction<Integer, List<String>, ChildProcess> launcher) {
     PeerPair pair = new PeerPair(name);
     try {
-      List<Integer> ports = freePorts().stream().sorted().toList();
+      List<Integer> ports = PairAddresses.tcpPorts().stream().sorted().toList();
       for (int i = 0; i < ports.size(); i++) {
         pair.children.add(
             launcher.apply(
@@ -75,20 +73,11 @@ final class PeerPair implements Contender {
                     Integer.toString(ports.get(i)),
                     Integer.toString(ports.get(1 - i)))));
       }
-      pair.children.forEach(ChildJvm::answer);
+      pair.children.forEach(ChildProcess::greeting);
       return pair;
     } catch (RuntimeException | Error fault) {
       CloseHelper.quietClose(pair);
       throw fault;
-    }
-  }
-
-  private static List<Integer> freePorts() {
-    try (ServerSocket first = new ServerSocket(0);
-        ServerSocket second = new ServerSocket(0)) {
-      return List.of(first.getLocalPort(), second.getLocalPort());
-    } catch (IOException fault) {
-      throw new UncheckedIOException("there are no free ports", fault);
     }
   }
 
@@ -99,13 +88,12 @@ final class PeerPair implements Contender {
 
   @Override
   public double measure(double seconds) {
-    children.forEach(child -> child.tell("go peer " + seconds));
-    return children.stream().mapToDouble(child -> Double.parseDouble(child.answer())).sum();
+    return ChildProcess.sum(children, i -> "go peer " + seconds);
   }
 
   /** Returns the CPU time so far of both JVMs. */
   double cpuSeconds() {
-    return children.stream().mapToDouble(ChildJvm::cpuSeconds).sum();
+    return children.stream().mapToDouble(ChildProcess::cpuSeconds).sum();
   }
 
   @Override

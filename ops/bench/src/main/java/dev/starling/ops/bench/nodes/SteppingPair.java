@@ -1,7 +1,6 @@
 package dev.starling.ops.bench.nodes;
 
 import dev.starling.ops.bench.comparison.Contender;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -19,15 +18,16 @@ final class SteppingPair implements Contender {
   private static final double STALENESS_TARGET = 0.96;
 
   private final NodeGroup nodes;
-  private final int hidden;
-  private final int batch;
+  private final List<String> keys;
   private final boolean gossips;
   private String note = "";
 
-  SteppingPair(NodeGroup nodes, int hidden, int batch, boolean gossips) {
+  SteppingPair(NodeGroup nodes, SteppingCase which, boolean gossips) {
     this.nodes = nodes;
-    this.hidden = hidden;
-    this.batch = batch;
+    keys =
+        gossips
+            ? which.keys("gossip.feedback=false", "gossip.staleness-target=" + STALENESS_TARGET)
+            : which.keys("algorithm.name=gossip", "gossip.capacity=fixed", "gossip.rate=0");
     this.gossips = gossips;
   }
 
@@ -38,7 +38,7 @@ final class SteppingPair implements Contender {
 
   @Override
   public double measure(double seconds) {
-    NodeGroup.Rates rates = nodes.run(keys(), seconds);
+    NodeGroup.Rates rates = nodes.run(keys, false, seconds);
     if (!gossips) {
       return rates.steps();
     }
@@ -46,22 +46,6 @@ final class SteppingPair implements Contender {
         String.format(
             Locale.ROOT, "%.2f pushes per step; %s", rates.pushes() / rates.steps(), nodes.note());
     return Math.min(rates.steps(), rates.pushes());
-  }
-
-  private List<String> keys() {
-    List<String> keys = new ArrayList<>();
-    keys.add("run.model=mlp:" + hidden);
-    keys.add("steps.batch=" + batch);
-    keys.add("steps.size=0.001");
-    if (gossips) {
-      keys.add("gossip.feedback=false");
-      keys.add("gossip.staleness-target=" + STALENESS_TARGET);
-    } else {
-      keys.add("algorithm.name=gossip");
-      keys.add("gossip.capacity=fixed");
-      keys.add("gossip.rate=0");
-    }
-    return keys;
   }
 
   @Override

@@ -11,16 +11,12 @@ import java.util.List;
  * Measures bidirectional model-transfer throughput between the learners of two JVMs over IPC. The
  * update rate is so low that practically no SGD step runs.
  */
-public final class TransferBenchmark implements Benchmark {
-  @Override
-  public String name() {
-    return "transfer";
-  }
-
-  @Override
-  public String title() {
-    return "model throughput between two JVMs over IPC, including mixing, in both directions"
-        + " at once";
+public final class TransferBenchmark extends Benchmark {
+  public TransferBenchmark() {
+    super(
+        "transfer",
+        "model throughput between two JVMs over IPC, including mixing, in both directions"
+            + " at once");
   }
 
   @Override
@@ -41,7 +37,7 @@ public final class TransferBenchmark implements Benchmark {
 
   private static List<Contender> contenders(TransferCase which, Pace pace) {
     List<Contender> all = new ArrayList<>();
-    all.add(new SaturatedPair(NodeGroup.overIpc(which.images()), which));
+    all.add(which.on(NodeGroup.overIpc(which.images(), 2), false));
     BarePair bare = BarePair.overIpc(which.parameters());
     all.add(bare.as(BARE, "both", "both"));
     all.add(bare.as("bare loop, one way", "send", "receive"));

@@ -1,6 +1,8 @@
 package dev.starling.ops.bench.nodes;
 
+import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.comparison.SimpleContender;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,7 +14,6 @@ import java.util.Locale;
  * @param pushesPerSecond requested rate per learner, high enough to saturate the transport
  */
 record TransferCase(int hidden, int side, double pushesPerSecond) {
-  private static final int CLASSES = 10;
   private static final int SAMPLES = 100;
   private static final int TESTS = 20;
   private static final double MILLION = 1e6;
@@ -27,7 +28,7 @@ record TransferCase(int hidden, int side, double pushesPerSecond) {
   }
 
   int parameters() {
-    return (side * side + 1) * hidden + (hidden + 1) * CLASSES;
+    return images().parametersOfMlp(hidden);
   }
 
   long bytes() {
@@ -52,5 +53,18 @@ record TransferCase(int hidden, int side, double pushesPerSecond) {
 
   GeneratedImages.Shape images() {
     return new GeneratedImages.Shape(SAMPLES, TESTS, side);
+  }
+
+  /**
+   * Returns Starling's contender: two learners that only push to each other, as fast as they can.
+   *
+   * @param isSealed whether frames between hosts are sealed (authenticated encryption)
+   */
+  Contender on(NodeGroup nodes, boolean isSealed) {
+    return new SimpleContender(
+        Contender.STARLING + (isSealed ? ", sealed" : ""),
+        seconds -> bytes() * nodes.run(keys(), isSealed, seconds).pushes(),
+        nodes::note,
+        nodes);
   }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * The UDP variant of {@link TransferBenchmark}: each JVM has its own address and media driver. The
  * last case uses TCP instead, for comparison.
  */
-public final class UdpTransferBenchmark implements Benchmark {
+public final class UdpTransferBenchmark extends Benchmark {
   /**
    * The packet sizes that a node chooses on Ethernet and with jumbo frames, and the largest one.
    */
@@ -21,15 +21,11 @@ public final class UdpTransferBenchmark implements Benchmark {
 
   private static final String RAW = "raw Aeron";
 
-  @Override
-  public String name() {
-    return "transfer-udp";
-  }
-
-  @Override
-  public String title() {
-    return "model throughput between two JVMs over loopback UDP and TCP, including mixing, in"
-        + " both directions, beside plain TCP";
+  public UdpTransferBenchmark() {
+    super(
+        "transfer-udp",
+        "model throughput between two JVMs over loopback UDP and TCP, including mixing, in"
+            + " both directions, beside plain TCP");
   }
 
   @Override
@@ -56,18 +52,16 @@ public final class UdpTransferBenchmark implements Benchmark {
   }
 
   private static List<Contender> contendersOverTcp(TransferCase which) {
-    SaturatedPair pair =
-        new SaturatedPair(
-            NodeGroup.overLoopback(which.images(), UdpMtu.MAX_BYTES, TransportChoice.TCP), which);
-    return List.of(pair, pair.sealed(), PeerPair.overTcp(which.parameters()));
+    NodeGroup nodes = NodeGroup.overLoopback(which.images(), UdpMtu.MAX_BYTES, TransportChoice.TCP);
+    return List.of(
+        which.on(nodes, false), which.on(nodes, true), PeerPair.overTcp(which.parameters()));
   }
 
   private static List<Contender> contenders(TransferCase which, int mtu) {
     List<Contender> all = new ArrayList<>();
-    SaturatedPair pair =
-        new SaturatedPair(NodeGroup.overLoopback(which.images(), mtu, TransportChoice.UDP), which);
-    all.add(pair);
-    all.add(pair.sealed());
+    NodeGroup nodes = NodeGroup.overLoopback(which.images(), mtu, TransportChoice.UDP);
+    all.add(which.on(nodes, false));
+    all.add(which.on(nodes, true));
     BarePair bare = BarePair.overUdp(which.parameters(), mtu);
     all.add(bare.as(RAW, "both-raw", "both-raw"));
     all.add(bare.as("raw Aeron, one way", "publish", "poll"));

@@ -2,6 +2,7 @@ package dev.starling.ops.bench.process;
 
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Stopwatch;
+import dev.starling.platform.Platform;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,7 +65,8 @@ public final class ChildStart implements Contender {
 
   /** Returns the lower bound on start-up time: {@code java -version} of the same installation. */
   public static ChildStart bareJava() {
-    return new ChildStart("bare JVM", folder -> List.of(java(), "-version"), line -> false);
+    return new ChildStart(
+        "bare JVM", folder -> List.of(Platform.javaCommand(), "-version"), line -> false);
   }
 
   @Override
@@ -118,16 +120,12 @@ public final class ChildStart implements Contender {
     if (script.isPresent()) {
       command.add(script.get().toString());
     } else {
-      command.add(java());
+      command.add(Platform.javaCommand());
       command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
       command.addAll(
           List.of("-cp", System.getProperty("java.class.path"), "dev.starling.ops.Starling"));
     }
     command.addAll(arguments);
     return command;
-  }
-
-  private static String java() {
-    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 }

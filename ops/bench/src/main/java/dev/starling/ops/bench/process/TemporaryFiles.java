@@ -1,14 +1,12 @@
 package dev.starling.ops.bench.process;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import org.agrona.IoUtil;
 
 /**
  * Tracks the benchmarks' temporary files, so that they are deleted even after Ctrl-C. Thread-safe.
@@ -39,29 +37,14 @@ public final class TemporaryFiles {
     return file;
   }
 
-  /** Deletes a file, or a folder recursively. A missing file is not an error. */
+  /** Deletes a file, or a folder recursively. Ignores failures. */
   public static void remove(Path file) {
     EXISTING.remove(file);
-    if (!Files.exists(file)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(file)) {
-      for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(each);
-      }
-    } catch (IOException fault) {
-      throw new UncheckedIOException(file + " cannot be removed", fault);
-    }
+    IoUtil.delete(file.toFile(), true);
   }
 
-  /** Deletes all tracked files when a benchmark is aborted, and ignores failures. */
+  /** Deletes all tracked files when a benchmark is aborted. */
   public static void removeAll() {
-    for (Path file : List.copyOf(EXISTING)) {
-      try {
-        remove(file);
-      } catch (UncheckedIOException busy) {
-        // The process is about to exit, and one failure must not stop the cleanup.
-      }
-    }
+    List.copyOf(EXISTING).forEach(TemporaryFiles::remove);
   }
 }

@@ -1,9 +1,7 @@
 package dev.starling.ops.bench.process;
 
-import dev.starling.ops.bench.child.Orders;
 import dev.starling.params.KernelSet;
 import dev.starling.params.OpenBlas;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,14 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /**
- * A PyTorch baseline script in a child process. The script reads one duration in seconds per line
- * and replies to each with a measurement. Requires a Python with PyTorch. Used by one thread.
+ * Starts PyTorch baseline scripts in child processes. A script greets with its version of PyTorch,
+ * reads one duration in seconds per line, and replies to each with a measurement.
  */
-public final class TorchScript implements AutoCloseable {
+public final class TorchScript {
   /**
    * Environment variable that selects the interpreter. If unset, the first of {@link #PYTHONS} that
    * has PyTorch is used.
@@ -28,17 +25,8 @@ public final class TorchScript implements AutoCloseable {
 
   private static final List<String> PYTHONS = List.of("python3", "/usr/bin/python3");
   private static final String RESOURCES = "/dev/starling/ops/bench/";
-  private static final String READY = "ready ";
-  private static final long MAX_END_SECONDS = 5;
 
-  private final Process process;
-  private final BufferedReader answers;
-  private String version = "PyTorch";
-
-  private TorchScript(Process process) {
-    this.process = process;
-    answers = process.inputReader(StandardCharsets.UTF_8);
-  }
+  private TorchScript() {}
 
   /**
    * Starts one concurrent process per argument list. The script is a resource of the parent
@@ -46,7 +34,7 @@ public final class TorchScript implements AutoCloseable {
    *
    * @return empty, after a notice on standard error, if no Python has PyTorch
    */
-  public static List<TorchScript> start(String script, List<List<String>> arguments) {
+  public static List<ChildProcess> start(String script, List<List<String>> arguments) {
     return start(script, arguments, index -> List.of());
   }
 
@@ -55,11 +43,11 @@ public final class TorchScript implements AutoCloseable {
    *
    * @param prefixes the words before the interpreter in the command of each process
    */
-  public static List<TorchScript> start(
+  public static List<ChildProcess> start(
       String script, List<List<String>> arguments, IntFunction<List<String>> prefixes) {
     String chosen = System.getenv(PYTHON);
     for (String python : chosen == null ? PYTHONS : List.of(chosen)) {
-      Optional<List<TorchScript>> started = start(python, script, arguments, prefixes);
+      Optional<List<ChildProcess>> started = start(python, script, arguments, prefixes);
       if (started.isPresent()) {
         return started.get();
       }
@@ -73,28 +61,26 @@ public final class TorchScript implements AutoCloseable {
     return List.of();
   }
 
-  private static Optional<List<TorchScript>> start(
+  private static Optional<List<ChildProcess>> start(
       String python,
       String script,
       List<List<String>> arguments,
       IntFunction<List<String>> prefixes) {
-    List<TorchScript> started = new ArrayList<>();
+    List<ChildProcess> started = new ArrayList<>();
     try {
       for (List<String> each : arguments) {
         started.add(
-            new TorchScript(launch(prefixes.apply(started.size()), python, text(script), each)));
+            new ChildProcess(
+                "PyTorch",
+                launch(prefixes.apply(started.size()), python, text(script), each),
+                null));
       }
-      boolean areReady = true;
-      for (TorchScript each : started) {
-        areReady = areReady && each.awaitReady();
-      }
-      if (areReady) {
-        return Optional.of(started);
-      }
-    } catch (IOException noSuchPython) {
+      started.forEach(ChildProcess::greeting);
+      return Optional.of(started);
+    } catch (IOException | UncheckedIOException | IllegalStateException noPythonWithTorch) {
       // The caller tries the next interpreter.
     }
-    started.forEach(each -> each.process.destroy());
+    started.forEach(each -> each.handle().destroy());
     return Optional.empty();
   }
 
@@ -117,75 +103,6 @@ public final class TorchScript implements AutoCloseable {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException fault) {
       throw new UncheckedIOException(fault);
-    }
-  }
-
-  /**
-   * Returns the next line that begins with {@link Orders#ANSWER}, without that prefix, or null at
-   * EOF. Other lines are skipped, because the Gloo of PyTorch 2.10 logs to standard output.
-   */
-  static String nextReply(BufferedReader lines) throws IOException {
-    String line = lines.readLine();
-    while (line != null && !line.startsWith(Orders.ANSWER)) {
-      line = lines.readLine();
-    }
-    return line == null ? null : line.substring(Orders.ANSWER.length());
-  }
-
-  private boolean awaitReady() throws IOException {
-    String ready = nextReply(answers);
-    if (ready == null || !ready.startsWith(READY)) {
-      return false;
-    }
-    version = ready.substring(READY.length());
-    return true;
-  }
-
-  /** Returns the text with which the script reported that it is ready. */
-  public String version() {
-    return version;
-  }
-
-  public ProcessHandle handle() {
-    return process.toHandle();
-  }
-
-  /** Tells the script to run for {@code seconds}; {@link #answer()} reads the measurement. */
-  public void tell(double seconds) {
-    try {
-      process.getOutputStream().write((seconds + "\n").getBytes(StandardCharsets.UTF_8));
-      process.getOutputStream().flush();
-    } catch (IOException fault) {
-      throw new UncheckedIOException(
-          version + " does not accept commands: " + fault.getMessage(), fault);
-    }
-  }
-
-  public double answer() {
-    try {
-      String answer = nextReply(answers);
-      if (answer == null) {
-        throw new IllegalStateException(version + " exited before it responded");
-      }
-      return Double.parseDouble(answer);
-    } catch (IOException fault) {
-      throw new UncheckedIOException(version + " does not respond: " + fault.getMessage(), fault);
-    }
-  }
-
-  /** Stops the process by closing its standard input, and kills it after a timeout. */
-  @Override
-  public void close() {
-    try {
-      process.getOutputStream().close();
-      if (!process.waitFor(MAX_END_SECONDS, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-      }
-    } catch (IOException gone) {
-      process.destroyForcibly();
-    } catch (InterruptedException interrupted) {
-      process.destroyForcibly();
-      Thread.currentThread().interrupt();
     }
   }
 }

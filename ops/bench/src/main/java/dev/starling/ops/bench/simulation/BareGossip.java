@@ -2,6 +2,7 @@ package dev.starling.ops.bench.simulation;
 
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Stopwatch;
+import java.util.SplittableRandom;
 
 /**
  * Upper bound for the version engine: draws a sender and a receiver uniformly and merges their rows
@@ -24,7 +25,10 @@ final class BareGossip implements Contender {
   private final long[] rows;
   private final int[] sources = new int[BLOCK];
   private final int[] targets = new int[BLOCK];
-  private long random = 1;
+
+  /** SplitMix64, the generator that Starling's side uses too. */
+  private final SplittableRandom random = new SplittableRandom(1);
+
   private long touched;
 
   BareGossip(int learners, int origins) {
@@ -62,7 +66,7 @@ final class BareGossip implements Contender {
   private void draw() {
     long read = 0;
     for (int i = 0; i < BLOCK; i++) {
-      long bits = next();
+      long bits = random.nextLong();
       sources[i] = (int) (((bits >>> 32) * learners) >>> 32);
       targets[i] = (int) (((bits & 0xFFFFFFFFL) * learners) >>> 32);
     }
@@ -80,13 +84,5 @@ final class BareGossip implements Contender {
       long unborrowed = ahead & TOPS;
       rows[target + c] += ahead & (unborrowed - (unborrowed >>> (Byte.SIZE - 1)));
     }
-  }
-
-  /** SplitMix64, the generator that the engine uses. */
-  private long next() {
-    random += 0x9E3779B97F4A7C15L;
-    long z = (random ^ (random >>> 30)) * 0xBF58476D1CE4E5B9L;
-    z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-    return z ^ (z >>> 31);
   }
 }

@@ -4,6 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Stopwatch;
 import dev.starling.ops.bench.training.BareTraining;
+import java.util.SplittableRandom;
 
 /**
  * Upper bound for training in virtual time: a random learner takes a logistic-regression SGD step
@@ -28,7 +29,10 @@ final class BareLearners implements Contender {
   private final DataSet data;
   private final float[] models;
   private final long[] versions;
-  private long random = 1;
+
+  /** SplitMix64, the generator that Starling's side uses too. */
+  private final SplittableRandom random = new SplittableRandom(1);
+
   private int insane;
 
   BareLearners(int learners, DataSet data, boolean learns) {
@@ -59,11 +63,11 @@ final class BareLearners implements Contender {
 
   private double push() {
     for (int i = 0; i < PUSHES_PER_CALL; i++) {
-      long bits = next();
+      long bits = random.nextLong();
       int source = (int) (((bits >>> 32) * learners) >>> 32);
       int target = (int) (((bits & 0xFFFFFFFFL) * learners) >>> 32);
       if (learns) {
-        step(source, (int) (next() >>> 33) % data.size());
+        step(source, (int) (random.nextLong() >>> 33) % data.size());
         versions[source * origins + source % origins]++;
       }
       mix(source * weights, target * weights);
@@ -101,12 +105,5 @@ final class BareLearners implements Contender {
     for (int k = 0; k < origins; k++) {
       versions[target + k] = Math.max(versions[target + k], versions[source + k]);
     }
-  }
-
-  private long next() {
-    random += 0x9E3779B97F4A7C15L;
-    long z = (random ^ (random >>> 30)) * 0xBF58476D1CE4E5B9L;
-    z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-    return z ^ (z >>> 31);
   }
 }

@@ -6,6 +6,7 @@ import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import java.util.Arrays;
+import java.util.SplittableRandom;
 import org.agrona.CloseHelper;
 
 /**
@@ -22,7 +23,9 @@ final class BareModels implements Contender {
   private final ParameterVector[] models;
   private final long[][] versions;
   private final ParameterView pushed = new ParameterView();
-  private long random = 1;
+
+  /** SplitMix64, the generator that Starling's side uses too. */
+  private final SplittableRandom random = new SplittableRandom(1);
 
   /**
    * @param parameters number of parameters per model
@@ -47,7 +50,7 @@ final class BareModels implements Contender {
 
   private double push() {
     for (int i = 0; i < PUSHES_PER_CALL; i++) {
-      long bits = next();
+      long bits = random.nextLong();
       int source = (int) (((bits >>> 32) * models.length) >>> 32);
       int target = (int) (((bits & 0xFFFFFFFFL) * models.length) >>> 32);
       pushed.wrap(models[source], 0, models[source].length());
@@ -64,14 +67,6 @@ final class BareModels implements Contender {
     for (int k = 0; k < known.length; k++) {
       known[k] = Math.max(known[k], received[k]);
     }
-  }
-
-  /** SplitMix64, the generator that the learners use. */
-  private long next() {
-    random += 0x9E3779B97F4A7C15L;
-    long z = (random ^ (random >>> 30)) * 0xBF58476D1CE4E5B9L;
-    z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-    return z ^ (z >>> 31);
   }
 
   @Override

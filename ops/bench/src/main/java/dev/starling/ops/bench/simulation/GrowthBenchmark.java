@@ -7,6 +7,7 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.comparison.SimpleContender;
 import dev.starling.ops.bench.training.GeneratedData;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Scalability benchmark: compares throughput and memory with many learners against few. */
-public final class GrowthBenchmark implements Benchmark {
+public final class GrowthBenchmark extends Benchmark {
   private static final int[] LEARNERS = {16, 64, 256, 1_024, 4_096};
   private static final int[] FEW_LEARNERS = {4, 16};
   private static final int[] ENGINES = {1_000, 10_000, 100_000, 1_000_000};
@@ -32,19 +33,15 @@ public final class GrowthBenchmark implements Benchmark {
   private static final int CLASSES = 10;
   private static final int BATCH = 16;
 
-  @Override
-  public String name() {
-    return "growth";
-  }
-
-  @Override
-  public String title() {
-    return "scaling with the number of learners, in virtual time on one core: softmax "
-        + FEATURES
-        + "-"
-        + CLASSES
-        + ", batch "
-        + BATCH;
+  public GrowthBenchmark() {
+    super(
+        "growth",
+        "scaling with the number of learners, in virtual time on one core: softmax "
+            + FEATURES
+            + "-"
+            + CLASSES
+            + ", batch "
+            + BATCH);
   }
 
   @Override
@@ -56,14 +53,14 @@ public final class GrowthBenchmark implements Benchmark {
             FIXED,
             "pushes/s",
             sizes,
-            (n, data) -> new Grown(n, data, 1, 1),
+            (n, data) -> grown(n, data, 1, 1),
             List.of(),
             "cache misses on models and version vectors"),
         comparison(
             ALONE,
             "pushes/s",
             sizes,
-            (n, data) -> new Grown(n, data, NEVER, 1),
+            (n, data) -> grown(n, data, NEVER, 1),
             List.of(last(sizes), sizes[0]),
             "cache misses, and version vectors with one entry per learner up to 1,024"
                 + " learners"),
@@ -71,7 +68,7 @@ public final class GrowthBenchmark implements Benchmark {
             LAW,
             "updates/s",
             sizes,
-            (n, data) -> new Grown(n, data, 1, harmonic(n)),
+            (n, data) -> grown(n, data, 1, harmonic(n)),
             List.of(),
             "pushes, H(n−1) for each update"),
         comparison(
@@ -162,31 +159,10 @@ public final class GrowthBenchmark implements Benchmark {
     return sizes[sizes.length - 1];
   }
 
-  /** Measures the throughput of a given number of learners in virtual time. */
-  private static final class Grown implements Contender {
-    private final String name;
-    private final VirtualLearners learners;
-    private final double perPush;
-
-    Grown(int learners, DataSet data, double updateRate, double pushRate) {
-      name = label(learners);
-      this.learners = new VirtualLearners(crowd(learners, updateRate, pushRate), data);
-      perPush = 1 / pushRate;
-    }
-
-    @Override
-    public String name() {
-      return name;
-    }
-
-    @Override
-    public double measure(double seconds) {
-      return learners.measure(seconds) * perPush;
-    }
-
-    @Override
-    public void close() {
-      learners.close();
-    }
+  /** Measures the pushes of learners in virtual time, divided by their gossip rate. */
+  private static Contender grown(int size, DataSet data, double updateRate, double pushRate) {
+    VirtualLearners learners = new VirtualLearners(crowd(size, updateRate, pushRate), data);
+    return new SimpleContender(
+        label(size), seconds -> learners.measure(seconds) / pushRate, learners);
   }
 }

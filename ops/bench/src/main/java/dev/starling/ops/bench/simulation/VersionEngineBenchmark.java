@@ -8,19 +8,14 @@ import java.util.List;
 import java.util.Locale;
 
 /** Measures gossip events per second on one core, in virtual time without training, at λ = ln n. */
-public final class VersionEngineBenchmark implements Benchmark {
+public final class VersionEngineBenchmark extends Benchmark {
   static final int ORIGINS = StalenessExperiment.DEFAULT_TRACKED;
   private static final int FEW = 1_000;
   private static final int MANY = 1_000_000;
 
-  @Override
-  public String name() {
-    return "version-engine";
-  }
-
-  @Override
-  public String title() {
-    return "gossip events of the version engine, " + ORIGINS + " origins, one core";
+  public VersionEngineBenchmark() {
+    super(
+        "version-engine", "gossip events of the version engine, " + ORIGINS + " origins, one core");
   }
 
   @Override

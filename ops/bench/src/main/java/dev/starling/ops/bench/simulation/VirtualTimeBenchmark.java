@@ -13,7 +13,7 @@ import java.util.Locale;
  * Measures training throughput in virtual time, with the same learners as in real time, on one core
  * and without network faults.
  */
-public final class VirtualTimeBenchmark implements Benchmark {
+public final class VirtualTimeBenchmark extends Benchmark {
   /** The model has one more weight than this, for the bias. */
   private static final int FEATURES = 56;
 
@@ -21,16 +21,12 @@ public final class VirtualTimeBenchmark implements Benchmark {
   private static final int[] LEARNERS = {100, 4_140};
   private static final int[] FEW_LEARNERS = {10, 20};
 
-  @Override
-  public String name() {
-    return "virtual-time";
-  }
-
-  @Override
-  public String title() {
-    return "pushes in virtual time through Learner, logistic regression with "
-        + (FEATURES + 1)
-        + " weights, versions on, one core";
+  public VirtualTimeBenchmark() {
+    super(
+        "virtual-time",
+        "pushes in virtual time through Learner, logistic regression with "
+            + (FEATURES + 1)
+            + " weights, versions on, one core");
   }
 
   @Override

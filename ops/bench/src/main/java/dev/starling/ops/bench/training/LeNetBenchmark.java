@@ -9,19 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Single-threaded SGD throughput of a learner whose model is LeNet. */
-public final class LeNetBenchmark implements Benchmark {
+public final class LeNetBenchmark extends Benchmark {
   private static final int CLASSES = 10;
   private static final int BATCH = 32;
   private static final StepCase STEP = new StepCase("lenet", BATCH, false);
 
-  @Override
-  public String name() {
-    return "lenet";
-  }
-
-  @Override
-  public String title() {
-    return "SGD of a learner, LeNet on images of 28 × 28, one thread";
+  public LeNetBenchmark() {
+    super("lenet", "SGD of a learner, LeNet on images of 28 × 28, one thread");
   }
 
   @Override
@@ -38,7 +32,7 @@ public final class LeNetBenchmark implements Benchmark {
     DataSet data = GeneratedData.of(pace.size(6_000, 300), pace.size(784, 16), CLASSES);
     List<Contender> all = new ArrayList<>(List.of(new LearnerSteps(data, STEP)));
     if (!pace.small()) {
-      TorchSteps.start(data, STEP).ifPresent(all::add);
+      StepBaselines.torch(data, STEP).ifPresent(all::add);
     }
     return all;
   }

@@ -12,7 +12,6 @@ import java.lang.management.ThreadInfo;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -74,7 +73,7 @@ final class MeasuredNode implements AutoCloseable {
    * lanes got no CPU time, because per-update values are undefined without updates.
    */
   Done during(double seconds) {
-    pause(seconds);
+    Stopwatch.pause(seconds);
     long[] ids = threads.getAllThreadIds();
     boolean[] lanes = lanes(ids);
     long[] bytesBefore = threads.getThreadAllocatedBytes(ids);
@@ -83,7 +82,7 @@ final class MeasuredNode implements AutoCloseable {
     double passed;
     long[] counts;
     do {
-      pause(seconds);
+      Stopwatch.pause(seconds);
       passed = (clock.nanoTime() - begunNs) / Stopwatch.NS_PER_SECOND;
       counts = counts();
     } while (counts[1] == countsBefore[1] && passed < MAX_STILL_SECONDS);
@@ -124,13 +123,6 @@ final class MeasuredNode implements AutoCloseable {
       lanes[i] = infos[i] != null && infos[i].getThreadName().startsWith(LANE);
     }
     return lanes;
-  }
-
-  private void pause(double seconds) {
-    long until = clock.nanoTime() + (long) (seconds * Stopwatch.NS_PER_SECOND);
-    while (clock.nanoTime() < until) {
-      LockSupport.parkNanos(until - clock.nanoTime());
-    }
   }
 
   /** Ends the run first, because closing a node with active learners waits ten seconds for them. */

@@ -12,19 +12,15 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /** Measures the time and allocation overhead of running learners as sharded actors on a lane. */
-public final class NodeBenchmark implements Benchmark {
+public final class NodeBenchmark extends Benchmark {
   private static final String PLAIN = "plain gossip";
   private static final int LEARNERS = 4;
   private static final double HARMONIC = 1 + 1 / 2.0 + 1 / 3.0;
 
-  @Override
-  public String name() {
-    return "node";
-  }
-
-  @Override
-  public String title() {
-    return LEARNERS + " sharded learners on one lane at λ = r·H(n−1), MLP of 196-100-10, batch 32";
+  public NodeBenchmark() {
+    super(
+        "node",
+        LEARNERS + " sharded learners on one lane at λ = r·H(n−1), MLP of 196-100-10, batch 32");
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.List;
  * Single-threaded throughput of a learner: SGD on data shaped like Fashion-MNIST, and AdamW on a
  * table.
  */
-public final class SgdBenchmark implements Benchmark {
+public final class SgdBenchmark extends Benchmark {
   private static final int CLASSES = 10;
   private static final int[] BATCHES = {32, 128};
   private static final int[] HIDDEN = {100, 0};
@@ -24,14 +24,8 @@ public final class SgdBenchmark implements Benchmark {
           new StepCase("mlp:128,128,128", 256, true),
           new StepCase("tabular:128,128,128", 256, true));
 
-  @Override
-  public String name() {
-    return "sgd";
-  }
-
-  @Override
-  public String title() {
-    return "Steps of a learner on one thread: SGD on 784 pixels, AdamW on 32 columns";
+  public SgdBenchmark() {
+    super("sgd", "Steps of a learner on one thread: SGD on 784 pixels, AdamW on 32 columns");
   }
 
   @Override
@@ -72,7 +66,7 @@ public final class SgdBenchmark implements Benchmark {
         contenders(
             data, new StepCase(hidden == 0 ? "softmax" : "mlp:" + hidden, batch, false), pace);
     if (!pace.small()) {
-      Dl4jSteps.start(data, hidden, batch).ifPresent(all::add);
+      StepBaselines.dl4j(data, hidden, batch).ifPresent(all::add);
     }
     return all;
   }
@@ -81,7 +75,7 @@ public final class SgdBenchmark implements Benchmark {
     List<Contender> all =
         new ArrayList<>(List.of(new LearnerSteps(data, step), new BareProducts(data, step)));
     if (!pace.small()) {
-      TorchSteps.start(data, step).ifPresent(all::add);
+      StepBaselines.torch(data, step).ifPresent(all::add);
     }
     return all;
   }

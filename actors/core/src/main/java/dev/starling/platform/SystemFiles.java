@@ -1,4 +1,4 @@
-package dev.starling.ops.doctor;
+package dev.starling.platform;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /** Reads system information from small files and from the output of commands. Stateless. */
-final class SystemFiles {
+public final class SystemFiles {
   private static final long TIMEOUT_SECONDS = 2;
   private static final int MAX_FILE_BYTES = 1 << 14;
   private static final int MAX_ANSWER_BYTES = 4096;
@@ -21,7 +21,7 @@ final class SystemFiles {
    * Returns the contents of a small file, or an empty string if it is unreadable. Uses a single
    * read, because files in /proc/sys return nothing on a second one.
    */
-  static String text(Path file) {
+  public static String text(Path file) {
     byte[] buffer = new byte[MAX_FILE_BYTES];
     try (InputStream in = Files.newInputStream(file)) {
       return new String(buffer, 0, Math.max(0, in.read(buffer)), StandardCharsets.ISO_8859_1);
@@ -31,18 +31,33 @@ final class SystemFiles {
   }
 
   /** Parses the file as one non-negative integer; empty if that fails. */
-  static OptionalLong number(Path file) {
+  public static OptionalLong number(Path file) {
     String text = text(file).strip();
     return text.matches("[0-9]{1,18}")
         ? OptionalLong.of(Long.parseLong(text))
         : OptionalLong.empty();
   }
 
+  /** Returns the value of the first line {@code key: value}, as in {@code /proc/self/status}. */
+  public static Optional<String> field(Path file, String key) {
+    return text(file)
+        .lines()
+        .map(line -> line.split(":", 2))
+        .filter(parts -> parts.length == 2 && parts[0].strip().equals(key))
+        .map(parts -> parts[1].strip())
+        .findFirst();
+  }
+
+  /** Returns a {@link #field} whose unit is KiB, converted to bytes. */
+  public static Optional<Long> bytes(Path file, String key) {
+    return field(file, key).map(value -> 1024 * Long.parseLong(value.replaceAll("\\D", "")));
+  }
+
   /**
    * Runs a command and returns its output; empty if the command is missing, fails or exceeds the
    * two-second timeout.
    */
-  static Optional<String> answer(String... command) {
+  public static Optional<String> answer(String... command) {
     try {
       Process process =
           new ProcessBuilder(command)
