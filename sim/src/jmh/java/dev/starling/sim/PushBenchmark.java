@@ -9,6 +9,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import dev.starling.run.Latency;
+import dev.starling.run.NetworkOptions;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,7 @@
 package dev.starling.sim;
 
 import dev.starling.keys.Keys;
+import dev.starling.run.VirtualTime;
 import java.util.List;
 
 /**

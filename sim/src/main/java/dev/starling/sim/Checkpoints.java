@@ -4,6 +4,7 @@ import dev.starling.checkpoint.Checkpoint;
 import dev.starling.checkpoint.CheckpointImage;
 import dev.starling.checkpoint.DamagedCheckpointException;
 import dev.starling.learning.Learner;
+import dev.starling.run.VirtualTime;
 import java.nio.ByteBuffer;
 
 /**

@@ -11,6 +11,8 @@ import dev.starling.measure.LinkLog;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.run.NetworkOptions;
+import dev.starling.run.PushFaults;
 import dev.starling.version.VersionVector;
 
 /**
@@ -21,6 +23,9 @@ import dev.starling.version.VersionVector;
 final class FaultyNetwork implements AutoCloseable {
   private static final double NANOS = 1e9;
 
+  /** The limit on the parameters of all messages in flight. */
+  private static final long MAX_BYTES_IN_FLIGHT = 8L << 30;
+
   private final NetworkOptions options;
   private final VirtualSlot[] slots;
   private final FrameCut cut;
@@ -29,8 +34,9 @@ final class FaultyNetwork implements AutoCloseable {
   private final VirtualFrame frame;
   private final SentMessage peerMessage = new SentMessage();
   private final ParameterView slice = new ParameterView();
-  private final MessagePool flights;
-  private final FramesInFlight arrivals = new FramesInFlight();
+  private final Pool<MessageInFlight> flights = new Pool<>(this::newFlight);
+  private final Pool<Arrival> arrivalPool = new Pool<>(Arrival::new);
+  private final EventQueue arrivals = new EventQueue();
   private final Link[] links;
   private final DeadlineQueue linkTurns;
 
@@ -68,7 +74,6 @@ final class FaultyNetwork implements AutoCloseable {
     this.cut = cut;
     this.trace = trace;
     frame = new VirtualFrame(cut);
-    flights = new MessagePool(cut);
     instant = options.isInstant();
     faults = new PushFaults[slots.length];
     for (int i = 0; i < slots.length; i++) {
@@ -95,11 +100,7 @@ final class FaultyNetwork implements AutoCloseable {
     if (machines != null && releases.nextDeadlineNs() < arrivals.nextNs()) {
       slots[releases.poll()].onSent(Offer.SENT, nowNs);
     } else if (arrivals.nextNs() <= linkTurns.nextDeadlineNs()) {
-      MessageInFlight flight = arrivals.nextFlight();
-      int from = arrivals.nextFromFrame();
-      int to = arrivals.nextToFrame();
-      arrivals.removeNext();
-      arrive(flight, from, to, nowNs);
+      arrivals.runNext(nowNs);
     } else {
       turnLink(linkTurns.poll(), nowNs);
     }
@@ -145,12 +146,12 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   NetworkCounters counters() {
-    return counts.counters(flights.inFlight());
+    return counts.counters(flights.inUse());
   }
 
   @Override
   public void close() {
-    flights.close();
+    flights.clear(MessageInFlight::close);
   }
 
   /** A fast path for {@link #send} with the same trace and counts, usually in a single input. */
@@ -253,6 +254,15 @@ final class FaultyNetwork implements AutoCloseable {
     return flight;
   }
 
+  private MessageInFlight newFlight() {
+    if ((flights.inUse() + 1L) * cut.parameters() * Float.BYTES > MAX_BYTES_IN_FLIGHT) {
+      throw new IllegalStateException(
+          "%d pushes of %d parameters are in flight at once, more than %d bytes: shorten network.latency or lower the gossip rate"
+              .formatted(flights.inUse(), cut.parameters(), MAX_BYTES_IN_FLIGHT));
+    }
+    return new MessageInFlight(cut);
+  }
+
   private void emitWhole(MessageInFlight flight, int frames, ParameterVector from, long nowNs) {
     int parameters = flight.message.endParameter - flight.message.firstParameter;
     if (parameters > 0) {
@@ -260,7 +270,7 @@ final class FaultyNetwork implements AutoCloseable {
       counts.copiedBytes += (long) parameters * Float.BYTES;
     }
     if (faults[flight.message.source].keepsFramesTogether()) {
-      arrivals.add(nowNs + flight.latencyNs, flight, 0, frames);
+      schedule(nowNs + flight.latencyNs, flight, 0, frames);
       return;
     }
     for (int i = 0; i < frames; i++) {
@@ -274,8 +284,17 @@ final class FaultyNetwork implements AutoCloseable {
       counts.framesFaulty++;
       account(flight, 1);
     } else {
-      arrivals.add(nowNs + flight.latencyNs + senderFaults.delayNs(), flight, index, index + 1);
+      schedule(nowNs + flight.latencyNs + senderFaults.delayNs(), flight, index, index + 1);
     }
+  }
+
+  /** Schedules frames {@code from} to {@code to} − 1 of a copy to arrive at {@code atNs}. */
+  private void schedule(long atNs, MessageInFlight flight, int from, int to) {
+    Arrival arrival = arrivalPool.take();
+    arrival.flight = flight;
+    arrival.from = from;
+    arrival.to = to;
+    arrivals.at(atNs, arrival);
   }
 
   private void arrive(MessageInFlight flight, int from, int to, long nowNs) {
@@ -404,5 +423,18 @@ final class FaultyNetwork implements AutoCloseable {
     }
     account(flight, frames);
     return frames;
+  }
+
+  /** The arrival of consecutive frames of one copy. */
+  private final class Arrival extends EventQueue.Event {
+    private MessageInFlight flight;
+    private int from;
+    private int to;
+
+    @Override
+    void run() {
+      arrive(flight, from, to, arrivals.nowNs());
+      arrivalPool.giveBack(this);
+    }
   }
 }

@@ -10,16 +10,11 @@ import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LinkLog;
-import dev.starling.params.ParameterVector;
-import dev.starling.params.ParameterView;
 import dev.starling.random.RandomStream;
+import dev.starling.run.PushFaults;
 import dev.starling.wire.FrameWriter;
-import java.util.ArrayDeque;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.PriorityQueue;
-import org.agrona.UnsafeApi;
-import org.agrona.collections.Long2LongHashMap;
+import java.util.function.Consumer;
 
 /**
  * Hosts the {@link MachineExchange}s of a simulation: carries their frames over the machines' links
@@ -38,14 +33,12 @@ final class MachineExchanges implements AutoCloseable {
   private final PushFaults[] faults;
   private final Endpoint[] endpoints;
   private final DeadlineQueue polls;
-  private final PriorityQueue<Flight> flights =
-      new PriorityQueue<>(
-          Comparator.<Flight>comparingLong(flight -> flight.arrivalNs)
-              .thenComparingLong(flight -> flight.order));
-  private final ArrayDeque<Flight> idle = new ArrayDeque<>();
+  private final EventQueue arrivals = new EventQueue();
+  private final FrameStreams streams = new FrameStreams(arrivals);
+  private final Consumer<FrameStreams.Copy> receiver = this::arrive;
   private final NetworkAccumulator counts;
   private Delegates delegates;
-  private long sent;
+  private long openedStreams;
   private long nowNs;
 
   /**
@@ -91,17 +84,13 @@ final class MachineExchanges implements AutoCloseable {
 
   /** Returns the time of the next event; {@link Long#MAX_VALUE} if there is none. */
   long nextNs() {
-    return Math.min(
-        polls.nextDeadlineNs(), flights.isEmpty() ? Long.MAX_VALUE : flights.peek().arrivalNs);
+    return Math.min(polls.nextDeadlineNs(), arrivals.nextNs());
   }
 
   /** Processes the next event; at one instant, arrivals precede polls. */
   void advance(long timeNs) {
     nowNs = timeNs;
-    if (!flights.isEmpty() && flights.peek().arrivalNs <= polls.nextDeadlineNs()) {
-      Flight flight = flights.poll();
-      arrive(flight.frame);
-      idle.push(flight);
+    if (arrivals.runNext(polls.nextDeadlineNs())) {
       return;
     }
     int learner = polls.poll();
@@ -136,17 +125,15 @@ final class MachineExchanges implements AutoCloseable {
     for (int learner = 0; learner < slots.length; learner++) {
       silence(learner);
     }
-    idle.addAll(flights);
-    flights.clear();
-    idle.forEach(Flight::close);
-    idle.clear();
+    streams.close();
   }
 
   private void pollAt(int learner, long timeNs) {
     polls.set(learner, bursts.runsAtNs(learner, slots.length, timeNs));
   }
 
-  private void arrive(ExchangeFrame frame) {
+  private void arrive(FrameStreams.Copy copy) {
+    ExchangeFrame frame = copy.frame();
     VirtualSlot target = slots[frame.target()];
     if (target.isAbsent()) {
       counts.framesAbsent++;
@@ -156,6 +143,7 @@ final class MachineExchanges implements AutoCloseable {
       endpointOf(target.id()).exchange.onFrame(frame, nowNs);
       follow(target.id(), nowNs);
     }
+    copy.release();
   }
 
   private Endpoint endpointOf(int learner) {
@@ -174,13 +162,16 @@ final class MachineExchanges implements AutoCloseable {
     /** The peers to which the request, or the reply, in progress is lost. */
     private final BitSet[] lostTo = {new BitSet(), new BitSet()};
 
-    private final Long2LongHashMap lastArrivalNsTo = new Long2LongHashMap(-1);
+    /** The stream to learner 0; those to the other learners follow. */
+    private final long firstStream;
 
     /** The latency that {@code network.latency} adds to the latest message. */
     private long extraLatencyNs;
 
     Endpoint(int id) {
       this.id = id;
+      firstStream = openedStreams;
+      openedStreams += slots.length;
       machine = machines.of(id);
       long stream = (long) slots[id].incarnation() << Integer.SIZE | id;
       exchange =
@@ -211,14 +202,8 @@ final class MachineExchanges implements AutoCloseable {
         extraLatencyNs = faults[id].latencyNs();
       }
       dueNs += extraLatencyNs;
-      Flight flight = idle.isEmpty() ? new Flight() : idle.pop();
-      flight.capture(frame);
-      // The transport keeps the frames to a peer in order.
-      dueNs = Math.max(dueNs, lastArrivalNsTo.get(frame.target()));
-      lastArrivalNsTo.put(frame.target(), dueNs);
-      flight.arrivalNs = bursts.runsAtNs(frame.target(), slots.length, dueNs);
-      flight.order = sent++;
-      flights.add(flight);
+      dueNs = streams.inOrder(firstStream + frame.target(), dueNs);
+      streams.send(frame, bursts.runsAtNs(frame.target(), slots.length, dueNs), receiver);
       return true;
     }
 
@@ -259,43 +244,6 @@ final class MachineExchanges implements AutoCloseable {
     @Override
     public long cpuNs() {
       return 0;
-    }
-  }
-
-  /** A copy of a frame on its way. */
-  private static final class Flight implements AutoCloseable {
-    private final ExchangeFrame frame = new ExchangeFrame();
-    private final ParameterView view = new ParameterView();
-    private long[] versions = {};
-    private ParameterVector words;
-    private long arrivalNs;
-    private long order;
-
-    void capture(ExchangeFrame leaving) {
-      frame.aimLike(leaving);
-      int length = leaving.length();
-      if (leaving.carriesVersions()) {
-        if (versions.length < leaving.offset() + length) {
-          versions = new long[leaving.offset() + length];
-        }
-        leaving.copyVersions(versions, leaving.offset());
-        frame.carry(leaving.kind(), versions, leaving.offset(), length);
-        return;
-      }
-      if (words == null || words.length() < length) {
-        close();
-        words = ParameterVector.allocate(length);
-      }
-      UnsafeApi.copyMemory(
-          leaving.parameters().address(), words.address(), (long) length * Float.BYTES);
-      frame.carry(leaving.kind(), leaving.offset(), view.wrap(words, 0, length));
-    }
-
-    @Override
-    public void close() {
-      if (words != null) {
-        words.close();
-      }
     }
   }
 }

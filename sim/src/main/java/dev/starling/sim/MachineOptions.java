@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.keys.Keys;
+import dev.starling.run.NetworkOptions;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 

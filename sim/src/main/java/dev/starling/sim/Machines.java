@@ -15,6 +15,7 @@ import dev.starling.measure.LinkLog;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.run.NodeControl;
+import dev.starling.run.VirtualTime;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 

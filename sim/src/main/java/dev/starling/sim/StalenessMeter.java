@@ -8,6 +8,7 @@ import dev.starling.measure.LinkTable;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.SteadyWindow;
+import dev.starling.run.VirtualTime;
 import dev.starling.version.Origins;
 import java.util.function.DoubleUnaryOperator;
 

@@ -18,6 +18,7 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LinkLog;
 import dev.starling.random.RandomStream;
+import dev.starling.run.ChurnQueue;
 import dev.starling.run.InputLog;
 import dev.starling.run.LearnerHost;
 import dev.starling.run.LearnerSource;
@@ -111,7 +112,7 @@ public final class VirtualCluster implements AutoCloseable {
               RandomStream.named(seed, "step-time", id));
     }
     prefetcher = new PrefetchScheduler(slots, wakes, options.network().isInstant());
-    Churn churn = new Churn(options.churn(), learners, seed);
+    ChurnQueue churn = new ChurnQueue(options.churn(), learners, seed);
     checkpoints = new Checkpoints(options.churn().checkpointSeconds(), learners, seed);
     membership = new VirtualMembership(this, slots, source, churn, checkpoints, presence);
     try {

@@ -5,6 +5,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.run.ChurnEvent;
+import dev.starling.run.ChurnQueue;
 import dev.starling.run.LearnerSource;
 import dev.starling.summary.ChurnSummary;
 import java.util.BitSet;
@@ -14,7 +15,7 @@ final class VirtualMembership {
   private final VirtualCluster cluster;
   private final VirtualSlot[] slots;
   private final LearnerSource source;
-  private final Churn churn;
+  private final ChurnQueue churn;
   private final Checkpoints checkpoints;
   private final LearnerPresence presence;
   private LearnerCounters departed;
@@ -24,7 +25,7 @@ final class VirtualMembership {
       VirtualCluster cluster,
       VirtualSlot[] slots,
       LearnerSource source,
-      Churn churn,
+      ChurnQueue churn,
       Checkpoints checkpoints,
       LearnerPresence presence) {
     this.cluster = cluster;
@@ -75,7 +76,7 @@ final class VirtualMembership {
   /** Processes the next churn event or notice. */
   void advance(long nowNs) {
     if (churn.isNoticeNext()) {
-      Churn.Notice notice = churn.takeNotice();
+      ChurnQueue.Notice notice = churn.takeNotice();
       tell(notice.learner(), notice.live());
       return;
     }

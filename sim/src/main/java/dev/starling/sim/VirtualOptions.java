@@ -1,6 +1,8 @@
 package dev.starling.sim;
 
 import dev.starling.keys.Keys;
+import dev.starling.run.ChurnOptions;
+import dev.starling.run.NetworkOptions;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**

@@ -6,7 +6,8 @@
  *   VirtualRun        a run from its description to its scores
  *     VirtualCluster  the event queue, and a VirtualSlot for each learner
  *       FaultyNetwork   latency, bandwidth, loss, duplication, reordering, partitions
- *       Churn           joins, departures and speed changes, and their detection by peers
+ *       MachineExchanges   the exchanges between machines, over FrameStreams
+ *       ChurnQueue      joins, departures and speed changes, and their detection by peers
  *     StalenessMeter, Scoring   measure what a node measures, for the shared ReportAggregator
  * </pre>
  *
@@ -20,7 +21,7 @@
  * takes no time. A speed factor scales the time between a learner's updates.
  *
  * <p><b>Network.</b> An instant push is mixed from its source's own memory. Any other is copied,
- * frame by frame as it leaves. {@link dev.starling.sim.NetworkOptions} documents the options. A
+ * frame by frame as it leaves. {@link dev.starling.run.NetworkOptions} documents the options. A
  * frame that is due to leave after its source has diverged is withheld.
  *
  * <p><b>Determinism.</b> Each use and learner has its own named random stream, so enabling an

@@ -9,6 +9,7 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.run.LearnerSource;
+import dev.starling.run.NetworkOptions;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import java.util.function.IntFunction;

@@ -10,6 +10,7 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.run.ChurnEvent;
+import dev.starling.run.ChurnOptions;
 import dev.starling.summary.ChurnSummary;
 import dev.starling.version.Version;
 import java.util.List;

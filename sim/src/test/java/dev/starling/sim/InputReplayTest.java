@@ -13,6 +13,7 @@ import dev.starling.params.ParameterVector;
 import dev.starling.recording.InputRecorder;
 import dev.starling.recording.InputReplay;
 import dev.starling.run.Latency;
+import dev.starling.run.NetworkOptions;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;

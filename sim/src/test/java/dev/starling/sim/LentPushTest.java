@@ -9,6 +9,7 @@ import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.random.RandomStream;
+import dev.starling.run.NetworkOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

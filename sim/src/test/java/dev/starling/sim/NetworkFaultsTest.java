@@ -8,6 +8,8 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.random.RandomStream;
 import dev.starling.run.Latency;
+import dev.starling.run.NetworkOptions;
+import dev.starling.run.NetworkPartition;
 import dev.starling.wire.FrameWriter;
 import java.util.Arrays;
 import java.util.BitSet;

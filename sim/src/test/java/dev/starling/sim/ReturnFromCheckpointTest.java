@@ -10,6 +10,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.run.ChurnEvent;
+import dev.starling.run.ChurnOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

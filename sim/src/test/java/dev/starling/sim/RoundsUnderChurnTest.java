@@ -6,6 +6,7 @@ import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.run.ChurnEvent;
+import dev.starling.run.ChurnOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

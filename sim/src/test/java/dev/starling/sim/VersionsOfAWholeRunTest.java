@@ -10,6 +10,7 @@ import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.run.InputLog;
+import dev.starling.run.NetworkOptions;
 import dev.starling.sim.staleness.VersionMatrix;
 import dev.starling.version.Origins;
 import java.util.BitSet;

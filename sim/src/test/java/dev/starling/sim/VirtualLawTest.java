@@ -14,6 +14,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.run.Latency;
+import dev.starling.run.NetworkOptions;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,7 @@ import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.run.ChurnEvent;
+import dev.starling.run.ChurnOptions;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.data.Offset;

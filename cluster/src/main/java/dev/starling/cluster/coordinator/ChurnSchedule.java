@@ -3,8 +3,9 @@ package dev.starling.cluster.coordinator;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.messages.NodePlan;
 import dev.starling.run.ChurnEvent;
+import dev.starling.run.ChurnOptions;
 import dev.starling.run.ChurnPlan;
-import java.util.ArrayDeque;
+import dev.starling.run.ChurnQueue;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * seconds of run time. Used by one thread.
  */
 final class ChurnSchedule {
-  private final ChurnPlan plan;
+  private final ChurnQueue queue;
   private final BitSet liveAtFirst;
 
   /** The learners that are present according to the plan, with or without a slot. */
@@ -39,13 +40,11 @@ final class ChurnSchedule {
   /** Per learner, how often it has been started. */
   private final int[] incarnations;
 
-  private final ArrayDeque<Notice> notices = new ArrayDeque<>();
-  private int next;
   private double learnerSeconds;
   private double countedUntil;
 
   ChurnSchedule(ChurnPlan plan, int learners) {
-    this.plan = plan;
+    queue = new ChurnQueue(ChurnOptions.of(plan.events(), plan.detectionSeconds()), learners, 0);
     liveAtFirst = plan.liveAtFirst(learners);
     planned = (BitSet) liveAtFirst.clone();
     live = (BitSet) liveAtFirst.clone();
@@ -56,9 +55,7 @@ final class ChurnSchedule {
 
   /** Returns the time of the next event; infinite if there is none. */
   double nextSeconds() {
-    double event =
-        next == plan.events().size() ? Double.POSITIVE_INFINITY : plan.events().get(next).seconds();
-    return notices.isEmpty() ? event : Math.min(event, notices.peek().seconds());
+    return queue.nextNs() == Long.MAX_VALUE ? Double.POSITIVE_INFINITY : queue.nextNs() / 1e9;
   }
 
   /** Applies all events up to {@code nowSeconds}, and returns whether there were any. */
@@ -66,11 +63,11 @@ final class ChurnSchedule {
     countUntil(nowSeconds);
     boolean isDue = nextSeconds() <= nowSeconds;
     while (nextSeconds() <= nowSeconds) {
-      if (!notices.isEmpty() && notices.peek().seconds() <= nextSeconds()) {
-        Notice notice = notices.poll();
-        known.set(notice.learner(), notice.isPresent() && !lost.get(notice.learner()));
+      if (queue.isNoticeNext()) {
+        ChurnQueue.Notice notice = queue.takeNotice();
+        known.set(notice.learner(), notice.live() && !lost.get(notice.learner()));
       } else {
-        apply(next++);
+        applyNext();
       }
     }
     return isDue;
@@ -148,8 +145,10 @@ final class ChurnSchedule {
     countedUntil = nowSeconds;
   }
 
-  private void apply(int index) {
-    ChurnEvent event = plan.events().get(index);
+  private void applyNext() {
+    int index = queue.taken();
+    long dueNs = queue.nextNs();
+    ChurnEvent event = queue.takeEvent(dueNs);
     int learner = event.learner();
     switch (event.kind()) {
       case JOIN -> {
@@ -158,7 +157,7 @@ final class ChurnSchedule {
               learner, new NodePlan.Churn(index, coming(learner, incarnations[learner]++)));
           planned.set(learner);
           live.set(learner, !lost.get(learner));
-          giveNotice(event);
+          queue.giveNotice(learner, true, dueNs);
         }
       }
       case LEAVE, CRASH -> {
@@ -167,7 +166,7 @@ final class ChurnSchedule {
           planned.clear(learner);
           live.clear(learner);
           if (event.kind() == ChurnEvent.Kind.CRASH) {
-            giveNotice(event);
+            queue.giveNotice(learner, false, dueNs);
           } else {
             known.clear(learner);
           }
@@ -188,15 +187,4 @@ final class ChurnSchedule {
         findsAModel ? LearnerChange.Kind.AWAIT_MODEL : LearnerChange.Kind.START;
     return LearnerChange.coming(learner, kind, incarnation);
   }
-
-  /** Schedules the notice to peers after the plan's detection time. */
-  private void giveNotice(ChurnEvent event) {
-    notices.add(
-        new Notice(
-            event.seconds() + plan.detectionSeconds(),
-            event.learner(),
-            event.kind() == ChurnEvent.Kind.JOIN));
-  }
-
-  private record Notice(double seconds, int learner, boolean isPresent) {}
 }

@@ -6,6 +6,7 @@ import dev.starling.learning.exchange.MachineExchange;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.push.LagSampler;
 import dev.starling.measure.LaneCounter;
+import dev.starling.run.PushFaults;
 import dev.starling.wire.FrameFault;
 import dev.starling.wire.FrameFlyweight;
 import io.aeron.logbuffer.FragmentHandler;
@@ -126,12 +127,8 @@ public final class FrameReceiver implements FragmentHandler {
     } else if (MachineExchange.isMove(frame.kind())) {
       // Faults were injected on the way to the delegate.
       run.exchanges().onRelayed(frame);
-    } else if (run.faults().isLost(frame)) {
-      log.add(LaneCounter.DROPPED_FAULT, 1);
-    } else if (run.faults().hold()) {
-      delayOrDouble(taker, buffer, offset, length, header.sessionId());
     } else {
-      deliver(taker);
+      injectFaults(taker, buffer, offset, length, header.sessionId());
     }
     frame.release();
   }
@@ -158,12 +155,16 @@ public final class FrameReceiver implements FragmentHandler {
     taker.onFrame(frame, clock.nanoTime());
   }
 
-  private void delayOrDouble(
+  private void injectFaults(
       FrameRun.Taker taker, DirectBuffer buffer, int offset, int length, int session) {
-    long nowNs = clock.nanoTime();
-    long delayNs = run.faults().delayNs(frame);
-    if (run.faults().isDoubled(frame)) {
-      long dueNs = nowNs + delayNs + InjectedFaults.SECOND_COPY_LAG_NS;
+    PushFaults faults = run.faults().of(frame);
+    if (faults.losesPush()) {
+      log.add(LaneCounter.DROPPED_FAULT, 1);
+      return;
+    }
+    long delayNs = faults.latencyNs();
+    if (faults.duplicatesPush()) {
+      long dueNs = clock.nanoTime() + delayNs + InjectedFaults.SECOND_COPY_LAG_NS;
       if (DuplicatedPushes.handles(frame.kind())) {
         countHeld(copies.keep(frame, taker.parameters(), buffer, offset, length, dueNs));
       } else {
@@ -171,7 +172,7 @@ public final class FrameReceiver implements FragmentHandler {
       }
     }
     if (delayNs > 0) {
-      hold(buffer, offset, length, session, nowNs + delayNs);
+      hold(buffer, offset, length, session, clock.nanoTime() + delayNs);
     } else {
       deliver(taker);
     }

@@ -1,9 +1,9 @@
 package dev.starling.cluster.frames;
 
 import dev.starling.learning.message.FrameView;
-import dev.starling.random.RandomStream;
-import dev.starling.run.Latency;
 import dev.starling.run.LinkSelection;
+import dev.starling.run.NetworkOptions;
+import dev.starling.run.PushFaults;
 import dev.starling.run.RunDescription;
 
 /**
@@ -15,60 +15,34 @@ public final class InjectedFaults {
   /** Delay of a duplicate after the (possibly delayed) last frame of the original push. */
   static final long SECOND_COPY_LAG_NS = 1_000_000;
 
+  /** Injects no faults. */
+  public static final InjectedFaults NONE = new InjectedFaults(RunDescription.Faults.NONE, 0, 0);
+
+  private final NetworkOptions network;
+  private final LinkSelection links;
+  private final boolean isOn;
   private final long seed;
   private final int learners;
-  private final double loss;
-  private final double duplication;
-  private final Latency delay;
-  private final LinkSelection links;
 
-  /** Creates an instance that injects no faults. */
-  public InjectedFaults() {
-    seed = 0;
-    learners = 0;
-    loss = 0;
-    duplication = 0;
-    delay = Latency.NONE;
-    links = LinkSelection.parse("links", "*>*");
+  public InjectedFaults(RunDescription.Faults faults, long seed, int learners) {
+    network =
+        NetworkOptions.PERFECT
+            .with()
+            .loss(faults.loss())
+            .duplication(faults.duplication())
+            .latency(faults.delayOfPush())
+            .build();
+    links = faults.selectedLinks();
+    isOn = !network.equals(NetworkOptions.PERFECT);
+    this.seed = seed;
+    this.learners = learners;
   }
 
-  public InjectedFaults(RunDescription run) {
-    seed = run.seed();
-    learners = run.learners();
-    loss = run.faults().loss();
-    duplication = run.faults().duplication();
-    delay = run.faults().delayOfPush();
-    links = run.faults().selectedLinks();
-  }
-
-  /** Returns whether frames may have to be buffered for later delivery. */
-  boolean hold() {
-    return duplication > 0 || !delay.isNone();
-  }
-
-  /** Returns whether the push that {@code frame} belongs to is dropped. */
-  boolean isLost(FrameView frame) {
-    return loss > 0 && happens(frame, "loss", loss);
-  }
-
-  /** Returns whether the push that {@code frame} belongs to is duplicated. */
-  boolean isDoubled(FrameView frame) {
-    return duplication > 0 && happens(frame, "duplication", duplication);
-  }
-
-  /** Returns the delay of the push that {@code frame} belongs to. */
-  long delayNs(FrameView frame) {
-    return delay.isNone() || !links.contains(frame.source(), frame.target())
-        ? 0
-        : delay.drawNs(draw(frame, "delay"));
-  }
-
-  private boolean happens(FrameView frame, String fault, double share) {
-    return links.contains(frame.source(), frame.target())
-        && draw(frame, fault).nextDouble() < share;
-  }
-
-  private RandomStream draw(FrameView frame, String fault) {
-    return RandomStream.named(seed, fault, frame.pushSequence() * learners + frame.source());
+  /** Returns the faults of the push that {@code frame} belongs to; each is to be drawn once. */
+  PushFaults of(FrameView frame) {
+    return isOn && links.contains(frame.source(), frame.target())
+        ? new PushFaults(
+            network, network.loss(), seed, frame.pushSequence() * learners + frame.source())
+        : PushFaults.NONE;
   }
 }

@@ -31,7 +31,6 @@ final class MemberLinks implements FrameRun, FrameRun.Taker, FrameRun.Exchanges,
   private final NanoClock clock;
   private final long key;
   private final RunSeal seal;
-  private final InjectedFaults faults = new InjectedFaults();
   private final VersionLimits limits = new VersionLimits(ExternalLearner.SLOTS);
   private final LaneLink link = new LaneLink();
   private long bytesReceived;
@@ -71,7 +70,7 @@ final class MemberLinks implements FrameRun, FrameRun.Taker, FrameRun.Exchanges,
 
   @Override
   public InjectedFaults faults() {
-    return faults;
+    return InjectedFaults.NONE;
   }
 
   @Override

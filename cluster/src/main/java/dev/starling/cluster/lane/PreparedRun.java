@@ -65,7 +65,11 @@ public final class PreparedRun {
     this.saver = saverOf(assembly.description(), listener);
     this.links = new LinkLog(assembly.origins());
     this.listener = listener;
-    faults = new InjectedFaults(assembly.description());
+    faults =
+        new InjectedFaults(
+            assembly.description().faults(),
+            assembly.description().seed(),
+            assembly.description().learners());
     egress = EgressLimit.of(assembly.description().faults().egressBytesPerSecond());
     liveAtFirst = description().churn().liveAtFirst(description().learners());
   }

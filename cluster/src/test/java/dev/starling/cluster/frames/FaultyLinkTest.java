@@ -8,6 +8,7 @@ import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
+import dev.starling.run.PushFaults;
 import dev.starling.run.RunDescription;
 import dev.starling.wire.FrameFlyweight;
 import dev.starling.wire.FrameWriter;
@@ -33,17 +34,17 @@ class FaultyLinkTest {
     double delayNs = 0;
     for (int sequence = 0; sequence < 20_000; sequence++) {
       wrap(3, 5, sequence);
-      boolean isLost = faults.isLost(frame);
-      boolean isDoubled = faults.isDoubled(frame);
-      long heldNs = faults.delayNs(frame);
+      boolean isLost = faults.of(frame).losesPush();
+      boolean isDoubled = faults.of(frame).duplicatesPush();
+      long heldNs = faults.of(frame).latencyNs();
       lost += isLost ? 1 : 0;
       doubled += isDoubled ? 1 : 0;
       delayNs += heldNs;
       assertThat(heldNs).isBetween(10_000_000L, 30_000_000L);
       wrap(3, 5, sequence);
-      assertThat(faults.isLost(frame)).isEqualTo(isLost);
-      assertThat(faults.isDoubled(frame)).isEqualTo(isDoubled);
-      assertThat(faults.delayNs(frame)).isEqualTo(heldNs);
+      assertThat(faults.of(frame).losesPush()).isEqualTo(isLost);
+      assertThat(faults.of(frame).duplicatesPush()).isEqualTo(isDoubled);
+      assertThat(faults.of(frame).latencyNs()).isEqualTo(heldNs);
     }
     assertThat(lost / 20_000.0).isCloseTo(0.3, within(0.015));
     assertThat(doubled / 20_000.0).isCloseTo(0.2, within(0.015));
@@ -54,14 +55,14 @@ class FaultyLinkTest {
   void shouldLeaveOtherLinksAlone() {
     InjectedFaults faults = faults(1, "fixed:1", 1, "3>5");
     wrap(3, 5, 1);
-    assertThat(faults.isLost(frame)).isTrue();
-    assertThat(faults.isDoubled(frame)).isTrue();
-    assertThat(faults.delayNs(frame)).isEqualTo(1_000_000_000L);
+    assertThat(faults.of(frame).losesPush()).isTrue();
+    assertThat(faults.of(frame).duplicatesPush()).isTrue();
+    assertThat(faults.of(frame).latencyNs()).isEqualTo(1_000_000_000L);
     wrap(5, 3, 1);
-    assertThat(faults.isLost(frame)).isFalse();
-    assertThat(faults.isDoubled(frame)).isFalse();
-    assertThat(faults.delayNs(frame)).isZero();
-    assertThat(faults(0, "none", 0, "").hold()).isFalse();
+    assertThat(faults.of(frame).losesPush()).isFalse();
+    assertThat(faults.of(frame).duplicatesPush()).isFalse();
+    assertThat(faults.of(frame).latencyNs()).isZero();
+    assertThat(faults(0, "none", 0, "").of(frame)).isSameAs(PushFaults.NONE);
   }
 
   @Test
@@ -81,8 +82,7 @@ class FaultyLinkTest {
 
   private static InjectedFaults faults(double loss, String delay, double twice, String links) {
     return new InjectedFaults(
-        LaneRig.describe(
-            LEARNERS, PACED, 20, new RunDescription.Faults(loss, delay, twice, links, 0, "")));
+        new RunDescription.Faults(loss, delay, twice, links, 0, ""), 1, LEARNERS);
   }
 
   private void wrap(int source, int target, long sequence) {

@@ -240,7 +240,7 @@ class FrameSizesTest {
       this(
           learner,
           new LaneLink(),
-          new InjectedFaults(),
+          InjectedFaults.NONE,
           new RunSeal(RunSecret.NONE, KEY),
           new VersionLimits(ExternalLearner.SLOTS));
     }

@@ -1,24 +1,41 @@
 package dev.starling.sim.group;
 
+import dev.starling.learning.exchange.ExchangeFrame;
 import dev.starling.random.RandomStream;
+import dev.starling.sim.EventQueue;
+import dev.starling.sim.FrameStreams;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * A group in virtual time, with one machine per member. The caller adds members and scripts their
- * trainers; the same seed and script give the same run. Used by one thread.
+ * trainers; the same seed and script give the same run.
+ *
+ * <p>Heartbeats and frames each keep their order on a path, as over TCP, but may be lost.
+ * Heartbeats take no bandwidth. Used by one thread.
  */
 public final class VirtualGroup implements AutoCloseable {
+  private static final String PREFIX = "machine-";
+
   private final long seed;
   private final EventQueue events = new EventQueue();
-  private final GroupNetwork network;
+  private final FrameStreams streams = new FrameStreams(events);
+  private final GroupLink.Schedule links;
+  private final RandomStream losses;
+  private final VirtualNode[] nodes;
+  private final long[] uplinkFreeNs;
   private final List<VirtualMember> members = new ArrayList<>();
   private int sessions;
 
   public VirtualGroup(int machines, GroupLink.Schedule links, long seed) {
     this.seed = seed;
-    network = new GroupNetwork(machines, links, events, RandomStream.named(seed, "losses", 0));
+    this.links = links;
+    losses = RandomStream.named(seed, "losses", 0);
+    nodes = new VirtualNode[machines];
+    uplinkFreeNs = new long[machines];
   }
 
   /**
@@ -51,12 +68,70 @@ public final class VirtualGroup implements AutoCloseable {
     return true;
   }
 
-  EventQueue events() {
-    return events;
+  static String addressOf(int machine) {
+    return PREFIX + machine;
   }
 
-  GroupNetwork network() {
-    return network;
+  static int machineOf(String address) {
+    return Integer.parseInt(address, PREFIX.length(), address.length(), 10);
+  }
+
+  int machines() {
+    return nodes.length;
+  }
+
+  void bind(int machine, VirtualNode node) {
+    if (nodeAt(machine) != null) {
+      throw new IllegalStateException(addressOf(machine) + " already has a node");
+    }
+    nodes[machine] = node;
+  }
+
+  /** Returns the live node of a machine; null if there is none. */
+  VirtualNode nodeAt(int machine) {
+    return nodes[machine] != null && nodes[machine].isAlive() ? nodes[machine] : null;
+  }
+
+  /** Whether a connection from one machine to a node on another would be accepted. */
+  boolean isOpen(int from, int to) {
+    return nodeAt(to) != null && link(from, to).loss() < 1 && link(to, from).loss() < 1;
+  }
+
+  /** Sends a control message to the node that the machine has when the message arrives. */
+  void send(int from, int to, Consumer<VirtualNode> delivery) {
+    GroupLink link = link(from, to);
+    if (!loses(link)) {
+      long arrivalNs = streams.inOrder(streamOf(from, to, false), nowNs() + link.latencyNs());
+      after(arrivalNs - nowNs(), () -> Optional.ofNullable(nodeAt(to)).ifPresent(delivery));
+    }
+  }
+
+  /**
+   * Sends a frame to {@code node}, and not to a later node of the same machine.
+   *
+   * @return the time at which the frame will have left the sender's machine
+   */
+  long send(int from, int to, ExchangeFrame frame, int bytes, Consumer<FrameStreams.Copy> node) {
+    GroupLink link = link(from, to);
+    double seconds = (double) bytes * Byte.SIZE / link.bitsPerSecond();
+    uplinkFreeNs[from] = Math.max(nowNs(), uplinkFreeNs[from]) + (long) (seconds * 1e9);
+    if (!loses(link)) {
+      long earliestNs = uplinkFreeNs[from] + link.latencyNs();
+      streams.send(frame, streams.inOrder(streamOf(from, to, true), earliestNs), node);
+    }
+    return uplinkFreeNs[from];
+  }
+
+  private GroupLink link(int from, int to) {
+    return links.between(from, to, nowNs());
+  }
+
+  private boolean loses(GroupLink link) {
+    return link.loss() > 0 && losses.nextDouble() < link.loss();
+  }
+
+  private long streamOf(int from, int to, boolean isOfFrames) {
+    return 2L * (from * nodes.length + to) + (isOfFrames ? 1 : 0);
   }
 
   int nextSession() {
@@ -66,6 +141,6 @@ public final class VirtualGroup implements AutoCloseable {
   @Override
   public void close() {
     members.forEach(VirtualMember::close);
-    network.close();
+    streams.close();
   }
 }

@@ -82,7 +82,7 @@ public final class VirtualMember {
   /** Starts a node in place of one that was killed. */
   public void startNode() {
     shared.add(HeaderWord.NODE_STARTS, 1);
-    String address = GroupNetwork.addressOf(options.machine());
+    String address = VirtualGroup.addressOf(options.machine());
     MemberIdentity self =
         new VirtualIdentity(id, startedMs, shared.get(HeaderWord.NODE_STARTS), address);
     RandomStream draws = RandomStream.named(random.nextLong(), "member", 0);

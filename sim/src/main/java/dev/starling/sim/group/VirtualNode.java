@@ -12,6 +12,7 @@ import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.random.RandomStream;
+import dev.starling.sim.FrameStreams;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,14 +35,13 @@ final class VirtualNode implements HeartbeatPort {
   private final MemberIdentity self;
   private final int machine;
   private final SharedModel shared;
-  private final GroupNetwork network;
-  private final EventQueue events;
+  private final VirtualGroup group;
   private final Runnable afterCycle;
   private final ExternalLearner learner;
   private final VirtualStreams streams;
   private final Member member;
   private final Roster roster;
-  private final Queue<GroupFrame> received = new ArrayDeque<>();
+  private final Queue<FrameStreams.Copy> received = new ArrayDeque<>();
 
   /** The machines to search: those listed, and those of former peers. */
   private final boolean[] isSearched;
@@ -68,15 +68,14 @@ final class VirtualNode implements HeartbeatPort {
     this.shared = shared;
     this.afterCycle = afterCycle;
     machine = options.machine();
-    network = group.network();
-    events = group.events();
-    network.bind(machine, this);
+    this.group = group;
+    group.bind(machine, this);
     learner = new ExternalLearner(shared);
-    streams = new VirtualStreams(this, learner, network, events, group.nextSession());
-    member = new Member(self, options.settings(), shared, learner, streams, random, events.nowNs());
+    streams = new VirtualStreams(this, learner, group);
+    member = new Member(self, options.settings(), shared, learner, streams, random, group.nowNs());
     state = member.state();
     roster = new Roster(self, this);
-    isSearched = new boolean[network.machines()];
+    isSearched = new boolean[group.machines()];
     for (int other = 0; other < isSearched.length; other++) {
       isSearched[other] = options.isListed().test(other);
     }
@@ -85,7 +84,7 @@ final class VirtualNode implements HeartbeatPort {
   }
 
   private void repeat(long firstNs, long intervalNs, Runnable action) {
-    events.after(
+    group.after(
         firstNs,
         () -> {
           if (isAlive) {
@@ -99,8 +98,8 @@ final class VirtualNode implements HeartbeatPort {
   private void search() {
     List<String> open = new ArrayList<>();
     for (int other = 0; other < isSearched.length; other++) {
-      if (isSearched[other] && other != machine && network.isOpen(machine, other)) {
-        open.add(GroupNetwork.addressOf(other));
+      if (isSearched[other] && other != machine && group.isOpen(machine, other)) {
+        open.add(VirtualGroup.addressOf(other));
       }
     }
     roster.onFound(open);
@@ -108,7 +107,7 @@ final class VirtualNode implements HeartbeatPort {
 
   private void tick() {
     roster.onTick();
-    roster.peerAddresses().forEach(address -> isSearched[GroupNetwork.machineOf(address)] = true);
+    roster.peerAddresses().forEach(address -> isSearched[VirtualGroup.machineOf(address)] = true);
   }
 
   @Override
@@ -125,7 +124,7 @@ final class VirtualNode implements HeartbeatPort {
   }
 
   private void send(String address, Consumer<VirtualNode> delivery) {
-    network.send(machine, GroupNetwork.machineOf(address), delivery);
+    group.send(machine, VirtualGroup.machineOf(address), delivery);
   }
 
   private void onHeartbeat(MemberReport heartbeat) {
@@ -143,12 +142,13 @@ final class VirtualNode implements HeartbeatPort {
     wake();
   }
 
-  void onFrame(GroupFrame frame) {
+  void onFrame(FrameStreams.Copy copy, int session) {
+    copy.frame().inSession(session);
     if (isAlive) {
-      received.add(frame);
+      received.add(copy);
       wake();
     } else {
-      network.release(frame);
+      copy.release();
     }
   }
 
@@ -158,14 +158,14 @@ final class VirtualNode implements HeartbeatPort {
 
   /** Makes sure of a duty cycle within this time. Each cycle must ask anew for a later one. */
   void wakeAfter(long delayNs) {
-    if (events.nowNs() + delayNs < cycleNs) {
-      cycleNs = events.nowNs() + delayNs;
-      events.after(delayNs, this::cycle);
+    if (group.nowNs() + delayNs < cycleNs) {
+      cycleNs = group.nowNs() + delayNs;
+      group.after(delayNs, this::cycle);
     }
   }
 
   private void cycle() {
-    if (!isAlive || events.nowNs() != cycleNs) {
+    if (!isAlive || group.nowNs() != cycleNs) {
       return;
     }
     cycleNs = NEVER;
@@ -175,13 +175,13 @@ final class VirtualNode implements HeartbeatPort {
       member.onPeers(peers);
     }
     while (!received.isEmpty()) {
-      GroupFrame frame = received.remove();
-      if (frame.target() == learner.id()) {
-        member.onFrame(frame, events.nowNs());
+      FrameStreams.Copy copy = received.remove();
+      if (copy.frame().target() == learner.id()) {
+        member.onFrame(copy.frame(), group.nowNs());
       }
-      network.release(frame);
+      copy.release();
     }
-    member.poll(events.nowNs());
+    member.poll(group.nowNs());
     member.writeStatistics();
     shared.add(HeaderWord.BYTES_SENT, streams.takeBytesSent());
     MemberState next = member.state();
@@ -197,7 +197,7 @@ final class VirtualNode implements HeartbeatPort {
   VirtualNode holderOf(int slot) {
     Peer peer = peers.at(slot);
     VirtualNode node =
-        peer == null ? null : network.nodeAt(GroupNetwork.machineOf(peer.identity().address()));
+        peer == null ? null : group.nodeAt(VirtualGroup.machineOf(peer.identity().address()));
     return node != null && node.self.equals(peer.identity()) ? node : null;
   }
 

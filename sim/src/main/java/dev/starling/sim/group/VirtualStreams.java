@@ -7,6 +7,7 @@ import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.Offer;
 import dev.starling.params.ParameterView;
+import dev.starling.wire.FrameWriter;
 
 /**
  * The {@link ModelPort} of a simulated node. Each slice of θ is copied when its frame is sent, and
@@ -14,11 +15,16 @@ import dev.starling.params.ParameterView;
  * frame, so a simulation relies on the member's and the receiver's checks alone.
  */
 final class VirtualStreams implements ModelPort {
+  /** The most words of a frame. As on a real link, frames end inside the mirror's blocks. */
+  static final int MAX_FRAME_LENGTH = 3_000;
+
   private final VirtualNode node;
   private final ExternalLearner learner;
-  private final GroupNetwork network;
-  private final EventQueue events;
+  private final VirtualGroup group;
+
+  /** Distinguishes this node's frames from those of all others. */
   private final int session;
+
   private final Transfer[] transfers = new Transfer[ExternalLearner.SLOTS];
 
   /** By slot: the time at which the stream's last frame will have left. */
@@ -39,20 +45,11 @@ final class VirtualStreams implements ModelPort {
     Offer outcome;
   }
 
-  /**
-   * @param session distinguishes this node's frames from those of all others
-   */
-  VirtualStreams(
-      VirtualNode node,
-      ExternalLearner learner,
-      GroupNetwork network,
-      EventQueue events,
-      int session) {
+  VirtualStreams(VirtualNode node, ExternalLearner learner, VirtualGroup group) {
     this.node = node;
     this.learner = learner;
-    this.network = network;
-    this.events = events;
-    this.session = session;
+    this.group = group;
+    session = group.nextSession();
   }
 
   /** Returns the bytes of the frames sent since the last call. */
@@ -67,12 +64,12 @@ final class VirtualStreams implements ModelPort {
     if (node.holderOf(slot) == null) {
       return ExchangeHost.NOT_CONNECTED;
     }
-    return hasRoom(slot) ? GroupFrame.MAX_LENGTH * Float.BYTES : ExchangeHost.FULL;
+    return hasRoom(slot) ? MAX_FRAME_LENGTH * Float.BYTES : ExchangeHost.FULL;
   }
 
   /** A stream buffers what the link sends until the next duty cycle. */
   private boolean hasRoom(int slot) {
-    long waitNs = drainedNs[slot] - VirtualNode.CYCLE_NS - events.nowNs();
+    long waitNs = drainedNs[slot] - VirtualNode.CYCLE_NS - group.nowNs();
     if (waitNs > 0) {
       node.wakeAfter(Math.max(waitNs, VirtualNode.CYCLE_NS));
     }
@@ -120,7 +117,7 @@ final class VirtualStreams implements ModelPort {
       part.carry(FrameKind.PUSH_VERSIONS, transfer.versions, 0, transfer.versions.length);
       transfer.next = 0;
     } else {
-      int count = Math.min(GroupFrame.MAX_LENGTH, learner.parameters().length() - transfer.next);
+      int count = Math.min(MAX_FRAME_LENGTH, learner.parameters().length() - transfer.next);
       slice.wrap(learner.parameters(), transfer.next, count);
       part.carry(FrameKind.PUSH_PARAMETERS, transfer.next, slice);
       transfer.next += count;
@@ -128,11 +125,19 @@ final class VirtualStreams implements ModelPort {
     transmit(part, transfer.receiver);
   }
 
-  private void transmit(ExchangeFrame original, VirtualNode receiver) {
-    GroupFrame frame = network.borrow();
-    int bytes = frame.fill(session, original);
+  private void transmit(ExchangeFrame frame, VirtualNode receiver) {
+    int bytes =
+        frame.carriesVersions()
+            ? FrameWriter.versionFrameBytes(frame.length())
+            : FrameWriter.parameterFrameBytes(frame.length());
     bytesSent += bytes;
-    drainedNs[original.target()] = network.send(node.machine(), receiver, frame, bytes);
+    drainedNs[frame.target()] =
+        group.send(
+            node.machine(),
+            receiver.machine(),
+            frame,
+            bytes,
+            copy -> receiver.onFrame(copy, session));
   }
 
   @Override

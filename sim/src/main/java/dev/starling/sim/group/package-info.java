@@ -4,7 +4,7 @@
  *
  * <pre>
  *   GroupTraining       trains a built-in model in a group, for experiments
- *     VirtualGroup      the event queue and the GroupNetwork
+ *     VirtualGroup      the event queue, and the links between machines
  *       VirtualMember   a trainer, its shared memory, and a VirtualNode that can be restarted
  * </pre>
  *

@@ -2,9 +2,9 @@ package dev.starling.sim.trial;
 
 import dev.starling.config.RunConfig;
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.run.ChurnOptions;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
-import dev.starling.sim.ChurnOptions;
 import dev.starling.sim.VirtualOptionsReader;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;

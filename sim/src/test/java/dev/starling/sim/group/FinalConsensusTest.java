@@ -86,7 +86,7 @@ class FinalConsensusTest {
     long before = members.get(1).shared().get(HeaderWord.BYTES_SENT);
     finish(members, 0, 6, 6);
     fixture.runUntil(() -> members.get(0).state().request().donor() == members.get(1).id());
-    long firstBlockBytes = 2L * GroupFrame.MAX_LENGTH * Float.BYTES;
+    long firstBlockBytes = 2L * VirtualStreams.MAX_FRAME_LENGTH * Float.BYTES;
     fixture.runUntil(
         () -> members.get(1).shared().get(HeaderWord.BYTES_SENT) - before > firstBlockBytes);
 

@@ -7,7 +7,8 @@ import dev.starling.params.ParameterView;
 
 /**
  * A frame that a {@link MachineExchange} hands to its host. The payload is borrowed, and the object
- * is reused for each frame. Its session is 0, which no stream has. Used by one thread.
+ * is reused for each frame. Its session is 0, which no stream has, unless a simulated stream sets
+ * it. Used by one thread.
  */
 public final class ExchangeFrame extends ReusedFrame {
   private long[] versions;
@@ -31,6 +32,11 @@ public final class ExchangeFrame extends ReusedFrame {
   /** Copies the header of another frame. */
   public ExchangeFrame aimLike(FrameView other) {
     copyHeader(other);
+    return this;
+  }
+
+  public ExchangeFrame inSession(int stream) {
+    session = stream;
     return this;
   }
 

@@ -1,4 +1,4 @@
-package dev.starling.sim;
+package dev.starling.run;
 
 import dev.starling.keys.Keys;
 import java.util.BitSet;

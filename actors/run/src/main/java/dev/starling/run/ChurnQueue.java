@@ -1,9 +1,7 @@
-package dev.starling.sim;
+package dev.starling.run;
 
 import dev.starling.learning.DeadlineQueue;
 import dev.starling.random.RandomStream;
-import dev.starling.run.ChurnEvent;
-import dev.starling.run.ChurnPlan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -13,9 +11,10 @@ import java.util.List;
 /**
  * The time-ordered queue of scheduled churn events, random churn events, and the notices by which
  * peers learn of them. At one instant, notices come first, then scheduled events in their given
- * order, then random events by learner id. Used by one thread.
+ * order, then random events by learner id. Serves the simulator and the coordinator. Used by one
+ * thread.
  */
-final class Churn {
+public final class ChurnQueue {
   private final ChurnOptions options;
   private final int learners;
   private final List<ChurnEvent> events;
@@ -25,7 +24,7 @@ final class Churn {
   private final ArrayDeque<Notice> notices = new ArrayDeque<>();
   private int nextEvent;
 
-  Churn(ChurnOptions options, int learners, long seed) {
+  public ChurnQueue(ChurnOptions options, int learners, long seed) {
     this.options = options;
     this.learners = learners;
     events = new ArrayList<>(options.events());
@@ -46,27 +45,27 @@ final class Churn {
   }
 
   /** Returns the learners that join after the start. */
-  BitSet absentAtFirst() {
+  public BitSet absentAtFirst() {
     BitSet absent = new ChurnPlan(events, options.detectionSeconds()).liveAtFirst(learners);
     absent.flip(0, learners);
     return absent;
   }
 
   /** Returns the time of the next event or notice; {@link Long#MAX_VALUE} if there is none. */
-  long nextNs() {
+  public long nextNs() {
     return Math.min(noticeNs(), Math.min(eventNs(), synthetic.nextDeadlineNs()));
   }
 
-  boolean isNoticeNext() {
+  public boolean isNoticeNext() {
     return noticeNs() <= eventNs() && noticeNs() <= synthetic.nextDeadlineNs();
   }
 
-  Notice takeNotice() {
+  public Notice takeNotice() {
     return notices.poll();
   }
 
   /** Removes and returns the next event, ignoring notices. */
-  ChurnEvent takeEvent(long nowNs) {
+  public ChurnEvent takeEvent(long nowNs) {
     if (eventNs() <= synthetic.nextDeadlineNs()) {
       return events.get(nextEvent++);
     }
@@ -78,8 +77,13 @@ final class Churn {
     return ChurnEvent.of(0, id, comes ? ChurnEvent.Kind.JOIN : goes);
   }
 
+  /** Returns the number of scheduled events that have been taken. */
+  public int taken() {
+    return nextEvent;
+  }
+
   /** Schedules the notice to peers after the detection time. */
-  void giveNotice(int learner, boolean live, long nowNs) {
+  public void giveNotice(int learner, boolean live, long nowNs) {
     notices.add(new Notice(nowNs + VirtualTime.nanos(options.detectionSeconds()), learner, live));
   }
 
@@ -102,5 +106,5 @@ final class Churn {
    * Tells all peers at {@code timeNs} whether {@code learner} is live. All notices have the same
    * delay, so they stay in order.
    */
-  record Notice(long timeNs, int learner, boolean live) {}
+  public record Notice(long timeNs, int learner, boolean live) {}
 }

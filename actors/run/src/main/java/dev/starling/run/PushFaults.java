@@ -1,13 +1,17 @@
-package dev.starling.sim;
+package dev.starling.run;
 
 import dev.starling.random.RandomStream;
 import java.util.List;
 
 /**
- * Draws the faults of one source's pushes. Each kind of fault has its own random stream, so
- * enabling one does not shift the draws of another. Used by one thread.
+ * Draws the faults of a sequence of pushes: all pushes of one source in the simulator, and a single
+ * push on a node. Each kind of fault has its own random stream, so enabling one does not shift the
+ * draws of another. Used by one thread.
  */
-final class PushFaults {
+public final class PushFaults {
+  /** Draws nothing, so that all threads may share it. */
+  public static final PushFaults NONE = new PushFaults(NetworkOptions.PERFECT, 0, 0, 0);
+
   private final NetworkOptions options;
   private final double loss;
   private final List<NetworkPartition> partitions;
@@ -18,34 +22,35 @@ final class PushFaults {
   private final RandomStream delays;
 
   /**
-   * Creates the streams of one source.
+   * Creates the streams of one sequence.
    *
    * @param loss probability that a whole push is lost, over all causes
+   * @param id identifies the sequence within the run
    */
-  PushFaults(NetworkOptions options, double loss, long seed, int source) {
+  public PushFaults(NetworkOptions options, double loss, long seed, long id) {
     this.options = options;
     this.loss = loss;
     partitions = options.partitions();
-    losses = RandomStream.named(seed, "network-loss", source);
-    duplicates = RandomStream.named(seed, "network-duplication", source);
-    latencies = RandomStream.named(seed, "network-latency", source);
-    frameLosses = RandomStream.named(seed, "network-frame-loss", source);
-    delays = RandomStream.named(seed, "network-reordering", source);
+    losses = RandomStream.named(seed, "network-loss", id);
+    duplicates = RandomStream.named(seed, "network-duplication", id);
+    latencies = RandomStream.named(seed, "network-latency", id);
+    frameLosses = RandomStream.named(seed, "network-frame-loss", id);
+    delays = RandomStream.named(seed, "network-reordering", id);
   }
 
-  boolean losesPush() {
+  public boolean losesPush() {
     return loss > 0 && losses.nextDouble() < loss;
   }
 
-  boolean duplicatesPush() {
+  public boolean duplicatesPush() {
     return options.duplication() > 0 && duplicates.nextDouble() < options.duplication();
   }
 
-  long latencyNs() {
+  public long latencyNs() {
     return options.latency().isNone() ? 0 : options.latency().drawNs(latencies);
   }
 
-  boolean losesFrame(int source, int target, long nowNs) {
+  public boolean losesFrame(int source, int target, long nowNs) {
     if (options.frameLoss() > 0 && frameLosses.nextDouble() < options.frameLoss()) {
       return true;
     }
@@ -58,19 +63,19 @@ final class PushFaults {
   }
 
   /** Draws the extra delay of a frame. */
-  long delayNs() {
+  public long delayNs() {
     return options.reordering() > 0 && delays.nextDouble() < options.reordering()
         ? VirtualTime.nanos(options.reorderingSeconds() * delays.nextDouble())
         : 0;
   }
 
   /** Returns whether all frames of a push arrive, or are lost, together. */
-  boolean keepsFramesTogether() {
+  public boolean keepsFramesTogether() {
     return options.frameLoss() == 0 && options.reordering() == 0 && partitions.isEmpty();
   }
 
   /** Returns whether there are neither faults nor latency. */
-  boolean isHarmless() {
+  public boolean isHarmless() {
     return loss == 0
         && options.duplication() == 0
         && options.latency().isNone()

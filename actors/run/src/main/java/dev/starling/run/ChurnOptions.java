@@ -1,7 +1,6 @@
-package dev.starling.sim;
+package dev.starling.run;
 
 import dev.starling.keys.Keys;
-import dev.starling.run.ChurnEvent;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
@@ -60,7 +59,7 @@ public record ChurnOptions(
   }
 
   /** Returns whether any learner may restart, and so lose its update count. */
-  boolean restartsLearners() {
+  public boolean restartsLearners() {
     return isSynthetic() || events.stream().anyMatch(event -> event.kind() == ChurnEvent.Kind.JOIN);
   }
 }

@@ -1,10 +1,10 @@
-package dev.starling.sim;
+package dev.starling.run;
 
 /** Converts configured seconds to the simulator's clock, which counts nanoseconds. */
-final class VirtualTime {
+public final class VirtualTime {
   private VirtualTime() {}
 
-  static long nanos(double seconds) {
+  public static long nanos(double seconds) {
     return (long) (seconds * 1e9);
   }
 }

@@ -1,7 +1,6 @@
-package dev.starling.sim;
+package dev.starling.run;
 
 import dev.starling.keys.Keys;
-import dev.starling.run.Latency;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
@@ -64,13 +63,13 @@ public record NetworkOptions(
   }
 
   /** Returns the bandwidth of one learner's link; 0 for no limit. */
-  double bytesPerSecondOf(int learner, int learners) {
+  public double bytesPerSecondOf(int learner, int learners) {
     int block = (int) ((long) learner * bandwidthFactors.size() / learners);
     return bytesPerSecond * bandwidthFactors.get(block);
   }
 
   /** Returns whether pushes arrive instantly, so that they need not be copied. */
-  boolean isInstant() {
+  public boolean isInstant() {
     return latency.isNone() && bytesPerSecond == 0 && reordering == 0;
   }
 }
