@@ -1,7 +1,5 @@
 package dev.starling.sim;
 
-import dev.starling.gossiprate.GossipPlan;
-import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
@@ -11,7 +9,6 @@ import dev.starling.run.InputLog;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Span;
 import dev.starling.timeline.Timeline;
-import java.util.BitSet;
 
 /**
  * Records one learner's activity on a timeline in virtual time. Each learner has two timeline
@@ -21,16 +18,17 @@ import java.util.BitSet;
 public final class LearnerTimeline implements InputLog {
   private static final int THREADS = 2;
 
+  private final VirtualCluster cluster;
   private final Timeline timeline;
   private final int learner;
-  private long nowNs;
   private long stepFromNs;
   private long sendFromNs;
   private int target = Span.NOBODY;
   private long mixed = Span.UNREPORTED;
   private long mixedNs;
 
-  private LearnerTimeline(Timeline timeline, int learner) {
+  private LearnerTimeline(VirtualCluster cluster, Timeline timeline, int learner) {
+    this.cluster = cluster;
     this.timeline = timeline;
     this.learner = learner;
   }
@@ -38,7 +36,7 @@ public final class LearnerTimeline implements InputLog {
   /** Records all learners of {@code cluster}; call before it starts. */
   public static void follow(VirtualCluster cluster, Timeline timeline) {
     for (int id = 0; id < cluster.size(); id++) {
-      cluster.record(id, new LearnerTimeline(timeline, id));
+      cluster.record(id, new LearnerTimeline(cluster, timeline, id));
     }
   }
 
@@ -47,36 +45,14 @@ public final class LearnerTimeline implements InputLog {
   }
 
   @Override
-  public void onStart(long nowNs) {
-    this.nowNs = nowNs;
-  }
-
-  @Override
-  public void onAwaitModel(long updatesMade, long elapsedNs, long nowNs) {
-    this.nowNs = nowNs;
-  }
-
-  @Override
-  public void onRestored(long nowNs) {
-    this.nowNs = nowNs;
-  }
-
-  @Override
   public void onStep(long nowNs) {
-    this.nowNs = nowNs;
     long step = Span.of(Occupation.STEP, learner, Span.NOBODY);
     timeline.add(THREADS * learner, step, Math.min(stepFromNs, nowNs), nowNs);
-  }
-
-  @Override
-  public void onGossipTick(long nowNs) {
-    this.nowNs = nowNs;
   }
 
   /** Records the frames of one model that arrive at the same instant as a single span. */
   @Override
   public void onFrame(FrameView frame, long nowNs) {
-    this.nowNs = nowNs;
     long mix = Span.of(Occupation.MIX, learner, frame.source());
     if (mix != mixed || nowNs != mixedNs) {
       mixed = mix;
@@ -87,7 +63,6 @@ public final class LearnerTimeline implements InputLog {
 
   @Override
   public void onPushSent(Offer outcome, long nowNs) {
-    this.nowNs = nowNs;
     if (outcome == Offer.SENT) {
       long send = Span.of(Occupation.SEND, learner, target);
       timeline.add(THREADS * learner + 1, send, sendFromNs, nowNs);
@@ -95,38 +70,18 @@ public final class LearnerTimeline implements InputLog {
   }
 
   @Override
-  public void onPeersChanged(BitSet live, long nowNs) {
-    this.nowNs = nowNs;
-  }
-
-  @Override
-  public void onPlan(GossipPlan plan, long nowNs) {
-    this.nowNs = nowNs;
-  }
-
-  @Override
-  public void onStop(long nowNs) {
-    this.nowNs = nowNs;
-  }
-
-  @Override
-  public void onEnd(Learner gone) {
-    // All spans have already been recorded.
-  }
-
-  @Override
   public LearnerEffects recording(LearnerEffects performing) {
     return new LearnerEffects() {
       @Override
       public void push(int peer) {
-        sendFromNs = nowNs;
+        sendFromNs = cluster.nowNs();
         target = peer;
         performing.push(peer);
       }
 
       @Override
       public void send(PeerMessage peerMessage) {
-        sendFromNs = nowNs;
+        sendFromNs = cluster.nowNs();
         target = peerMessage.target();
         performing.send(peerMessage);
       }
@@ -134,7 +89,7 @@ public final class LearnerTimeline implements InputLog {
       @Override
       public void wakeAt(Wake kind, long deadlineNs) {
         if (kind == Wake.STEP) {
-          stepFromNs = Math.max(nowNs, deadlineNs);
+          stepFromNs = Math.max(cluster.nowNs(), deadlineNs);
         }
         performing.wakeAt(kind, deadlineNs);
       }

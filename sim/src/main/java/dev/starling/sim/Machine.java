@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.gossiprate.NodeSum;
 import dev.starling.measure.CounterTotals;
 import dev.starling.run.NodeControl;
 
@@ -78,14 +79,14 @@ final class Machine {
   long transmit(long bytes, long nowNs) {
     linkFreeNs =
         Math.max(linkFreeNs, nowNs) + linkNs(bytes * options.transport().wireOverhead, nowNs);
-    measured.addLinkBytes(bytes);
+    measured.add(NodeSum.LINK_BYTES, bytes);
     return linkFreeNs;
   }
 
   /** Returns when little enough of the last transmission is unsent for its sender to go on. */
   long release(long nowNs) {
     long releaseNs = roomNs(nowNs);
-    measured.addBlocked(Math.max(0, releaseNs - Math.max(nowNs, blockedUntilNs)));
+    measured.add(NodeSum.BLOCKED_NS, Math.max(0, releaseNs - Math.max(nowNs, blockedUntilNs)));
     blockedUntilNs = Math.max(blockedUntilNs, releaseNs);
     return releaseNs;
   }

@@ -3,6 +3,7 @@ package dev.starling.sim;
 import dev.starling.algorithm.compress.SliceEncoder;
 import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice;
+import dev.starling.gossiprate.NodeSum;
 import dev.starling.gossiprate.Placement;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
@@ -96,7 +97,7 @@ final class Machines implements AutoCloseable {
   /** Counts a learner's updates, and lets its machine's controller act. */
   void onUpdates(int learner, long made, long nowNs) {
     Machine machine = of(learner);
-    machine.measured.addModels(slots[learner].learner().takeGossipedModels());
+    machine.measured.add(NodeSum.MODELS, slots[learner].learner().takeGossipedModels());
     machine.onUpdates(made, nowNs, counters);
     follow(machine, nowNs);
   }

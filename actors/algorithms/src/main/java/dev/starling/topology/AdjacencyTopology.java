@@ -1,6 +1,7 @@
 package dev.starling.topology;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** A static graph stored as adjacency lists. */
 final class AdjacencyTopology implements Topology {
@@ -49,22 +50,11 @@ final class AdjacencyTopology implements Topology {
 
   /** Returns the distinct readers of {@code learner} over one period, in ascending order. */
   private static int[] readers(MixingRounds rounds, int learner) {
-    int[] all = new int[rounds.period()];
-    int count = 0;
-    for (int round = 0; round < rounds.period(); round++) {
-      for (int reader : rounds.readers(learner, round)) {
-        all = count == all.length ? Arrays.copyOf(all, 2 * count) : all;
-        all[count++] = reader;
-      }
-    }
-    Arrays.sort(all, 0, count);
-    int kept = 0;
-    for (int at = 0; at < count; at++) {
-      if (kept == 0 || all[at] != all[kept - 1]) {
-        all[kept++] = all[at];
-      }
-    }
-    return Arrays.copyOf(all, kept);
+    return IntStream.range(0, rounds.period())
+        .flatMap(round -> Arrays.stream(rounds.readers(learner, round)))
+        .sorted()
+        .distinct()
+        .toArray();
   }
 
   @Override

@@ -68,7 +68,7 @@ public record GraphFacts(
 
   private static double rho(MixingRounds rounds) {
     return rounds.period() == 0
-        ? DrawnRate.perRound(rounds)
+        ? SpectralGap.rhoPerRound(rounds)
         : SpectralGap.rho(rounds).orElse(Double.NaN);
   }
 

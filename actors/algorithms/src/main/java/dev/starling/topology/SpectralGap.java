@@ -2,6 +2,7 @@ package dev.starling.topology;
 
 import dev.starling.random.RandomStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalDouble;
 
@@ -25,6 +26,12 @@ public final class SpectralGap {
 
   /** Convergence tolerance on ‖BᵀBv − ρ²v‖, which also bounds the error of ρ². */
   private static final double RESIDUAL = 1e-8;
+
+  private static final int MAX_DRAWN_ROUNDS = 1_000;
+  private static final int MIN_DRAWN_ROUNDS = 20;
+
+  /** Budget of {@link #rhoPerRound}, in learners × rounds. */
+  private static final int DRAWN_WORK = 20_000_000;
 
   private final List<MixingMatrix> matrices = new ArrayList<>();
   private final int size;
@@ -53,12 +60,29 @@ public final class SpectralGap {
   }
 
   /**
+   * Estimates the consensus rate of a random graph sequence by simulation, because it has no
+   * periodic product to analyse. Returns the geometric mean, over the first rounds, of the factor
+   * by which one round shrinks the consensus distance ‖x − mean(x)‖, for a random initial x.
+   */
+  static double rhoPerRound(MixingRounds rounds) {
+    double[] x = start("drawn-rate", rounds.size());
+    int count = Math.max(MIN_DRAWN_ROUNDS, Math.min(MAX_DRAWN_ROUNDS, DRAWN_WORK / x.length));
+    double sumOfLogs = 0;
+    for (int round = 0; round < count; round++) {
+      x = MixingMatrix.of(rounds, round).times(x);
+      subtractMean(x);
+      sumOfLogs += StrictMath.log(normalize(x));
+    }
+    return StrictMath.exp(sumOfLogs / count);
+  }
+
+  /**
    * Returns λ_min, the smallest eigenvalue of a static, symmetric W, to about 10⁻⁵. Computed as 1
    * minus the largest eigenvalue of I − W, by power iteration.
    */
   public static double lowest(MixingRounds rounds) {
     MixingMatrix matrix = MixingMatrix.of(rounds, 0);
-    double[] v = new SpectralGap(rounds).start();
+    double[] v = start("spectral-gap", rounds.size());
     long turns = Math.min(MOST_TURNS, MOST_WORK / matrix.entries());
     double largest = 0;
     for (long turn = 0; turn < turns; turn++) {
@@ -67,13 +91,10 @@ public final class SpectralGap {
         image[i] = v[i] - image[i];
       }
       largest = dot(v, image);
-      double length = Math.sqrt(dot(image, image));
-      if (length == 0) {
+      if (normalize(image) == 0) {
         return 1;
       }
-      for (int i = 0; i < v.length; i++) {
-        v[i] = image[i] / length;
-      }
+      v = image;
     }
     return 1 - largest;
   }
@@ -85,7 +106,7 @@ public final class SpectralGap {
 
   private OptionalDouble iterate() {
     long turns = MOST_WORK / (2 * matrices.stream().mapToLong(MixingMatrix::entries).sum());
-    double[] v = start();
+    double[] v = start("spectral-gap", size);
     for (long turn = 0; turn < turns; turn++) {
       double[] image = square(v);
       double eigenvalue = dot(v, image);
@@ -94,33 +115,34 @@ public final class SpectralGap {
         double off = image[i] - eigenvalue * v[i];
         residual += off * off;
       }
-      double length = Math.sqrt(dot(image, image));
-      if (Math.sqrt(residual) <= RESIDUAL || length == 0) {
+      if (Math.sqrt(residual) <= RESIDUAL || normalize(image) == 0) {
         return OptionalDouble.of(Math.sqrt(Math.max(0, eigenvalue)));
       }
-      for (int i = 0; i < size; i++) {
-        v[i] = image[i] / length;
-      }
+      v = image;
     }
     return OptionalDouble.empty();
   }
 
   /**
-   * Returns a fixed pseudo-random start vector. Any vector not orthogonal to the dominant
-   * eigenvector would do.
+   * Returns a fixed pseudo-random unit vector with mean 0. Any vector not orthogonal to the
+   * dominant eigenvector would do.
    */
-  private double[] start() {
-    RandomStream random = RandomStream.named(0, "spectral-gap", 0);
+  private static double[] start(String stream, int size) {
+    RandomStream random = RandomStream.named(0, stream, 0);
     double[] v = new double[size];
-    for (int i = 0; i < size; i++) {
-      v[i] = random.nextGaussian();
-    }
+    Arrays.setAll(v, i -> random.nextGaussian());
     subtractMean(v);
+    normalize(v);
+    return v;
+  }
+
+  /** Scales v to unit norm unless it is 0, and returns the norm before scaling. */
+  private static double normalize(double[] v) {
     double length = Math.sqrt(dot(v, v));
-    for (int i = 0; i < size; i++) {
+    for (int i = 0; i < v.length && length > 0; i++) {
       v[i] /= length;
     }
-    return v;
+    return length;
   }
 
   /** Returns Bᵀ·B·v, for v with mean 0. */

@@ -1,5 +1,16 @@
 package dev.starling.gossiprate;
 
+import static dev.starling.gossiprate.NodeSum.ENCODED_VALUES;
+import static dev.starling.gossiprate.NodeSum.ENCODING_NS;
+import static dev.starling.gossiprate.NodeSum.EXCHANGES;
+import static dev.starling.gossiprate.NodeSum.EXCHANGE_NS;
+import static dev.starling.gossiprate.NodeSum.GOSSIP_NS;
+import static dev.starling.gossiprate.NodeSum.LINK_BYTES;
+import static dev.starling.gossiprate.NodeSum.MODELS;
+import static dev.starling.gossiprate.NodeSum.STEP_NS;
+import static dev.starling.gossiprate.NodeSum.TRANSFER_NS;
+import static dev.starling.gossiprate.NodeSum.UPDATES;
+
 import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice.Bottleneck;
 import java.util.function.IntToDoubleFunction;
@@ -179,7 +190,7 @@ public final class ExchangeController implements NodeController {
   @Override
   public NodeChoice decide(NodeMeasurements measured, long elapsedNs) {
     // Without updates, as after the last one, the exchanges go on as they were.
-    if (neighbours != null && measured.updates() > 0) {
+    if (neighbours != null && measured.get(UPDATES) > 0) {
       observe(measured, elapsedNs / NS_PER_SECOND);
       adapt(measured);
       choice = choose();
@@ -190,30 +201,35 @@ public final class ExchangeController implements NodeController {
   }
 
   private void observe(NodeMeasurements measured, double seconds) {
-    updateRate = smooth(updateRate, (double) measured.updates() / hosted / seconds);
-    updatesPerLearner += (double) measured.updates() / hosted;
-    linkBytesPerSecond = smooth(linkBytesPerSecond, measured.linkBytes() / seconds);
-    exchangeRate = smooth(exchangeRate, measured.exchanges() / seconds);
-    quantization.onEncoded(measured.encodedValues(), measured.encodingNs());
-    if (measured.stepNs() > 0) {
-      double busySeconds = (measured.stepNs() + measured.gossipNs()) / NS_PER_SECOND;
-      updateSeconds = smooth(updateSeconds, busySeconds / measured.updates());
+    updateRate = smooth(updateRate, (double) measured.get(UPDATES) / hosted / seconds);
+    updatesPerLearner += (double) measured.get(UPDATES) / hosted;
+    linkBytesPerSecond = smooth(linkBytesPerSecond, measured.get(LINK_BYTES) / seconds);
+    exchangeRate = smooth(exchangeRate, measured.get(EXCHANGES) / seconds);
+    quantization.onEncoded(measured.get(ENCODED_VALUES), measured.get(ENCODING_NS));
+    if (measured.get(STEP_NS) > 0) {
+      double busySeconds = (measured.get(STEP_NS) + measured.get(GOSSIP_NS)) / NS_PER_SECOND;
+      updateSeconds = smooth(updateSeconds, busySeconds / measured.get(UPDATES));
       gossipTimeRatio =
-          smooth(gossipTimeRatio, (double) cpuLength * measured.gossipNs() / measured.stepNs());
+          smooth(
+              gossipTimeRatio,
+              (double) cpuLength * measured.get(GOSSIP_NS) / measured.get(STEP_NS));
     }
     // The media driver and preemption cost time even without models. Such periods would raise the
     // cost of a model, and with it the update length, until no model is sent at all.
-    if (measured.stepNs() > 0 && measured.models() > 0) {
+    if (measured.get(STEP_NS) > 0 && measured.get(MODELS) > 0) {
       gossipSteps =
           smooth(
-              gossipSteps, (double) measured.updates() * measured.gossipNs() / measured.stepNs());
-      gossipedModels = smooth(gossipedModels, (double) measured.models());
+              gossipSteps,
+              (double) measured.get(UPDATES) * measured.get(GOSSIP_NS) / measured.get(STEP_NS));
+      gossipedModels = smooth(gossipedModels, (double) measured.get(MODELS));
     }
-    if (measured.exchanges() > 0) {
+    if (measured.get(EXCHANGES) > 0) {
       exchangeSeconds =
-          smooth(exchangeSeconds, measured.exchangeNs() / NS_PER_SECOND / measured.exchanges());
+          smooth(
+              exchangeSeconds, measured.get(EXCHANGE_NS) / NS_PER_SECOND / measured.get(EXCHANGES));
       transferSeconds =
-          smooth(transferSeconds, measured.transferNs() / NS_PER_SECOND / measured.exchanges());
+          smooth(
+              transferSeconds, measured.get(TRANSFER_NS) / NS_PER_SECOND / measured.get(EXCHANGES));
     }
     unmeasuredSeconds += seconds;
     if (measured.remote().count() > 0) {
@@ -226,7 +242,8 @@ public final class ExchangeController implements NodeController {
           localStaleness()
               + remotePairs
                   * Math.max(0, measured.remote().staleness() + measured.remote().delay());
-      stalenessSeconds = smooth(stalenessSeconds, unseen * hosted * seconds / measured.updates());
+      stalenessSeconds =
+          smooth(stalenessSeconds, unseen * hosted * seconds / measured.get(UPDATES));
       unmeasuredSeconds = 0;
     }
   }
@@ -244,7 +261,7 @@ public final class ExchangeController implements NodeController {
       double error = staleness / (cpuLength * target);
       effort = Math.max(MIN_EFFORT, Math.min(MAX_EFFORT, effort * (1 + SMOOTHING * (error - 1))));
     }
-    if (choosesBits && measured.exchanges() > 0) {
+    if (choosesBits && measured.get(EXCHANGES) > 0) {
       double load = exchangeRate * exchangeSeconds;
       double nsPerByte = NS_PER_SECOND * exchangeSeconds / modelBytes.applyAsDouble(bits);
       if (!quantization.savesTime(nsPerByte)) {

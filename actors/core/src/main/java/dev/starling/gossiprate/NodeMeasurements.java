@@ -1,9 +1,12 @@
 package dev.starling.gossiprate;
 
+import java.util.Arrays;
+
 /**
  * A node's measurements over one period of its {@link NodeController}. Each worker thread fills an
  * instance of its own, and the node adds them up. Recording allocates nothing. Not thread-safe.
  */
+@SuppressWarnings("EnumOrdinal") // Indexes an array that is neither stored nor sent.
 public final class NodeMeasurements {
   /** The lag of received pushes from this machine. */
   private final Lag local = new Lag();
@@ -11,74 +14,43 @@ public final class NodeMeasurements {
   /** The lag of received pushes from other machines. */
   private final Lag remote = new Lag();
 
-  private long updates;
-  private long stepNs;
-  private long gossipNs;
-  private long models;
-  private long blockedNs;
-  private long threadNs;
-  private long linkBytes;
-  private long encodedValues;
-  private long encodingNs;
-  private long exchanges;
-  private long exchangeNs;
-  private long transferNs;
-
-  private long demands;
+  private final long[] sums = new long[NodeSum.values().length];
   private double excessSum;
   private int updateLength;
   private double linkRate = Double.POSITIVE_INFINITY;
 
-  /**
-   * Records a thread's work.
-   *
-   * @param updates configured updates that its learners made
-   * @param stepNs time spent on mini-batches
-   * @param gossipNs time spent on sending, mixing and quantizing
-   * @param elapsedNs all time, including idle time
-   */
-  public void addWork(long updates, long stepNs, long gossipNs, long elapsedNs) {
-    this.updates += updates;
-    this.stepNs += stepNs;
-    this.gossipNs += gossipNs;
-    threadNs += elapsedNs;
+  public void add(NodeSum sum, long amount) {
+    sums[sum.ordinal()] += amount;
   }
 
-  /** Records models that learners have sent or mixed. */
-  public void addModels(long count) {
-    models += count;
+  public long get(NodeSum sum) {
+    return sums[sum.ordinal()];
   }
 
-  /** Records bytes handed to the link. */
-  public void addLinkBytes(long bytes) {
-    linkBytes += bytes;
+  /** Records a thread's work; see {@link NodeSum} for the parameters. */
+  public void addWork(long updates, long stepNs, long gossipNs, long threadNs) {
+    add(NodeSum.UPDATES, updates);
+    add(NodeSum.STEP_NS, stepNs);
+    add(NodeSum.GOSSIP_NS, gossipNs);
+    add(NodeSum.THREAD_NS, threadNs);
   }
 
   /** Records that quantizing {@code values} parameters for the link took {@code ns}. */
   public void addEncoded(long values, long ns) {
-    encodedValues += values;
-    encodingNs += ns;
+    add(NodeSum.ENCODED_VALUES, values);
+    add(NodeSum.ENCODING_NS, ns);
   }
 
-  /** Records time in which a thread had a push waiting for the link. */
-  public void addBlocked(long ns) {
-    blockedNs += ns;
-  }
-
-  /**
-   * Records a paired exchange that this node started and that was answered completely.
-   *
-   * @param modelNs the time in which the link carries one model, without latency
-   */
-  public void addExchange(long durationNs, long modelNs) {
-    exchanges++;
-    exchangeNs += durationNs;
-    transferNs += modelNs;
+  /** Records one of the {@link NodeSum#EXCHANGES}. */
+  public void addExchange(long durationNs, long transferNs) {
+    add(NodeSum.EXCHANGES, 1);
+    add(NodeSum.EXCHANGE_NS, durationNs);
+    add(NodeSum.TRANSFER_NS, transferNs);
   }
 
   /** Records another node's {@link NodeDemand#encode() encoded} demand. */
   public void addDemand(long encoded) {
-    demands++;
+    add(NodeSum.DEMANDS, 1);
     excessSum += NodeDemand.excessOf(encoded);
     updateLength = Math.max(updateLength, NodeDemand.updateLengthOf(encoded));
     linkRate = Math.min(linkRate, NodeDemand.linkRateOf(encoded));
@@ -101,15 +73,9 @@ public final class NodeMeasurements {
 
   /** Adds everything to {@code total}, and clears this instance. */
   public void drainTo(NodeMeasurements total) {
-    total.addWork(updates, stepNs, gossipNs, threadNs);
-    total.models += models;
-    total.blockedNs += blockedNs;
-    total.linkBytes += linkBytes;
-    total.addEncoded(encodedValues, encodingNs);
-    total.exchanges += exchanges;
-    total.exchangeNs += exchangeNs;
-    total.transferNs += transferNs;
-    total.demands += demands;
+    for (int i = 0; i < sums.length; i++) {
+      total.sums[i] += sums[i];
+    }
     total.excessSum += excessSum;
     total.updateLength = Math.max(total.updateLength, updateLength);
     total.linkRate = Math.min(total.linkRate, linkRate);
@@ -126,58 +92,6 @@ public final class NodeMeasurements {
     return remote;
   }
 
-  public long updates() {
-    return updates;
-  }
-
-  public long stepNs() {
-    return stepNs;
-  }
-
-  public long gossipNs() {
-    return gossipNs;
-  }
-
-  public long models() {
-    return models;
-  }
-
-  public long blockedNs() {
-    return blockedNs;
-  }
-
-  public long threadNs() {
-    return threadNs;
-  }
-
-  public long linkBytes() {
-    return linkBytes;
-  }
-
-  public long encodedValues() {
-    return encodedValues;
-  }
-
-  public long encodingNs() {
-    return encodingNs;
-  }
-
-  public long exchanges() {
-    return exchanges;
-  }
-
-  public long exchangeNs() {
-    return exchangeNs;
-  }
-
-  public long transferNs() {
-    return transferNs;
-  }
-
-  public long demands() {
-    return demands;
-  }
-
   public double excessSum() {
     return excessSum;
   }
@@ -191,19 +105,7 @@ public final class NodeMeasurements {
   }
 
   public void clear() {
-    updates = 0;
-    stepNs = 0;
-    gossipNs = 0;
-    models = 0;
-    blockedNs = 0;
-    threadNs = 0;
-    linkBytes = 0;
-    encodedValues = 0;
-    encodingNs = 0;
-    exchanges = 0;
-    exchangeNs = 0;
-    transferNs = 0;
-    demands = 0;
+    Arrays.fill(sums, 0);
     excessSum = 0;
     updateLength = 0;
     linkRate = Double.POSITIVE_INFINITY;

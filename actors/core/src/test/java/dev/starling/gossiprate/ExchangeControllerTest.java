@@ -32,8 +32,8 @@ class ExchangeControllerTest {
       // Longer updates save gossip time in proportion.
       long gossipNs = wide(random) / controller.choice().plan().updateLength();
       measured.addWork(wide(random), wide(random), gossipNs, SECOND);
-      measured.addBlocked(wide(random));
-      measured.addLinkBytes(wide(random));
+      measured.add(NodeSum.BLOCKED_NS, wide(random));
+      measured.add(NodeSum.LINK_BYTES, wide(random));
       measured.addEncoded(wide(random), wide(random));
       if (random.nextInt(3) > 0) {
         measured.addExchange(wide(random), wide(random));
@@ -167,7 +167,7 @@ class ExchangeControllerTest {
         placed(ControlSettings.ofExchange(true, 1000, UNBOUNDED), PARAMETERS, 1, 2);
     for (int period = 0; period < 100; period++) {
       measured.addWork(UPDATES_PER_SECOND, SECOND, models * SECOND / UPDATES_PER_SECOND, SECOND);
-      measured.addModels(models);
+      measured.add(NodeSum.MODELS, models);
       controller.decide(measured, SECOND);
     }
 
@@ -182,7 +182,7 @@ class ExchangeControllerTest {
         placed(ControlSettings.ofExchange(true, 1000, UNBOUNDED), PARAMETERS, 1, 2);
     for (int period = 0; period < 120; period++) {
       measured.addWork(UPDATES_PER_SECOND, SECOND, 10 * SECOND / UPDATES_PER_SECOND, SECOND);
-      measured.addModels(period < 100 ? 10 : 0);
+      measured.add(NodeSum.MODELS, period < 100 ? 10 : 0);
       controller.decide(measured, SECOND);
     }
 
@@ -195,7 +195,7 @@ class ExchangeControllerTest {
         placed(ControlSettings.ofExchange(true, 1000, UNBOUNDED), PARAMETERS, 2, 1);
     for (int period = 0; period < 100; period++) {
       measured.addWork(UPDATES_PER_SECOND, SECOND, 10 * SECOND / UPDATES_PER_SECOND, SECOND);
-      measured.addModels(10);
+      measured.add(NodeSum.MODELS, 10);
       measured.addLag(true, 100, 100);
       controller.decide(measured, SECOND);
     }

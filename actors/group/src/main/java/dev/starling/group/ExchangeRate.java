@@ -5,6 +5,7 @@ import dev.starling.gossiprate.ExchangeController;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeController;
 import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.gossiprate.NodeSum;
 import dev.starling.gossiprate.Placement;
 import dev.starling.random.RandomStream;
 
@@ -71,7 +72,7 @@ final class ExchangeRate {
     // What a slow link cannot use expires.
     credit = Math.min(gap + perStep, credit + (double) steps * perStep);
     measured.addWork(steps, 0, 0, 0);
-    if (measured.updates() >= periodSteps && measured.remote().count() > 0) {
+    if (measured.get(NodeSum.UPDATES) >= periodSteps && measured.remote().count() > 0) {
       decide();
     }
   }
@@ -88,7 +89,7 @@ final class ExchangeRate {
   }
 
   private void decide() {
-    NodeChoice choice = controller.decide(measured, measured.updates() * STEP_NS);
+    NodeChoice choice = controller.decide(measured, measured.get(NodeSum.UPDATES) * STEP_NS);
     perStep = fragments * Math.min(maxPerStep, choice.exchangesPerSecond());
   }
 }

@@ -12,36 +12,36 @@ import java.util.BitSet;
  * Records every input of one learner for deterministic replay. A host calls each method just before
  * the learner's method of the same name, with the same arguments, and passes the learner the
  * effects that {@link #recording} returns. Called on the learner's thread, from before its start
- * until it has stopped.
+ * until it has stopped. An input is ignored by default.
  */
 public interface InputLog {
 
   /** Records the start of the learner's clocks. */
-  void onStart(long nowNs);
+  default void onStart(long nowNs) {}
 
   /** Records a restart without a checkpoint: the learner knows its progress and awaits a model. */
-  void onAwaitModel(long updatesMade, long elapsedNs, long nowNs);
+  default void onAwaitModel(long updatesMade, long elapsedNs, long nowNs) {}
 
   /** Records a restart from a checkpoint. The checkpoint itself is not logged. */
-  void onRestored(long nowNs);
+  default void onRestored(long nowNs) {}
 
   /** Records that the next mini-batch is due. */
-  void onStep(long nowNs);
+  default void onStep(long nowNs) {}
 
   /** Records that the next push is due. */
-  void onGossipTick(long nowNs);
+  default void onGossipTick(long nowNs) {}
 
   /** Records a received frame, which is valid only during this call. */
-  void onFrame(FrameView frame, long nowNs);
+  default void onFrame(FrameView frame, long nowNs) {}
 
   /** Records the outcome of the last send. */
-  void onPushSent(Offer outcome, long nowNs);
+  default void onPushSent(Offer outcome, long nowNs) {}
 
   /** Records a change in the set of reachable learners. */
-  void onPeersChanged(BitSet live, long nowNs);
+  default void onPeersChanged(BitSet live, long nowNs) {}
 
   /** Records a new plan of the node's controller. */
-  void onPlan(GossipPlan plan, long nowNs);
+  default void onPlan(GossipPlan plan, long nowNs) {}
 
   /** Records time that the host has left out of its clock, which virtual time never does. */
   default void onStall(long stalledNs, long nowNs) {}
@@ -50,14 +50,14 @@ public interface InputLog {
   default void onAnneal(Anneal anneal, long nowNs) {}
 
   /** Records that the learner is stopped. */
-  void onStop(long nowNs);
+  default void onStop(long nowNs) {}
 
   /**
    * Ends the log with the learner's final state. No call follows.
    *
    * @param learner closed as soon as this method returns
    */
-  void onEnd(Learner learner);
+  default void onEnd(Learner learner) {}
 
   /** Returns effects that are logged and then delegated to {@code performing}. */
   LearnerEffects recording(LearnerEffects performing);

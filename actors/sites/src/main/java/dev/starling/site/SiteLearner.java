@@ -4,6 +4,7 @@ import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteTraining;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.gossiprate.NodeSum;
 import dev.starling.gossiprate.Placement;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
@@ -139,7 +140,7 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     followProgress();
     long startNs = site.nanos().nanoTime();
     if (pushes.isSending()) {
-      measured.addBlocked(Math.min(startNs - polledNs, RunPeer.SILENT_NS));
+      measured.add(NodeSum.BLOCKED_NS, Math.min(startNs - polledNs, RunPeer.SILENT_NS));
     }
     long updates = 0;
     if (isTimeUp(runNs)) {

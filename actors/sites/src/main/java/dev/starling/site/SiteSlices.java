@@ -1,6 +1,7 @@
 package dev.starling.site;
 
 import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.gossiprate.NodeSum;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.version.Origins;
@@ -62,7 +63,7 @@ final class SiteSlices implements AutoCloseable {
       buffer.getBytes(0, payload);
     }
     int bytes = HEADER_BYTES + header.versions().size() * VERSION_BYTES + payload.length;
-    measured.addLinkBytes(bytes);
+    measured.add(NodeSum.LINK_BYTES, bytes);
     bytesSent += bytes;
     site.network()
         .send(

@@ -2,6 +2,7 @@ package dev.starling.cluster.frames;
 
 import dev.starling.cluster.aeron.SendStream;
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.gossiprate.NodeSum;
 import dev.starling.learning.exchange.ExchangeHost;
 import dev.starling.learning.message.FrameView;
 import dev.starling.measure.LaneCounter;
@@ -61,7 +62,7 @@ public final class ExchangeSender {
     long bytes = Math.max(0, stream.position() - before);
     log.add(LaneCounter.BYTES_SENT, bytes);
     log.add(LaneCounter.LINK_BYTES, bytes);
-    run.link().measured().addLinkBytes(bytes);
+    run.link().measured().add(NodeSum.LINK_BYTES, bytes);
     if (run.egress().isLimited()) {
       run.egress().occupy(bytes, clock.nanoTime());
     }

@@ -5,6 +5,7 @@ import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.SendStream;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.gossiprate.NodeChoice;
+import dev.starling.gossiprate.NodeSum;
 import dev.starling.learning.LearnerView;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.Offer;
@@ -376,7 +377,7 @@ public final class FrameSender {
     log.add(LaneCounter.BYTES_SENT, moved);
     if (isRemote) {
       log.add(LaneCounter.LINK_BYTES, moved);
-      run.link().measured().addLinkBytes(moved);
+      run.link().measured().add(NodeSum.LINK_BYTES, moved);
     }
     if (egress.isLimited()) {
       egress.occupy(moved, clock.nanoTime());

@@ -7,6 +7,7 @@ import dev.starling.cluster.frames.LaneLink;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.gossiprate.NodeChoice;
+import dev.starling.gossiprate.NodeSum;
 import dev.starling.gossiprate.Placement;
 import dev.starling.learning.exchange.Delegates;
 import dev.starling.measure.LaneCounter;
@@ -114,7 +115,7 @@ final class LaneControl {
     }
     if (link.choice().plan().hasEffect()) {
       if (slots.isSendingRemotely()) {
-        link.measured().addBlocked(nowNs - polledNs);
+        link.measured().add(NodeSum.BLOCKED_NS, nowNs - polledNs);
       }
       if (nowNs - reportedNs >= NodeControl.REPORT_NS) {
         report(plane, nowNs);
@@ -151,7 +152,7 @@ final class LaneControl {
             stepNs - stepBefore,
             gossipNs - gossipBefore + takeDriverNs(plane),
             nowNs - reportedNs);
-    link.measured().addModels(models);
+    link.measured().add(NodeSum.MODELS, models);
     models = 0;
     NodeControl.count(link.choice(), updates, log::add);
     updates = 0;

@@ -1,5 +1,15 @@
 package dev.starling.gossiprate.pacing;
 
+import static dev.starling.gossiprate.NodeSum.BLOCKED_NS;
+import static dev.starling.gossiprate.NodeSum.DEMANDS;
+import static dev.starling.gossiprate.NodeSum.ENCODED_VALUES;
+import static dev.starling.gossiprate.NodeSum.ENCODING_NS;
+import static dev.starling.gossiprate.NodeSum.GOSSIP_NS;
+import static dev.starling.gossiprate.NodeSum.LINK_BYTES;
+import static dev.starling.gossiprate.NodeSum.STEP_NS;
+import static dev.starling.gossiprate.NodeSum.THREAD_NS;
+import static dev.starling.gossiprate.NodeSum.UPDATES;
+
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.gossiprate.NodeChoice;
@@ -182,15 +192,16 @@ public final class PacingController implements NodeController {
   public boolean isDue(NodeMeasurements measured, long elapsedNs) {
     // A link that has collapsed delivers few demands, and must not wait for them.
     boolean isInformative =
-        measured.demands() >= MIN_DEMANDS
-            || (measured.updates() > 0 && measured.blockedNs() > JAMMED * measured.threadNs());
+        measured.get(DEMANDS) >= MIN_DEMANDS
+            || (measured.get(UPDATES) > 0
+                && measured.get(BLOCKED_NS) > JAMMED * measured.get(THREAD_NS));
     return elapsedNs >= (isInformative ? periodNs : MAX_PERIOD_NS);
   }
 
   @Override
   public NodeChoice decide(NodeMeasurements measured, long elapsedNs) {
     // Without updates, as after the last one, there is nothing to learn about the limits.
-    if (layout != null && measured.updates() > 0) {
+    if (layout != null && measured.get(UPDATES) > 0) {
       observe(measured, elapsedNs / NS_PER_SECOND);
       choice = adapt(measured);
       periodNs = Math.min(PERIOD_NS, 2 * periodNs);
@@ -202,14 +213,15 @@ public final class PacingController implements NodeController {
   private void observe(NodeMeasurements measured, double seconds) {
     observeLink(measured, seconds);
     int length = choice.plan().updateLength();
-    double perLearner = (double) measured.updates() / layout.hosted();
+    double perLearner = (double) measured.get(UPDATES) / layout.hosted();
     double busySeconds =
-        (measured.stepNs() + measured.gossipNs()) / NS_PER_SECOND / layout.threads();
+        (measured.get(STEP_NS) + measured.get(GOSSIP_NS)) / NS_PER_SECOND / layout.threads();
     rate = smooth(rate, perLearner / seconds);
-    if (measured.stepNs() > 0) {
+    if (measured.get(STEP_NS) > 0) {
       freeRate = smooth(freeRate, perLearner / busySeconds);
       gossipTimeRatio =
-          smooth(gossipTimeRatio, (double) length * measured.gossipNs() / measured.stepNs());
+          smooth(
+              gossipTimeRatio, (double) length * measured.get(GOSSIP_NS) / measured.get(STEP_NS));
     }
     if (measured.remote().count() > 0) {
       double staleness =
@@ -219,15 +231,15 @@ public final class PacingController implements NodeController {
       delay = smooth(delay, measured.remote().delay());
     }
     excess =
-        measured.demands() == 0
+        measured.get(DEMANDS) == 0
             ? ownExcess
-            : (ownExcess + (layout.machines() - 1) * measured.excessSum() / measured.demands())
+            : (ownExcess + (layout.machines() - 1) * measured.excessSum() / measured.get(DEMANDS))
                 / layout.machines();
   }
 
   private void observeLink(NodeMeasurements measured, double seconds) {
-    double sent = measured.linkBytes() / seconds;
-    double blockedShare = (double) measured.blockedNs() / measured.threadNs();
+    double sent = measured.get(LINK_BYTES) / seconds;
+    double blockedShare = (double) measured.get(BLOCKED_NS) / measured.get(THREAD_NS);
     boolean isCalm = link.onPeriod(sent, blockedShare, pushBytes.applyAsDouble(bits));
     observeQuantization(measured);
     double own = linkRate();
@@ -245,14 +257,16 @@ public final class PacingController implements NodeController {
    * they are being encoded.
    */
   private void observeQuantization(NodeMeasurements measured) {
-    quantization.onEncoded(measured.encodedValues(), measured.encodingNs());
-    if (measured.linkBytes() > 0) {
+    quantization.onEncoded(measured.get(ENCODED_VALUES), measured.get(ENCODING_NS));
+    if (measured.get(LINK_BYTES) > 0) {
       double sendingNs =
           Math.max(
-              (double) measured.blockedNs(), NS_PER_SECOND * measured.linkBytes() / link.budget());
+              (double) measured.get(BLOCKED_NS),
+              NS_PER_SECOND * measured.get(LINK_BYTES) / link.budget());
       linkNsPerByte =
           smooth(
-              linkNsPerByte, Math.max(0, sendingNs - measured.encodingNs()) / measured.linkBytes());
+              linkNsPerByte,
+              Math.max(0, sendingNs - measured.get(ENCODING_NS)) / measured.get(LINK_BYTES));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.starling.gossiprate.pacing;
 
+import static dev.starling.gossiprate.NodeSum.BLOCKED_NS;
+import static dev.starling.gossiprate.NodeSum.LINK_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -208,8 +210,8 @@ class PacingControllerTest {
     long updates = (long) Math.ceil(rate * seconds);
     NodeMeasurements measured = new NodeMeasurements();
     measured.addWork(updates, (long) (updates * 1e9 / FREE_RATE), 0, PERIOD_NS);
-    measured.addLinkBytes((long) (bytesPerSecond * seconds));
-    measured.addBlocked((long) (blockedShare * PERIOD_NS));
+    measured.add(LINK_BYTES, (long) (bytesPerSecond * seconds));
+    measured.add(BLOCKED_NS, (long) (blockedShare * PERIOD_NS));
     measured.addDemand(controller.choice().demand().encode());
     controller.decide(measured, PERIOD_NS);
   }
@@ -229,9 +231,9 @@ class PacingControllerTest {
       long encodingNs = (long) (values * ENCODING_NS_PER_VALUE);
       NodeMeasurements measured = new NodeMeasurements();
       measured.addWork(4, PERIOD_NS / 10, 9 * PERIOD_NS / 10, PERIOD_NS);
-      measured.addLinkBytes(bytes);
+      measured.add(LINK_BYTES, bytes);
       measured.addEncoded(values, encodingNs);
-      measured.addBlocked(encodingNs + 1000 * bytes / megabytesPerSecond);
+      measured.add(BLOCKED_NS, encodingNs + 1000 * bytes / megabytesPerSecond);
       chosen.add(controller.decide(measured, PERIOD_NS).bits());
     }
     return chosen;
@@ -240,9 +242,9 @@ class PacingControllerTest {
   private static NodeMeasurements arbitrary(RandomStream random) {
     NodeMeasurements measured = new NodeMeasurements();
     measured.addWork(upTo(random, 1000), upTo(random, 1 << 28), upTo(random, 1 << 28), PERIOD_NS);
-    measured.addLinkBytes(upTo(random, 1 << 24));
+    measured.add(LINK_BYTES, upTo(random, 1 << 24));
     measured.addEncoded(upTo(random, 1 << 24), upTo(random, 1 << 26));
-    measured.addBlocked(upTo(random, (int) PERIOD_NS));
+    measured.add(BLOCKED_NS, upTo(random, (int) PERIOD_NS));
     for (int i = upTo(random, 3); i > 0; i--) {
       measured.addDemand(random.nextLong());
       measured.addLag(i > 1, upTo(random, 50) - 10.0, upTo(random, 50));

@@ -14,75 +14,21 @@ import dev.starling.version.VersionVector;
  * The learner state that a {@link GossipProtocol} operates on: θ, its version vector, the mixing
  * rule, the divergence checks and the rate control. Owns nothing; used by one thread.
  */
-public final class MixedModel {
-  private final ParameterVector theta;
-  private final VersionVector versions;
-  private final GossipMixingRule mixing;
-  private final FirstModels firstModels;
-  private final ReturnSilence silence;
-  private final DivergenceGuard guard;
-  private final ModelCheck check;
-  private final UpdateRateEstimator rates;
-  private final GossipProcess gossip;
-  private final LearnerCounters counters;
-
-  private final Averaging averaging;
-
-  public MixedModel(
-      ParameterVector theta,
-      VersionVector versions,
-      GossipMixingRule mixing,
-      FirstModels firstModels,
-      ReturnSilence silence,
-      DivergenceGuard guard,
-      ModelCheck check,
-      UpdateRateEstimator rates,
-      GossipProcess gossip,
-      LearnerCounters counters,
-      Averaging averaging) {
-    this.theta = theta;
-    this.averaging = averaging;
-    this.versions = versions;
-    this.mixing = mixing;
-    this.firstModels = firstModels;
-    this.silence = silence;
-    this.guard = guard;
-    this.check = check;
-    this.rates = rates;
-    this.gossip = gossip;
-    this.counters = counters;
-  }
-
-  public ParameterVector theta() {
-    return theta;
-  }
+public record MixedModel(
+    ParameterVector theta,
+    VersionVector versions,
+    GossipMixingRule mixing,
+    FirstModels firstModels,
+    ReturnSilence silence,
+    DivergenceGuard guard,
+    ModelCheck check,
+    UpdateRateEstimator rates,
+    GossipProcess gossip,
+    LearnerCounters counters,
+    Averaging averaging) {
 
   public int parameters() {
     return theta.length();
-  }
-
-  public VersionVector versions() {
-    return versions;
-  }
-
-  public DivergenceGuard guard() {
-    return guard;
-  }
-
-  public ModelCheck check() {
-    return check;
-  }
-
-  public ReturnSilence silence() {
-    return silence;
-  }
-
-  public GossipProcess gossip() {
-    return gossip;
-  }
-
-  public LearnerCounters counters() {
-    return counters;
   }
 
   /** Mixes a slice of a received model into θ with the weight w, and into the anchor, if any. */

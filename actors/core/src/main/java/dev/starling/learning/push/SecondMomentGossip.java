@@ -10,7 +10,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
-import dev.starling.learning.message.Wake;
+import dev.starling.learning.message.SendMultiplexer;
 import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
@@ -40,7 +40,7 @@ public final class SecondMomentGossip implements GossipProtocol {
   private final int period;
   private final FrameValidator validator;
   private final PeerMessage message = new PeerMessage();
-  private final Multiplexer multiplexer = new Multiplexer();
+  private final SendMultiplexer multiplexer = new SendMultiplexer();
   private long begun;
 
   /** The peer that gets v as soon as the host is free. */
@@ -83,7 +83,7 @@ public final class SecondMomentGossip implements GossipProtocol {
 
   @Override
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
-    multiplexer.to(effects).isHostBusy = false;
+    multiplexer.to(effects).onSent();
     if (isSendingMoment) {
       isSendingMoment = false;
       multiplexer.sendDeferred();
@@ -188,66 +188,5 @@ public final class SecondMomentGossip implements GossipProtocol {
   @Override
   public void close() {
     pushes.close();
-  }
-
-  /** Holds back the push protocol's one request while the host is sending v. */
-  private static final class Multiplexer implements LearnerEffects {
-    private LearnerEffects host;
-    private boolean isHostBusy;
-    private int deferredPush = NOBODY;
-    private PeerMessage deferredMessage;
-
-    /** Sets the host for the current input. */
-    Multiplexer to(LearnerEffects effects) {
-      host = effects;
-      return this;
-    }
-
-    void sendDeferred() {
-      int peer = deferredPush;
-      PeerMessage next = deferredMessage;
-      deferredPush = NOBODY;
-      deferredMessage = null;
-      if (peer != NOBODY) {
-        push(peer);
-      } else if (next != null) {
-        send(next);
-      }
-    }
-
-    @Override
-    public void push(int peer) {
-      if (isHostBusy) {
-        deferredPush = peer;
-      } else {
-        isHostBusy = true;
-        host.push(peer);
-      }
-    }
-
-    @Override
-    public void send(PeerMessage next) {
-      if (isHostBusy) {
-        deferredMessage = next;
-      } else {
-        isHostBusy = true;
-        host.send(next);
-      }
-    }
-
-    @Override
-    public void wakeAt(Wake kind, long deadlineNs) {
-      host.wakeAt(kind, deadlineNs);
-    }
-
-    @Override
-    public void record(Measure measure, double value) {
-      host.record(measure, value);
-    }
-
-    @Override
-    public void quarantined(String reason) {
-      host.quarantined(reason);
-    }
   }
 }

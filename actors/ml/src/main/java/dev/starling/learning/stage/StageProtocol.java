@@ -7,6 +7,8 @@ import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
+import dev.starling.learning.message.PeerMessage;
+import dev.starling.learning.message.SendMultiplexer;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.mixing.GossipProcess;
 import dev.starling.learning.mixing.GossipProtocol;
@@ -35,9 +37,11 @@ public final class StageProtocol implements GossipProtocol {
   private final MicroBatchScheduler passes;
   private final MixedModel model;
   private final FrameValidator check;
-  private final StageSender sender;
+  private final SendMultiplexer sender = new SendMultiplexer();
+  private final PeerMessage passMessage = new PeerMessage();
   private boolean hasModel;
   private boolean isIdle;
+  private boolean isSendingPass;
 
   /**
    * @param between the protocol between replicas of this stage; owned by this object from now on
@@ -48,7 +52,6 @@ public final class StageProtocol implements GossipProtocol {
     this.passes = passes;
     this.model = model;
     check = new FrameValidator(model.versions(), passes.longestMessage());
-    sender = new StageSender(passes);
   }
 
   /**
@@ -76,7 +79,7 @@ public final class StageProtocol implements GossipProtocol {
     } else {
       isIdle = true;
     }
-    sender.to(effects).sendNext(model.versions().own());
+    sendNext(effects);
     effects.wakeAt(Wake.STEP, isIdle ? passes.nextExpiryNs(nowNs) : nowNs);
     return false;
   }
@@ -84,7 +87,7 @@ public final class StageProtocol implements GossipProtocol {
   @Override
   public void onStepped(long nowNs, LearnerEffects effects) {
     passes.onUpdated();
-    sender.to(effects).sendNext(model.versions().own());
+    sendNext(effects);
     // Forward passes continue during a round. In other modes the learner schedules the next step,
     // since it may be too far ahead.
     if (between instanceof UpdateDrivenProtocol) {
@@ -114,14 +117,25 @@ public final class StageProtocol implements GossipProtocol {
 
   @Override
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
-    sender.to(effects);
-    if (sender.end()) {
+    sender.to(effects).onSent();
+    if (isSendingPass) {
+      isSendingPass = false;
       passes.onSent(outcome != Offer.SENT);
     } else {
       passes.beforeChange(model.theta());
       between.onSent(outcome, nowNs, sender);
     }
-    sender.sendNext(model.versions().own());
+    sendNext(effects);
+  }
+
+  /** Sends the next waiting message, unless one is in flight. Gossip goes before passes. */
+  private void sendNext(LearnerEffects effects) {
+    sender.to(effects).sendDeferred();
+    if (!sender.isHostBusy() && passes.fill(passMessage)) {
+      passMessage.carryVersions(null, model.versions().own(), 0);
+      isSendingPass = true;
+      sender.send(passMessage);
+    }
   }
 
   @Override
@@ -162,7 +176,7 @@ public final class StageProtocol implements GossipProtocol {
   /** A push is sent at once or skipped; it would go stale if it queued behind micro-batches. */
   @Override
   public boolean isBusy() {
-    return between.isBusy() || sender.isSending();
+    return between.isBusy() || sender.isHostBusy();
   }
 
   @Override
