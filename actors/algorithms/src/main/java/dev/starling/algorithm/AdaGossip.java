@@ -27,7 +27,7 @@ public final class AdaGossip extends ChocoSgd {
   /** β^t, for bias correction. */
   private double forgotten = 1;
 
-  public AdaGossip(RoundSetup setup) {
+  public AdaGossip(AlgorithmSetup setup) {
     super(setup, 1);
     size = setup.settings().getDouble(CONSENSUS_LR);
   }

@@ -33,7 +33,7 @@ public final class AdaptivePga extends RoundAlgorithm {
   private double losses;
   private int batches;
 
-  public AdaptivePga(RoundSetup setup) {
+  public AdaptivePga(AlgorithmSetup setup) {
     super(setup);
     first = setup.settings().getInt(LocalSgd.SYNC_PERIOD);
     restart(true);

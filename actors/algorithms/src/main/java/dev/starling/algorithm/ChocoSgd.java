@@ -45,14 +45,14 @@ public class ChocoSgd extends RoundAlgorithm {
   private final float[] values;
   private int draw;
 
-  public ChocoSgd(RoundSetup setup) {
+  public ChocoSgd(AlgorithmSetup setup) {
     this(setup, setup.settings().getDouble(CONSENSUS_LR));
   }
 
   /**
    * @param step γ, before scaling by {@link Compressor#boldness()}
    */
-  ChocoSgd(RoundSetup setup, double step) {
+  ChocoSgd(AlgorithmSetup setup, double step) {
     super(setup);
     compressor =
         Compressors.parse(setup.settings().compression())

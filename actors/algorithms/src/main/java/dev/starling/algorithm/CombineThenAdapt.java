@@ -19,7 +19,7 @@ public final class CombineThenAdapt extends RoundAlgorithm {
   private final List<RoundMixing> mixings =
       List.of(new RoundMixing(RoundMixing.Among.NEIGHBOURS, this::offer, this::take));
 
-  public CombineThenAdapt(RoundSetup setup) {
+  public CombineThenAdapt(AlgorithmSetup setup) {
     super(setup);
   }
 

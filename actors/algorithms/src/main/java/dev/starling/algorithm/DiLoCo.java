@@ -59,7 +59,7 @@ public final class DiLoCo extends RoundAlgorithm {
   /** True until G has been initialized from the learner's initial model. */
   private boolean isNew = true;
 
-  private DiLoCo(RoundSetup setup, int count) {
+  private DiLoCo(AlgorithmSetup setup, int count) {
     super(setup);
     every = period(setup.settings(), count);
     size = (float) setup.settings().getDouble(OUTER_LR);
@@ -84,14 +84,14 @@ public final class DiLoCo extends RoundAlgorithm {
   }
 
   /** Creates plain DiLoCo, which synchronizes the whole model at once. */
-  public static DiLoCo whole(RoundSetup setup) {
+  public static DiLoCo whole(AlgorithmSetup setup) {
     return new DiLoCo(setup, 1);
   }
 
   /**
    * Creates Streaming DiLoCo, with fragments of {@code algorithm.fragment-fraction} of the model.
    */
-  public static DiLoCo streaming(RoundSetup setup) {
+  public static DiLoCo streaming(AlgorithmSetup setup) {
     return new DiLoCo(setup, Math.min(fragments(setup.settings()), setup.parameters()));
   }
 

@@ -13,7 +13,7 @@ package dev.starling.algorithm;
  */
 public final class Dsgd extends RoundAlgorithm {
 
-  public Dsgd(RoundSetup setup) {
+  public Dsgd(AlgorithmSetup setup) {
     super(setup);
   }
 }

@@ -26,7 +26,7 @@ public final class EpidemicLearning extends RoundAlgorithm {
   private final AlgorithmSettings settings;
   private final long seed;
 
-  public EpidemicLearning(RoundSetup setup) {
+  public EpidemicLearning(AlgorithmSetup setup) {
     super(setup);
     settings = setup.settings();
     seed = setup.seed();

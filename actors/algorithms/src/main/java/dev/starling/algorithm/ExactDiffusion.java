@@ -28,18 +28,18 @@ public final class ExactDiffusion extends RoundAlgorithm {
   private final List<RoundMixing> mixings =
       List.of(new RoundMixing(RoundMixing.Among.NEIGHBOURS, this::offer, this::take));
 
-  private ExactDiffusion(RoundSetup setup, boolean isHalved) {
+  private ExactDiffusion(AlgorithmSetup setup, boolean isHalved) {
     super(setup);
     isHalvedAlways = isHalved;
   }
 
   /** Creates exact diffusion, with V = (I + W)/2. */
-  public static ExactDiffusion halved(RoundSetup setup) {
+  public static ExactDiffusion halved(AlgorithmSetup setup) {
     return new ExactDiffusion(setup, true);
   }
 
   /** Creates D², with V = W. */
-  public static ExactDiffusion dSquared(RoundSetup setup) {
+  public static ExactDiffusion dSquared(AlgorithmSetup setup) {
     return new ExactDiffusion(setup, false);
   }
 

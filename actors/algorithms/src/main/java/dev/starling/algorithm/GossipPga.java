@@ -16,7 +16,7 @@ public final class GossipPga extends RoundAlgorithm {
 
   private final int every;
 
-  public GossipPga(RoundSetup setup) {
+  public GossipPga(AlgorithmSetup setup) {
     super(setup);
     every = setup.settings().getInt(LocalSgd.SYNC_PERIOD);
   }

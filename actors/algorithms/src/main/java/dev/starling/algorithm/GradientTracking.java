@@ -35,7 +35,7 @@ public final class GradientTracking extends RoundAlgorithm {
   private double scale = 1;
   private boolean isTracking;
 
-  public GradientTracking(RoundSetup setup) {
+  public GradientTracking(AlgorithmSetup setup) {
     super(setup);
   }
 

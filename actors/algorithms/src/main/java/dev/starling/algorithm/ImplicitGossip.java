@@ -36,7 +36,7 @@ public final class ImplicitGossip extends RoundAlgorithm {
   private final AlgorithmSettings settings;
   private final long seed;
 
-  public ImplicitGossip(RoundSetup setup) {
+  public ImplicitGossip(AlgorithmSetup setup) {
     super(setup);
     settings = setup.settings();
     seed = setup.seed();

@@ -22,16 +22,11 @@ public abstract class LocalAlgorithm implements Optimizer {
   private final List<ParameterVector> vectors = new ArrayList<>();
   private boolean isUnderWay;
 
-  /**
-   * @param local the learner's optimizer; this object takes ownership
-   * @param parameters length of θ
-   * @param seed the run's seed
-   */
-  protected LocalAlgorithm(AlgorithmSettings settings, Optimizer local, int parameters, long seed) {
-    this.local = local;
-    attack = Attacks.parse(settings.attack(), parameters, seed);
-    isRobust = RobustRules.isRobust(settings.mixing());
-    this.parameters = parameters;
+  protected LocalAlgorithm(AlgorithmSetup setup) {
+    local = setup.local();
+    parameters = setup.parameters();
+    attack = Attacks.parse(setup.settings().attack(), parameters, setup.seed());
+    isRobust = RobustRules.isRobust(setup.settings().mixing());
   }
 
   /** Called when an update begins, with the θ at which its first gradient was evaluated. */

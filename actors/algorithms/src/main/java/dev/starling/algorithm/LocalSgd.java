@@ -41,7 +41,7 @@ public final class LocalSgd extends RoundAlgorithm {
 
   private final List<RoundMixing> mean;
 
-  private LocalSgd(RoundSetup setup, int every) {
+  private LocalSgd(AlgorithmSetup setup, int every) {
     super(setup);
     this.every = every;
     overlap = overlap(setup.settings(), every);
@@ -70,12 +70,12 @@ public final class LocalSgd extends RoundAlgorithm {
   }
 
   /** Creates local SGD with H = {@code algorithm.sync-period}. */
-  public static LocalSgd of(RoundSetup setup) {
+  public static LocalSgd of(AlgorithmSetup setup) {
     return new LocalSgd(setup, setup.settings().getInt(SYNC_PERIOD));
   }
 
   /** Creates parallel SGD (H = 1). */
-  public static LocalSgd parallel(RoundSetup setup) {
+  public static LocalSgd parallel(AlgorithmSetup setup) {
     return new LocalSgd(setup, 1);
   }
 

@@ -34,7 +34,7 @@ public final class QuasiGlobalMomentum extends RoundAlgorithm {
               (theta, offered, mixed) -> take(theta, mixed)));
   private double moved;
 
-  public QuasiGlobalMomentum(RoundSetup setup) {
+  public QuasiGlobalMomentum(AlgorithmSetup setup) {
     super(setup);
     momentum = (float) setup.settings().getDouble(MOMENTUM);
   }

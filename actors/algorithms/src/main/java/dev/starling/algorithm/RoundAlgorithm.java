@@ -22,8 +22,8 @@ public abstract class RoundAlgorithm extends LocalAlgorithm {
 
   private final Optional<RobustRule> rule;
 
-  protected RoundAlgorithm(RoundSetup setup) {
-    super(setup.settings(), setup.local(), setup.parameters(), setup.seed());
+  protected RoundAlgorithm(AlgorithmSetup setup) {
+    super(setup);
     rule = RobustRules.parse(setup.settings().mixing());
   }
 

@@ -41,7 +41,7 @@ public final class ScaledLocalSgd extends RoundAlgorithm {
   /** True if v may differ between learners; the next exchange then averages v itself. */
   private boolean isRestarted = true;
 
-  public ScaledLocalSgd(RoundSetup setup) {
+  public ScaledLocalSgd(AlgorithmSetup setup) {
     super(setup);
     every = setup.settings().getInt(LocalSgd.SYNC_PERIOD);
     scale = new float[setup.parameters()];

@@ -28,7 +28,7 @@ public final class SparseAveraging extends RoundAlgorithm {
   private final List<List<RoundMixing>> parts = new ArrayList<>();
   private final long seed;
 
-  public SparseAveraging(RoundSetup setup) {
+  public SparseAveraging(AlgorithmSetup setup) {
     super(setup);
     seed = setup.seed();
     int count = Math.min(setup.settings().getInt(FRAGMENTS), setup.parameters());

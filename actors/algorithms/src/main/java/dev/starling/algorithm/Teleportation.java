@@ -46,7 +46,7 @@ public final class Teleportation extends RoundAlgorithm {
   private long round;
   private boolean isFirstOfEpoch;
 
-  public Teleportation(RoundSetup setup) {
+  public Teleportation(AlgorithmSetup setup) {
     super(setup);
     share = setup.settings().getDouble(ACTIVE_FRACTION);
     seed = setup.seed();

@@ -65,7 +65,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
   /** The ring of the {@link #kept} model; −1 for none. */
   private int keptRing = -1;
 
-  public TeleportationSearch(RoundSetup setup) {
+  public TeleportationSearch(AlgorithmSetup setup) {
     super(setup);
     length = setup.settings().getInt(SEARCH_ROUNDS);
     seed = setup.seed();

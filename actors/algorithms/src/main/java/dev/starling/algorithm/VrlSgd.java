@@ -44,7 +44,7 @@ public final class VrlSgd extends RoundAlgorithm {
   /** False from a membership change to the next average, when models differ not only by drift. */
   private boolean measuresDrift = true;
 
-  public VrlSgd(RoundSetup setup) {
+  public VrlSgd(AlgorithmSetup setup) {
     super(setup);
     every = setup.settings().getInt(LocalSgd.SYNC_PERIOD);
   }

@@ -58,7 +58,7 @@ class TeleportationSearchTest {
   private void begin() {
     AlgorithmSettings settings = TestSettings.of("teleportation-search", LENGTH, 1, 0);
     for (int learner = 0; learner < LEARNERS; learner++) {
-      RoundSetup setup = TestSettings.roundSetup(settings, new SgdOptimizer(0), 1, SEED);
+      AlgorithmSetup setup = TestSettings.roundSetup(settings, new SgdOptimizer(0), 1, SEED);
       TeleportationSearch algorithm = new TeleportationSearch(setup);
       algorithm.restart(true);
       algorithm.graph(Topologies.exactMean(LEARNERS), learner);

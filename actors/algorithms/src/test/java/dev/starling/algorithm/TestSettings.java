@@ -51,15 +51,17 @@ public final class TestSettings {
   }
 
   /** Returns the setup of a synchronous algorithm that is tested without a learner. */
-  public static RoundSetup roundSetup(
+  public static AlgorithmSetup roundSetup(
       AlgorithmSettings settings, Optimizer local, int parameters, long seed) {
-    return new RoundSetup(
+    return new AlgorithmSetup(
         settings,
         local,
         parameters,
         seed,
         0,
+        0,
         Topologies.parse("complete", 2, 0),
+        (learner, version) -> 0,
         LayerRange.consecutive(parameters));
   }
 }

@@ -27,8 +27,8 @@
  *   <li>{@code restart} reacts to a membership change.
  *   <li>{@code graph} replaces the graph of {@code --topology}. On {@code SendingRounds}, a learner
  *       averages its own model with all that it receives. Random targets must depend only on the
- *       seed of {@code RoundSetup}, the round and the sender, because every learner computes the
- *       targets of all others. For other weights implement {@code MixingRounds}, as {@code
+ *       seed of {@code AlgorithmSetup}, the round and the sender, because every learner computes
+ *       the targets of all others. For other weights implement {@code MixingRounds}, as {@code
  *       ImplicitGossip} does.
  * </ul>
  *

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.params.ParameterVector;
 
@@ -26,7 +27,7 @@ public final class AgeAware extends AsyncAlgorithm {
   private final RunningMean mean = saved(new RunningMean());
   private final double lifetime;
 
-  public AgeAware(AsyncSetup setup) {
+  public AgeAware(AlgorithmSetup setup) {
     super(setup);
     lifetime = setup.settings().getInt(AGE_SCALE);
   }

@@ -1,5 +1,7 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.Ages;
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.LocalAlgorithm;
 import dev.starling.algorithm.NeighbourDraw;
 import dev.starling.algorithm.Setting;
@@ -40,8 +42,8 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
   private final BitSet mixed = new BitSet();
   private final BitSet dropped = new BitSet();
 
-  protected AsyncAlgorithm(AsyncSetup setup) {
-    super(setup.settings(), setup.local(), setup.parameters(), setup.seed());
+  protected AsyncAlgorithm(AlgorithmSetup setup) {
+    super(setup);
     topology = setup.topology();
     self = setup.self();
     seed = setup.seed();

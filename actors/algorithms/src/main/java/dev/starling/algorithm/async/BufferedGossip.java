@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
@@ -29,7 +30,7 @@ public final class BufferedGossip extends AsyncAlgorithm {
   /** Local updates since the buffer became non-empty. */
   private int waited;
 
-  public BufferedGossip(AsyncSetup setup) {
+  public BufferedGossip(AlgorithmSetup setup) {
     super(setup);
     // The buffer holds one model per neighbour, so a larger one would never fill.
     slots = Math.min(setup.settings().getInt(BUFFER_SIZE), Math.max(1, topology().degree(self())));

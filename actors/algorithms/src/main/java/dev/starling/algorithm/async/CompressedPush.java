@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Averaging;
 import dev.starling.algorithm.GraphRequirement;
 import dev.starling.algorithm.compress.Compressor;
@@ -47,7 +48,7 @@ public final class CompressedPush extends AsyncAlgorithm {
   /**
    * @param averaging mixes each model in; borrowed
    */
-  public CompressedPush(AsyncSetup setup, Averaging averaging) {
+  public CompressedPush(AlgorithmSetup setup, Averaging averaging) {
     super(setup.unpacked());
     this.averaging = averaging;
     int length = setup.parameters();

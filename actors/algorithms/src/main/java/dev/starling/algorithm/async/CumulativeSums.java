@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.params.Kernels;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -21,7 +22,7 @@ public final class CumulativeSums implements SavedPart {
   private final PeerVectors sums;
   private final boolean isBack;
 
-  CumulativeSums(AsyncSetup setup) {
+  CumulativeSums(AlgorithmSetup setup) {
     sums = new PeerVectors(setup.parameters());
     isBack = setup.incarnation() > 0;
   }

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
@@ -34,7 +35,7 @@ public final class DivShare extends AsyncAlgorithm {
   private final int parts;
   private final long seed;
 
-  public DivShare(AsyncSetup setup) {
+  public DivShare(AlgorithmSetup setup) {
     super(setup);
     seed = setup.seed();
     parts = Math.min(setup.settings().getInt(FRAGMENTS), setup.parameters());

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
@@ -41,7 +42,7 @@ public final class Draco extends AsyncAlgorithm {
   private int accepted;
   private boolean hasSteps;
 
-  public Draco(AsyncSetup setup) {
+  public Draco(AlgorithmSetup setup) {
     super(setup);
     every = setup.settings().getInt(BROADCAST_PERIOD);
   }

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.params.ParameterVector;
 
 /**
@@ -20,7 +21,7 @@ import dev.starling.params.ParameterVector;
 public final class FreshGradient extends AsyncAlgorithm {
   private final NeighbourModels newest;
 
-  public FreshGradient(AsyncSetup setup) {
+  public FreshGradient(AlgorithmSetup setup) {
     super(setup);
     newest = saved(new NeighbourModels(setup));
   }

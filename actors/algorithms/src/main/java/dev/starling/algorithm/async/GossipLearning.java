@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -18,7 +19,7 @@ public final class GossipLearning extends AsyncAlgorithm {
   private final PeerVectors pending = peerVectors();
   private double age;
 
-  public GossipLearning(AsyncSetup setup) {
+  public GossipLearning(AlgorithmSetup setup) {
     super(setup);
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.robust.RobustRule;
 import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.params.Kernels;
@@ -23,7 +24,7 @@ final class NeighbourModels implements SavedPart {
   private final PeerVectors newest;
   private final Optional<RobustRule> rule;
 
-  NeighbourModels(AsyncSetup setup) {
+  NeighbourModels(AlgorithmSetup setup) {
     row = setup.topology().rounds().row(setup.self(), 0);
     newest = new PeerVectors(setup.parameters());
     rule = RobustRules.parse(setup.settings().mixing());

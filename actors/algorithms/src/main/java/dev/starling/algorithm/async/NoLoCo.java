@@ -1,6 +1,7 @@
 package dev.starling.algorithm.async;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
@@ -55,7 +56,7 @@ public final class NoLoCo extends AsyncAlgorithm {
   /** Whether {@link #sent} holds a model to send. */
   private boolean hasSent;
 
-  public NoLoCo(AsyncSetup setup) {
+  public NoLoCo(AlgorithmSetup setup) {
     super(setup);
     every = setup.settings().getInt(SYNC_PERIOD);
     size = setup.settings().getDouble(OUTER_LR);

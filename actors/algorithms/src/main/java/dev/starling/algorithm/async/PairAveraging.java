@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -33,7 +34,7 @@ public final class PairAveraging extends AsyncAlgorithm {
   /** Updates left until the outstanding request times out; 0 if there is none. */
   private int waitUpdates;
 
-  public PairAveraging(AsyncSetup setup) {
+  public PairAveraging(AlgorithmSetup setup) {
     super(setup);
     paid = saved(new CumulativeSums(setup));
   }

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.Ages;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;

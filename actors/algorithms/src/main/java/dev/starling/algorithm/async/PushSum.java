@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -54,7 +55,7 @@ public final class PushSum extends AsyncAlgorithm {
   /** Whether mass may have been lost because a learner left or restarted. */
   private boolean isLossy;
 
-  public PushSum(AsyncSetup setup) {
+  public PushSum(AlgorithmSetup setup) {
     super(setup);
     taken = saved(new CumulativeSums(setup));
     isLossy = setup.incarnation() > 0;

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
@@ -61,7 +62,7 @@ public final class Stardust extends AsyncAlgorithm {
   private double variance;
   private long steps;
 
-  public Stardust(AsyncSetup setup) {
+  public Stardust(AlgorithmSetup setup) {
     super(setup);
     newest = saved(new NeighbourModels(setup));
     guard = saved(new DelayGuard(setup.parameters()));

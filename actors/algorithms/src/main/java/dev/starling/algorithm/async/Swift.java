@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.params.ParameterVector;
 
@@ -24,7 +25,7 @@ public final class Swift extends AsyncAlgorithm {
   private final NeighbourModels newest;
   private final int every;
 
-  public Swift(AsyncSetup setup) {
+  public Swift(AlgorithmSetup setup) {
     super(setup);
     newest = saved(new NeighbourModels(setup));
     every = setup.settings().getInt(SYNC_PERIOD);

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.params.ParameterVector;
 
 /**
@@ -16,7 +17,7 @@ import dev.starling.params.ParameterVector;
 public final class WaitFreeEpidemic extends AsyncAlgorithm {
   private final RunningMean mean = saved(new RunningMean());
 
-  public WaitFreeEpidemic(AsyncSetup setup) {
+  public WaitFreeEpidemic(AlgorithmSetup setup) {
     super(setup);
   }
 

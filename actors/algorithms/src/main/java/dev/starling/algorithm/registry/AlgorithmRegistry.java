@@ -2,10 +2,9 @@ package dev.starling.algorithm.registry;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.RoundAlgorithm;
-import dev.starling.algorithm.RoundSetup;
 import dev.starling.algorithm.async.AsyncAlgorithm;
-import dev.starling.algorithm.async.AsyncSetup;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,15 +66,15 @@ public final class AlgorithmRegistry {
   }
 
   /** Creates one learner's instance of a synchronous algorithm, which the caller must close. */
-  public static RoundAlgorithm create(RoundSetup setup) {
-    return get(setup.settings().name()).create(setup);
+  public static RoundAlgorithm synchronous(AlgorithmSetup setup) {
+    return get(setup.settings().name()).createSynchronous(setup);
   }
 
   /**
    * Creates one learner's instance of an asynchronous algorithm or of a user's gossip, which the
    * caller must close.
    */
-  public static AsyncAlgorithm create(AsyncSetup setup) {
-    return get(setup.settings().name()).create(setup);
+  public static AsyncAlgorithm asynchronous(AlgorithmSetup setup) {
+    return get(setup.settings().name()).createAsynchronous(setup);
   }
 }

@@ -2,12 +2,11 @@ package dev.starling.algorithm.registry;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.GraphRequirement;
 import dev.starling.algorithm.RoundAlgorithm;
-import dev.starling.algorithm.RoundSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.async.AsyncAlgorithm;
-import dev.starling.algorithm.async.AsyncSetup;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.custom.Metric;
 import dev.starling.algorithm.robust.Attacks;
@@ -55,8 +54,8 @@ public final class AlgorithmSpec {
   private Setting mixingPeriod;
   private Consumer<AlgorithmSettings> constraint = values -> {};
   private BiFunction<Integer, AlgorithmSettings, MixingRounds> ownGraph;
-  private Function<RoundSetup, RoundAlgorithm> synchronousFactory;
-  private Function<AsyncSetup, AsyncAlgorithm> asynchronousFactory;
+  private Function<AlgorithmSetup, RoundAlgorithm> synchronousFactory;
+  private Function<AlgorithmSetup, AsyncAlgorithm> asynchronousFactory;
 
   private AlgorithmSpec(String name, Timing timing, String summary) {
     this.name = name;
@@ -70,21 +69,21 @@ public final class AlgorithmSpec {
 
   /** Declares gossip whose messages an instance writes and mixes, in place of the learner. */
   static AlgorithmSpec gossip(
-      String name, String summary, Function<AsyncSetup, AsyncAlgorithm> factory) {
+      String name, String summary, Function<AlgorithmSetup, AsyncAlgorithm> factory) {
     AlgorithmSpec spec = gossip(name, summary);
     spec.asynchronousFactory = factory;
     return spec;
   }
 
   static AlgorithmSpec asynchronous(
-      String name, String summary, Function<AsyncSetup, AsyncAlgorithm> factory) {
+      String name, String summary, Function<AlgorithmSetup, AsyncAlgorithm> factory) {
     AlgorithmSpec spec = new AlgorithmSpec(name, Timing.ASYNCHRONOUS, summary);
     spec.asynchronousFactory = factory;
     return spec;
   }
 
   static AlgorithmSpec synchronous(
-      String name, String summary, Function<RoundSetup, RoundAlgorithm> factory) {
+      String name, String summary, Function<AlgorithmSetup, RoundAlgorithm> factory) {
     AlgorithmSpec spec = new AlgorithmSpec(name, Timing.SYNCHRONOUS, summary);
     spec.synchronousFactory = factory;
     return spec.needs(GraphRequirement.UNUSED);
@@ -377,13 +376,13 @@ public final class AlgorithmSpec {
     }
   }
 
-  RoundAlgorithm create(RoundSetup setup) {
+  RoundAlgorithm createSynchronous(AlgorithmSetup setup) {
     requireFactory(synchronousFactory, Timing.SYNCHRONOUS);
     constraint.accept(setup.settings());
     return synchronousFactory.apply(setup);
   }
 
-  AsyncAlgorithm create(AsyncSetup setup) {
+  AsyncAlgorithm createAsynchronous(AlgorithmSetup setup) {
     requireFactory(asynchronousFactory, Timing.ASYNCHRONOUS);
     constraint.accept(setup.settings());
     return asynchronousFactory.apply(setup);

@@ -1,6 +1,6 @@
 package dev.starling.algorithm.registry;
 
-import dev.starling.algorithm.async.AsyncSetup;
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.async.Contents;
 import dev.starling.algorithm.custom.AlgorithmContext;
 import dev.starling.algorithm.custom.AsynchronousAlgorithm;
@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 final class AsynchronousAdapter extends MessageAdapter<AsynchronousAlgorithm> {
 
   AsynchronousAdapter(
-      AsyncSetup setup, Function<AlgorithmContext, ? extends AsynchronousAlgorithm> constructor) {
+      AlgorithmSetup setup,
+      Function<AlgorithmContext, ? extends AsynchronousAlgorithm> constructor) {
     super(setup, constructor);
   }
 

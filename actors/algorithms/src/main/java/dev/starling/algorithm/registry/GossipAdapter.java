@@ -1,6 +1,6 @@
 package dev.starling.algorithm.registry;
 
-import dev.starling.algorithm.async.AsyncSetup;
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.async.Contents;
 import dev.starling.algorithm.async.Outbox;
 import dev.starling.algorithm.custom.AlgorithmContext;
@@ -11,7 +11,7 @@ import java.util.function.Function;
 /** Runs a user's {@link GossipAlgorithm}, whose messages the gossip clock triggers. */
 final class GossipAdapter extends MessageAdapter<GossipAlgorithm> {
   GossipAdapter(
-      AsyncSetup setup, Function<AlgorithmContext, ? extends GossipAlgorithm> constructor) {
+      AlgorithmSetup setup, Function<AlgorithmContext, ? extends GossipAlgorithm> constructor) {
     super(setup, constructor);
   }
 

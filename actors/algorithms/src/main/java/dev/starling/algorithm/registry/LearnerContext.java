@@ -1,6 +1,7 @@
 package dev.starling.algorithm.registry;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.LocalAlgorithm;
 import dev.starling.algorithm.NeighbourDraw;
 import dev.starling.algorithm.Optimizer;
@@ -37,17 +38,12 @@ public final class LearnerContext implements AlgorithmContext {
   /** Null outside the user's constructor: a checkpoint's layout depends on the vectors. */
   private Supplier<ParameterVector> allocator;
 
-  LearnerContext(
-      AlgorithmSettings settings,
-      Topology topology,
-      int learner,
-      long seed,
-      List<LayerRange> layers) {
-    this.settings = settings;
-    this.topology = topology;
-    this.learner = learner;
-    this.seed = seed;
-    this.layers = layers;
+  LearnerContext(AlgorithmSetup setup) {
+    settings = setup.settings();
+    topology = setup.topology();
+    learner = setup.self();
+    seed = setup.seed();
+    layers = setup.layers();
     metrics = AlgorithmRegistry.get(settings.name()).metrics();
   }
 

@@ -1,7 +1,7 @@
 package dev.starling.algorithm.registry;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.async.AsyncAlgorithm;
-import dev.starling.algorithm.async.AsyncSetup;
 import dev.starling.algorithm.async.Contents;
 import dev.starling.algorithm.async.Outbox;
 import dev.starling.algorithm.custom.AlgorithmContext;
@@ -16,11 +16,9 @@ abstract class MessageAdapter<T extends CustomAlgorithm> extends AsyncAlgorithm 
   private final LearnerContext context;
   private final T delegate;
 
-  MessageAdapter(AsyncSetup setup, Function<AlgorithmContext, ? extends T> constructor) {
+  MessageAdapter(AlgorithmSetup setup, Function<AlgorithmContext, ? extends T> constructor) {
     super(setup);
-    context =
-        new LearnerContext(
-            setup.settings(), setup.topology(), setup.self(), setup.seed(), setup.layers());
+    context = new LearnerContext(setup);
     delegate = context.construct(constructor, this, this::vector);
   }
 

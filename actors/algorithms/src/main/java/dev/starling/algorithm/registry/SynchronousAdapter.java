@@ -1,8 +1,8 @@
 package dev.starling.algorithm.registry;
 
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundMixing;
-import dev.starling.algorithm.RoundSetup;
 import dev.starling.algorithm.custom.AlgorithmContext;
 import dev.starling.algorithm.custom.SynchronousAlgorithm;
 import dev.starling.params.ParameterVector;
@@ -20,11 +20,10 @@ final class SynchronousAdapter extends RoundAlgorithm {
   private final List<RoundMixing> withAll = mixingAmong(RoundMixing.Among.EVERYBODY);
 
   SynchronousAdapter(
-      RoundSetup setup, Function<AlgorithmContext, ? extends SynchronousAlgorithm> constructor) {
+      AlgorithmSetup setup,
+      Function<AlgorithmContext, ? extends SynchronousAlgorithm> constructor) {
     super(setup);
-    context =
-        new LearnerContext(
-            setup.settings(), setup.topology(), setup.self(), setup.seed(), setup.layers());
+    context = new LearnerContext(setup);
     delegate = context.construct(constructor, this, this::vector);
     period = delegate.syncPeriod();
     if (period < 1) {

@@ -1,11 +1,10 @@
 package dev.starling.learning.method;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.RoundAlgorithm;
-import dev.starling.algorithm.RoundSetup;
 import dev.starling.algorithm.async.AsyncAlgorithm;
-import dev.starling.algorithm.async.AsyncSetup;
 import dev.starling.algorithm.async.CompressedPush;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.LearnerContext;
@@ -35,7 +34,7 @@ public final class GossipMethods {
   }
 
   private static GossipMethod compressedPush(GossipMethod.Setup setup) {
-    CompressedPush push = new CompressedPush(asyncSetup(setup), setup.averaging());
+    CompressedPush push = new CompressedPush(algorithmSetup(setup), setup.averaging());
     return new GossipMethod(
         push,
         model ->
@@ -49,7 +48,7 @@ public final class GossipMethods {
   }
 
   private static GossipMethod customPush(GossipMethod.Setup setup) {
-    AsyncAlgorithm algorithm = AlgorithmRegistry.create(asyncSetup(setup));
+    AsyncAlgorithm algorithm = AlgorithmRegistry.asynchronous(algorithmSetup(setup));
     return new GossipMethod(
         algorithm,
         model ->
@@ -61,7 +60,7 @@ public final class GossipMethods {
   }
 
   private static GossipMethod asynchronous(GossipMethod.Setup setup) {
-    AsyncAlgorithm algorithm = AlgorithmRegistry.create(asyncSetup(setup));
+    AsyncAlgorithm algorithm = AlgorithmRegistry.asynchronous(algorithmSetup(setup));
     AlgorithmSettings values = algorithmOf(setup);
     return new GossipMethod(
         algorithm,
@@ -74,16 +73,7 @@ public final class GossipMethods {
   }
 
   private static GossipMethod rounds(GossipMethod.Setup setup) {
-    RoundAlgorithm algorithm =
-        AlgorithmRegistry.create(
-            new RoundSetup(
-                algorithmOf(setup),
-                setup.local(),
-                setup.task().parameters(),
-                setup.seed(),
-                setup.versions().owner(),
-                setup.topology(),
-                setup.task().layers()));
+    RoundAlgorithm algorithm = AlgorithmRegistry.synchronous(algorithmSetup(setup));
     return new GossipMethod(
         algorithm,
         model ->
@@ -94,9 +84,9 @@ public final class GossipMethods {
         clockOf(algorithm));
   }
 
-  private static AsyncSetup asyncSetup(GossipMethod.Setup setup) {
+  private static AlgorithmSetup algorithmSetup(GossipMethod.Setup setup) {
     VersionVector versions = setup.versions();
-    return new AsyncSetup(
+    return new AlgorithmSetup(
         algorithmOf(setup),
         setup.local(),
         setup.task().parameters(),

@@ -1,6 +1,7 @@
 package dev.starling.algorithm.async;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.SgdOptimizer;
 import dev.starling.algorithm.TestSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
@@ -222,8 +223,8 @@ final class AsyncLab implements AutoCloseable {
   }
 
   private AsyncAlgorithm make(int learner, int incarnation) {
-    return AlgorithmRegistry.create(
-        new AsyncSetup(
+    return AlgorithmRegistry.asynchronous(
+        new AlgorithmSetup(
             settings,
             new SgdOptimizer(0),
             gradient.length(),

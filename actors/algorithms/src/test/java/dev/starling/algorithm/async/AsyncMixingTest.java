@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.SgdOptimizer;
 import dev.starling.algorithm.TestSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
@@ -41,8 +42,8 @@ class AsyncMixingTest {
   void shouldCutTheModelIntoPartsThatMakeUpTheWhole() {
     for (int parameters = 1; parameters < 40; parameters++) {
       AlgorithmSettings tenth = TestSettings.of("divshare", 10, 1, 0, 1);
-      AsyncSetup setup =
-          new AsyncSetup(
+      AlgorithmSetup setup =
+          new AlgorithmSetup(
               tenth,
               new SgdOptimizer(0),
               parameters,
@@ -52,7 +53,7 @@ class AsyncMixingTest {
               Topologies.parse("ring", 3, 0),
               (learner, version) -> 0,
               LayerRange.consecutive(parameters));
-      try (AsyncAlgorithm algorithm = AlgorithmRegistry.create(setup)) {
+      try (AsyncAlgorithm algorithm = AlgorithmRegistry.asynchronous(setup)) {
         int end = 0;
         for (int part = 0; part < algorithm.kinds(); part++) {
           assertThat(algorithm.firstOf(part)).isEqualTo(end);

@@ -25,7 +25,7 @@ class RobustRoundsTest {
 
   private final AlgorithmSettings krum = TestSettings.of("dsgd", 1, 1, 0).mixedBy("krum");
   private final RoundAlgorithm algorithm =
-      AlgorithmRegistry.create(TestSettings.roundSetup(krum, new SgdOptimizer(0), 1, 0));
+      AlgorithmRegistry.synchronous(TestSettings.roundSetup(krum, new SgdOptimizer(0), 1, 0));
   private final Topology complete = Topologies.parse("complete", LEARNERS, 0);
   private final LivePeers peers = new LivePeers(0, complete, RandomStream.named(1, "peers", 0));
 

@@ -1,14 +1,12 @@
-package dev.starling.algorithm.async;
+package dev.starling.algorithm;
 
-import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.params.LayerRange;
 import dev.starling.topology.Topology;
 import java.util.List;
 
 /**
- * The arguments for creating one learner's instance of an asynchronous algorithm.
+ * The arguments for creating one learner's instance of an algorithm.
  *
  * @param local the learner's optimizer; the algorithm takes ownership
  * @param parameters length of θ
@@ -18,7 +16,7 @@ import java.util.List;
  * @param ages estimates the staleness of received models
  * @param layers the layers of θ
  */
-public record AsyncSetup(
+public record AlgorithmSetup(
     AlgorithmSettings settings,
     Optimizer local,
     int parameters,
@@ -29,8 +27,8 @@ public record AsyncSetup(
     Ages ages,
     List<LayerRange> layers) {
   /** Returns a copy without compression, for an algorithm that compresses its own messages. */
-  AsyncSetup unpacked() {
-    return new AsyncSetup(
+  public AlgorithmSetup unpacked() {
+    return new AlgorithmSetup(
         settings.compressedBy(Compressors.NONE),
         local,
         parameters,

@@ -1,4 +1,4 @@
-package dev.starling.algorithm.async;
+package dev.starling.algorithm;
 
 /** A learner's estimate of the staleness of a received model. */
 @FunctionalInterface
