@@ -1,6 +1,5 @@
 package dev.starling.sim;
 
-import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.FrameKind;
@@ -11,6 +10,7 @@ import dev.starling.measure.LinkLog;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.run.DeadlineQueue;
 import dev.starling.run.NetworkOptions;
 import dev.starling.run.PushFaults;
 import dev.starling.version.VersionVector;

@@ -1,6 +1,5 @@
 package dev.starling.sim;
 
-import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.ExchangedLearner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.exchange.Delegates;
@@ -11,6 +10,7 @@ import dev.starling.learning.message.FrameKind;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LinkLog;
 import dev.starling.random.RandomStream;
+import dev.starling.run.DeadlineQueue;
 import dev.starling.run.PushFaults;
 import dev.starling.wire.FrameWriter;
 import java.util.BitSet;

@@ -1,7 +1,5 @@
 package dev.starling.sim;
 
-import dev.starling.algorithm.compress.SliceEncoder;
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeSum;
 import dev.starling.gossiprate.Placement;
@@ -15,6 +13,8 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LinkLog;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.SliceEncoder;
+import dev.starling.params.SliceQuantizer;
 import dev.starling.run.NodeControl;
 import dev.starling.run.VirtualTime;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package dev.starling.sim;
 
-import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerPrefetcher;
 import dev.starling.learning.message.Wake;
+import dev.starling.run.DeadlineQueue;
 
 /**
  * Has a {@link LearnerPrefetcher} prefetch the learners that wake next, and the peers to which they

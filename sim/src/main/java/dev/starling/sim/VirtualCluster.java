@@ -3,7 +3,6 @@ package dev.starling.sim;
 import dev.starling.algorithm.custom.Metric;
 import dev.starling.gossiprate.Placement;
 import dev.starling.keys.Keys;
-import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounters;
@@ -19,6 +18,7 @@ import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LinkLog;
 import dev.starling.random.RandomStream;
 import dev.starling.run.ChurnQueue;
+import dev.starling.run.DeadlineQueue;
 import dev.starling.run.InputLog;
 import dev.starling.run.LearnerHost;
 import dev.starling.run.LearnerSource;
@@ -53,7 +53,7 @@ public final class VirtualCluster implements AutoCloseable {
   private final DeadlineQueue wakes;
   private final PrefetchScheduler prefetcher;
   private final VirtualMembership membership;
-  private final Checkpoints checkpoints;
+  private final MemoryCheckpoints checkpoints;
   private final TraceHash trace = new TraceHash();
   private final FaultyNetwork network;
   private final LinkLog links;
@@ -113,7 +113,7 @@ public final class VirtualCluster implements AutoCloseable {
     }
     prefetcher = new PrefetchScheduler(slots, wakes, options.network().isInstant());
     ChurnQueue churn = new ChurnQueue(options.churn(), learners, seed);
-    checkpoints = new Checkpoints(options.churn().checkpointSeconds(), learners, seed);
+    checkpoints = new MemoryCheckpoints(options.churn().checkpointSeconds(), learners, seed);
     membership = new VirtualMembership(this, slots, source, churn, checkpoints, presence);
     try {
       membership.placeFirst();

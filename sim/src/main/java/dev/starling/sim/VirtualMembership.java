@@ -16,7 +16,7 @@ final class VirtualMembership {
   private final VirtualSlot[] slots;
   private final LearnerSource source;
   private final ChurnQueue churn;
-  private final Checkpoints checkpoints;
+  private final MemoryCheckpoints checkpoints;
   private final LearnerPresence presence;
   private LearnerCounters departed;
   private ChurnSummary counters = ChurnSummary.NONE;
@@ -26,7 +26,7 @@ final class VirtualMembership {
       VirtualSlot[] slots,
       LearnerSource source,
       ChurnQueue churn,
-      Checkpoints checkpoints,
+      MemoryCheckpoints checkpoints,
       LearnerPresence presence) {
     this.cluster = cluster;
     this.slots = slots;

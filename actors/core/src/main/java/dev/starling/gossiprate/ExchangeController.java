@@ -11,8 +11,8 @@ import static dev.starling.gossiprate.NodeSum.STEP_NS;
 import static dev.starling.gossiprate.NodeSum.TRANSFER_NS;
 import static dev.starling.gossiprate.NodeSum.UPDATES;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice.Bottleneck;
+import dev.starling.params.SliceQuantizer;
 import java.util.function.IntToDoubleFunction;
 
 /**

@@ -44,7 +44,7 @@ final class UpdateProcess implements AutoCloseable {
   private final Averaging averaging;
 
   /** Null unless the averaging has blocks. */
-  private final PeerSpeeds peerSpeeds;
+  private final RelativeSpeeds peerSpeeds;
 
   /** Null unless the learners share the update limit. */
   private final SharedProgress shared;
@@ -85,7 +85,7 @@ final class UpdateProcess implements AutoCloseable {
             ? Math.max(1, law.target())
             : 1;
     averaging = training.averaging();
-    peerSpeeds = averaging.hasBlocks() ? new PeerSpeeds() : null;
+    peerSpeeds = averaging.hasBlocks() ? new RelativeSpeeds() : null;
     this.timer = timer;
     this.training = training;
     this.guard = guard;

@@ -1,6 +1,5 @@
 package dev.starling.run;
 
-import dev.starling.learning.DeadlineQueue;
 import dev.starling.random.RandomStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.starling.run;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.gossiprate.ExchangeController;
 import dev.starling.gossiprate.NodeChoice;
@@ -9,6 +8,7 @@ import dev.starling.gossiprate.NodeMeasurements;
 import dev.starling.gossiprate.Placement;
 import dev.starling.gossiprate.pacing.PacingController;
 import dev.starling.measure.LaneCounter;
+import dev.starling.params.SliceQuantizer;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ObjLongConsumer;
 

@@ -8,6 +8,7 @@ import dev.starling.learning.method.GossipMethods;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.random.RandomStream;
+import dev.starling.run.DeadlineQueue;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import dev.starling.version.Origins;

@@ -51,7 +51,7 @@ public sealed interface RunMessage extends SiteMessage {
    * @param offset the slice's position in θ
    * @param sentNs by the sender's clock
    * @param sentBytes the sender's count of pushed bytes, including this slice
-   * @param values as {@link dev.starling.algorithm.compress.SliceQuantizer} encodes them
+   * @param values as {@link dev.starling.params.SliceQuantizer} encodes them
    * @param kind the name of the {@link dev.starling.learning.message.FrameKind} in an exchange,
    *     which also gives the other fields their meaning; empty in a push
    */

@@ -1,6 +1,5 @@
 package dev.starling.site;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeDemand;
 import dev.starling.gossiprate.NodeMeasurements;
@@ -10,6 +9,7 @@ import dev.starling.learning.message.Offer;
 import dev.starling.learning.push.LagSampler;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.SliceQuantizer;
 import dev.starling.run.LearnerHost;
 import dev.starling.version.VersionVector;
 import java.util.Map;

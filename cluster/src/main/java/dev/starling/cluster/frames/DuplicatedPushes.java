@@ -1,8 +1,8 @@
 package dev.starling.cluster.frames;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
+import dev.starling.params.SliceQuantizer;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

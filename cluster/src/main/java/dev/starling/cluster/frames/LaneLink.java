@@ -1,10 +1,10 @@
 package dev.starling.cluster.frames;
 
-import dev.starling.algorithm.compress.SliceEncoder;
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeMeasurements;
 import dev.starling.gossiprate.Placement;
+import dev.starling.params.SliceEncoder;
+import dev.starling.params.SliceQuantizer;
 
 /**
  * The state that a lane's senders and its receiver share with the node's controller: the choice

@@ -1,6 +1,5 @@
 package dev.starling.cluster.frames;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.gossiprate.NodeDemand;
@@ -13,6 +12,7 @@ import dev.starling.learning.push.LagSampler;
 import dev.starling.measure.LaneCounter;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.SliceQuantizer;
 
 /**
  * Receives the pushes that a controlled node sends from another machine. Each frame is decoded

@@ -1,8 +1,8 @@
 package dev.starling.cluster.lane;
 
 import dev.starling.cluster.measure.OwnProgress;
-import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.message.Wake;
+import dev.starling.run.DeadlineQueue;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 import java.util.ArrayList;

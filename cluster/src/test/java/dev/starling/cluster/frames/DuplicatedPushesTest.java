@@ -2,10 +2,10 @@ package dev.starling.cluster.frames;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.SliceQuantizer;
 import dev.starling.wire.FrameFlyweight;
 import dev.starling.wire.FrameWriter;
 import java.nio.ByteBuffer;

@@ -2,7 +2,6 @@ package dev.starling.cluster.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.EmbeddedDriver;
@@ -34,6 +33,7 @@ import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LinkLog;
 import dev.starling.params.ParameterView;
+import dev.starling.params.SliceQuantizer;
 import dev.starling.random.RandomStream;
 import dev.starling.version.Origins;
 import dev.starling.wire.FrameWriter;

@@ -3,7 +3,6 @@ package dev.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeDemand;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
@@ -11,6 +10,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.params.ParameterView;
+import dev.starling.params.SliceQuantizer;
 import dev.starling.run.RunDescription;
 import dev.starling.wire.FrameWriter;
 import io.aeron.logbuffer.Header;

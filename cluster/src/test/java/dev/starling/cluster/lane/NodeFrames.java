@@ -1,9 +1,9 @@
 package dev.starling.cluster.lane;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeDemand;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.SliceQuantizer;
 import dev.starling.random.RandomStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

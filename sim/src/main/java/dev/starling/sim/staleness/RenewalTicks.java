@@ -1,7 +1,7 @@
 package dev.starling.sim.staleness;
 
-import dev.starling.learning.DeadlineQueue;
 import dev.starling.random.RandomStream;
+import dev.starling.run.DeadlineQueue;
 
 /**
  * Clocks with shifted-exponential intervals, in a priority queue ordered by deadline. Each clock

@@ -2,8 +2,8 @@ package dev.starling.sim.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.config.RunConfig;
+import dev.starling.params.SliceQuantizer;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.MachineOptions;
 import dev.starling.sim.VirtualOptionsReader;

@@ -1,7 +1,6 @@
 package dev.starling.sim.staleness;
 
 import dev.starling.gossiprate.CapacitySettings;
-import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LocalTask;
 import dev.starling.learning.message.FrameView;
@@ -14,6 +13,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.random.RandomStream;
+import dev.starling.run.DeadlineQueue;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import dev.starling.version.Origins;

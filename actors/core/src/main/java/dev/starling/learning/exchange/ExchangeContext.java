@@ -1,13 +1,13 @@
 package dev.starling.learning.exchange;
 
-import dev.starling.algorithm.compress.SliceEncoder;
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeMeasurements;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.SliceEncoder;
+import dev.starling.params.SliceQuantizer;
 
 /**
  * The state and the operations that both roles of a {@link MachineExchange} share: the placement,

@@ -1,6 +1,5 @@
 package dev.starling.learning.exchange;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeMeasurements;
 import dev.starling.learning.message.FrameKind;
@@ -9,6 +8,7 @@ import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.push.LagSampler;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.SliceQuantizer;
 import dev.starling.random.RandomStream;
 import dev.starling.version.VersionVector;
 

@@ -55,8 +55,8 @@ public enum FrameKind {
   /** Versions of such a push. */
   NODE_VERSIONS(Payload.VERSIONS),
   /**
-   * Parameters of such a push, encoded by {@link dev.starling.algorithm.compress.SliceQuantizer}.
-   * The offset counts parameters, and the length 32-bit words.
+   * Parameters of such a push, encoded by {@link dev.starling.params.SliceQuantizer}. The offset
+   * counts parameters, and the length 32-bit words.
    */
   NODE_PARAMETERS(Payload.PARAMETERS),
   /** Adam's second moment. Sequence: the bits of its bias correction 1 − β₂ᵗ, a float64. */

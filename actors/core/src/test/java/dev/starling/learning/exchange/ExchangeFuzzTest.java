@@ -2,7 +2,6 @@ package dev.starling.learning.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.learning.Learner;
 import dev.starling.learning.QuadraticTask;
 import dev.starling.learning.RecordedEffects;
@@ -12,6 +11,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.SliceQuantizer;
 import dev.starling.random.RandomStream;
 import dev.starling.topology.Topology;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.starling.learning.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.AdamOptimizer;
-import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeMeasurements;
 import dev.starling.gossiprate.Placement;
@@ -14,6 +13,7 @@ import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.SliceQuantizer;
 import dev.starling.random.RandomStream;
 import dev.starling.version.Origins;
 import dev.starling.version.Version;

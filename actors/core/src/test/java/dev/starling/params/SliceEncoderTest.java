@@ -1,10 +1,7 @@
-package dev.starling.algorithm.compress;
+package dev.starling.params;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.params.ParameterVector;
-import dev.starling.params.ParameterView;
-import dev.starling.params.TensorSpans;
 import dev.starling.params.TensorSpans.Kind;
 import dev.starling.random.RandomStream;
 import java.util.HashMap;

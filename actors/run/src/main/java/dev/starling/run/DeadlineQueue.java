@@ -1,4 +1,4 @@
-package dev.starling.learning;
+package dev.starling.run;
 
 import java.util.Arrays;
 

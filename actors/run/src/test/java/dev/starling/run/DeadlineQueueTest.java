@@ -1,4 +1,4 @@
-package dev.starling.learning;
+package dev.starling.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.version.Version;
 import org.junit.jupiter.api.Test;
 
-class PeerSpeedsTest {
+class RelativeSpeedsTest {
   @Test
   void shouldCompareTheUpdatesSinceTheLastRestartOfEitherLearner() {
-    PeerSpeeds speeds = new PeerSpeeds();
+    RelativeSpeeds speeds = new RelativeSpeeds();
 
     assertThat(speeds.ratio(1, Version.of(0, 99), Version.of(0, 999))).isEqualTo(0.1);
     assertThat(speeds.ratio(1, Version.of(1, 5), Version.of(0, 2000))).isEqualTo(1);

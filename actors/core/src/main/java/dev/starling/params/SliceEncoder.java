@@ -1,10 +1,7 @@
-package dev.starling.algorithm.compress;
+package dev.starling.params;
 
-import static dev.starling.algorithm.compress.SliceQuantizer.BLOCK;
+import static dev.starling.params.SliceQuantizer.BLOCK;
 
-import dev.starling.params.ParameterVector;
-import dev.starling.params.ParameterView;
-import dev.starling.params.TensorSpans;
 import org.agrona.UnsafeApi;
 import org.agrona.collections.IntArrayList;
 

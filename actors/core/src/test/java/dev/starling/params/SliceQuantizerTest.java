@@ -1,10 +1,8 @@
-package dev.starling.algorithm.compress;
+package dev.starling.params;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.params.ParameterVector;
-import dev.starling.params.ParameterView;
 import dev.starling.random.RandomStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,7 +7,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * Compares each peer's updates with this learner's over the same time. A restart resets a count, so
  * the comparison then begins anew. Not saved. Used by one thread.
  */
-final class PeerSpeeds {
+final class RelativeSpeeds {
   private record Start(long peerVersion, long ownVersion) {}
 
   private static final Start OF_RUN = new Start(Version.NONE, Version.NONE);

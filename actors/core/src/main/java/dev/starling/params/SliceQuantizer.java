@@ -1,7 +1,5 @@
-package dev.starling.algorithm.compress;
+package dev.starling.params;
 
-import dev.starling.params.ParameterVector;
-import dev.starling.params.ParameterView;
 import org.agrona.UnsafeApi;
 
 /**

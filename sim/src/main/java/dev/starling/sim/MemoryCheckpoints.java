@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
  * learners save at the same instants, in zero virtual time; a learner that has diverged or awaits a
  * model keeps its previous checkpoint. Used by one thread.
  */
-final class Checkpoints {
+final class MemoryCheckpoints {
   private final long intervalNs;
   private final long run;
   private final ByteBuffer[] images;
@@ -26,7 +26,7 @@ final class Checkpoints {
    * @param run the run number in the checkpoints; arbitrary, because they never leave the
    *     simulation
    */
-  Checkpoints(double intervalSeconds, int learners, long run) {
+  MemoryCheckpoints(double intervalSeconds, int learners, long run) {
     intervalNs = VirtualTime.nanos(intervalSeconds);
     this.run = run;
     images = new ByteBuffer[intervalNs == 0 ? 0 : learners];
