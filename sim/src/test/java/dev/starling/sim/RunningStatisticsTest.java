@@ -18,7 +18,6 @@ import org.deeplearning4j.nn.conf.layers.BatchNormalization;
 import org.deeplearning4j.nn.conf.layers.DenseLayer;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
-import org.deeplearning4j.nn.params.BatchNormalizationParamInitializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +30,7 @@ import org.nd4j.linalg.learning.config.Sgd;
 @Tag("compute")
 class RunningStatisticsTest {
   private static final long SEED = 7;
+  private static final int SEEDS = 5;
   private static final int PIXELS = 64;
   private static final int HIDDEN = 16;
   private static final double OFFSET = 1000;
@@ -72,27 +72,37 @@ class RunningStatisticsTest {
 
   /**
    * Batch normalization removes an offset of its features, so a run with one must end like a run
-   * without. The accuracy alone would not tell, because stale pushes lower it by a varying amount.
+   * without, although its running means start at 0.
+   *
+   * <p>Pushes need the longer run. On this link they arrive ten or more updates late, and each
+   * takes the receiver half of the way back to that time. The weights and the running means then
+   * advance several times more slowly than under exchanges, which add only a difference. After 300
+   * updates, a run without an offset is near the floor, and a mean can still lack 2 of its 1,000.
    */
   @ParameterizedTest
-  @CsvSource({"exchange, 6", "push, 2"})
+  @CsvSource({"exchange, 300", "push, 900"})
   @Tag("long")
-  void shouldSurviveQuantization(String betweenMachines, long seed) throws IOException {
-    String run =
-        "algorithm.name=anchored-gossip data.source=digits data.split=iid run.learners=3"
-            + " run.updates=300 machines.count=3 machines.bandwidth=[3e5]"
-            + " gossip.between-machines=%s run.seed=%d".formatted(betweenMachines, seed);
+  void shouldForgetTheInitialMeansAndSurviveQuantization(String betweenMachines, int updates)
+      throws IOException {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      String run =
+          "algorithm.name=anchored-gossip data.source=digits data.split=iid run.learners=3"
+              + " machines.count=3 machines.bandwidth=[3e5]"
+              + " gossip.between-machines=%s run.updates=%d run.seed=%d"
+                  .formatted(betweenMachines, updates, seed);
 
-    double centred = worstAccuracyWithOffset(0, run);
-    double latest = worstAccuracyWithOffset(OFFSET, run);
+      double centred = worstAccuracyWithOffset(0, run);
 
-    assertThat(latest).isCloseTo(centred, within(0.02));
+      assertThat(worstAccuracyWithOffset(OFFSET, run))
+          .as("seed %d", seed)
+          .isGreaterThan(0.7)
+          .isCloseTo(centred, within(0.02));
+    }
   }
 
   /**
    * Trains behind a frozen layer that adds an offset to features whose standard deviation is about
-   * 0.3. The running means start at the offset: from 0, stale pushes and the anchor's lag would
-   * keep them short of it for hundreds of updates.
+   * 0.3.
    */
   private double worstAccuracyWithOffset(double offset, String run) throws IOException {
     DenseLayer.Builder frozen =
@@ -101,7 +111,6 @@ class RunningStatisticsTest {
             .biasInit(offset)
             .updater(new Sgd(0));
     MultiLayerNetwork network = network(frozen, false);
-    network.getLayer(1).getParam(BatchNormalizationParamInitializer.GLOBAL_MEAN).assign(offset);
     Path file = Files.write(folder.resolve("network.zip"), NetworkZip.of(network));
     return Configured.worstAccuracy(Configured.run(run + " run.model=dl4j:" + file));
   }
