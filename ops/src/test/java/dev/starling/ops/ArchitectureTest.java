@@ -15,8 +15,10 @@ import dev.starling.keys.Keys;
 import dev.starling.learning.Learner;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.measure.StalenessSummary;
+import dev.starling.topology.Topology;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -35,6 +37,62 @@ class ArchitectureTest {
     HOUSE + "cluster.seal",
     HOUSE + "cluster.lane"
   };
+
+  /** The classes of {@code actors/core}, whether they are read from its jar or its directory. */
+  private static final DescribedPredicate<JavaClass> KERNEL =
+      DescribedPredicate.describe(
+          "are in the kernel",
+          type ->
+              type.getBaseComponentType()
+                  .getSource()
+                  .filter(
+                      source ->
+                          source
+                              .getUri()
+                              .toString()
+                              .matches(".*(/actors/core/target/|/starling-core-).*"))
+                  .isPresent());
+
+  @ArchTest
+  static final ArchRule kernelShouldHoldOnlyTheLearnerAndWhatItNeeds =
+      classes()
+          .that(KERNEL)
+          .should()
+          .resideInAnyPackage(
+              Stream.of(
+                      "actor",
+                      "learning",
+                      "learning.settings",
+                      "learning.message",
+                      "learning.mixing",
+                      "learning.push",
+                      "learning.exchange",
+                      "algorithm",
+                      "gossiprate",
+                      "version",
+                      "topology",
+                      "params",
+                      "random",
+                      "platform")
+                  .map(name -> HOUSE + name)
+                  .toArray(String[]::new));
+
+  @ArchTest
+  static final ArchRule kernelShouldSeeOnlyItself =
+      classes()
+          .that(KERNEL)
+          .should()
+          .onlyDependOnClassesThat(
+              KERNEL.or(JavaClass.Predicates.resideOutsideOfPackage(HOUSE + ".")));
+
+  @ArchTest
+  static final ArchRule kernelShouldKnowOnlyTheCompleteGraph =
+      classes()
+          .that(KERNEL)
+          .and()
+          .implement(Topology.class)
+          .should()
+          .haveSimpleName("CompleteTopology");
 
   @ArchTest static final ArchRule randomShouldSeeNothingOfOurs = mayOnlySee("random");
   @ArchTest static final ArchRule platformShouldSeeNothingOfOurs = mayOnlySee("platform");
@@ -65,7 +123,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule gossipRatesShouldSeeNoLearner =
-      mayOnlySee("gossiprate", "version", "topology");
+      mayOnlySee("gossiprate", "version", "topology", "params");
 
   @ArchTest
   static final ArchRule learningShouldSeeNeitherModelsNorActors =

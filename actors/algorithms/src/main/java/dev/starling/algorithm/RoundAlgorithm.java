@@ -15,6 +15,38 @@ import java.util.Optional;
  * <p>A global average takes about log₂ n gossip steps among n learners, and no server. After a
  * learner is lost, the others continue on the graph {@code base-graph}, or on {@code exponential}
  * if the mixing is robust. A learner that returns without its model copies another's.
+ *
+ * <h2>Adding a synchronous algorithm</h2>
+ *
+ * <p>Extend this class, as the short {@code GossipPga} does, and add an entry to {@code
+ * registry.ResearchAlgorithms}. The entry declares the name, the source, the models sent per
+ * update, whether mixing preserves the average, the requirement on the graph, and the settings. A
+ * new setting is a {@code Setting} constant of the algorithm's class. {@code with(COMPRESSION,
+ * ROBUST_MIXING)} declares capabilities, and {@code checkedBy} rejects combinations of settings.
+ * Vector arithmetic is in {@code params.Kernels}.
+ *
+ * <ul>
+ *   <li>{@code mixings(round)} returns the mixing steps after an update; by default, models are
+ *       mixed with neighbours. If rounds differ by their number, return true from {@code
+ *       hasSchedule()}, so that the count continues after a membership change.
+ *   <li>{@code new RoundMixing(among, offer, take)} mixes a vector other than the model: {@code
+ *       offer} writes the vector, and {@code take} receives the weighted sum.
+ *   <li>{@code move} makes the local step, by default with the learner's optimizer. {@code begin}
+ *       can copy the model before the update.
+ *   <li>{@code vector()} allocates a model-sized vector that is checkpointed automatically. Other
+ *       state goes into {@code save} and {@code restore}, in the same order.
+ *   <li>{@code restart} reacts to a membership change.
+ *   <li>{@code graph} replaces the graph of {@code --topology}. On {@code SendingRounds}, a learner
+ *       averages its own model with all that it receives. Random targets must depend only on the
+ *       seed of {@code AlgorithmSetup}, the round and the sender, because every learner computes
+ *       the targets of all others. For other weights implement {@code MixingRounds}, as {@code
+ *       ImplicitGossip} does.
+ * </ul>
+ *
+ * <p>{@code RoundsTest} checks algorithms against values derived from their formulas, on a {@code
+ * KnownProblem}. {@code RoundsChaosTest} runs every registered algorithm with lost, duplicated and
+ * delayed frames. It assigns graphs and learner counts by position in the registry, so a new entry
+ * changes the cases of the others. {@code RoundsOnNodesTest} runs algorithms over two JVMs.
  */
 public abstract class RoundAlgorithm extends LocalAlgorithm {
   private static final List<RoundMixing> MODELS_WITH_NEIGHBOURS =

@@ -10,10 +10,11 @@
  * <p>A learner consists of two processes: {@link dev.starling.learning.UpdateProcess}, which runs
  * {@link dev.starling.learning.LocalTraining}, and {@link
  * dev.starling.learning.mixing.GossipProcess}, which drives a {@link
- * dev.starling.learning.mixing.GossipProtocol}. The protocols live in four packages: {@code push},
- * {@code exchange}, {@code round} (synchronous) and {@code async}. They build on {@code mixing}
- * (shared components), {@code settings} and {@code message} (the messages between learners). {@link
- * dev.starling.learning.LearnerParts} assembles a learner, using the {@link
+ * dev.starling.learning.mixing.GossipProtocol}. The kernel has the protocols of {@code push} and
+ * {@code exchange}. Those of {@code round} (synchronous) and {@code async} come from the module
+ * {@code actors/algorithms}, as a {@link dev.starling.learning.GossipMethod}. They build on {@code
+ * mixing} (shared components), {@code settings} and {@code message} (the messages between
+ * learners). {@link dev.starling.learning.LearnerParts} assembles a learner, using the {@link
  * dev.starling.learning.SharedParts} of its thread. A host with thousands of learners prefetches
  * them with {@link dev.starling.learning.LearnerPrefetcher}.
  *

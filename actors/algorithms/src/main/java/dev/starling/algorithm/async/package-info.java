@@ -1,9 +1,8 @@
 /**
  * Asynchronous (wait-free) algorithms: each learner trains, sends and mixes at its own pace. To add
  * one, extend {@link dev.starling.algorithm.async.AsyncAlgorithm} and add an entry to {@code
- * registry.ResearchAlgorithms}, both in the module {@code actors/algorithms}. Push gossip and the
- * difference exchange, which mix models frame by frame on arrival, are in {@code
- * dev.starling.learning}.
+ * registry.ResearchAlgorithms}. Push gossip and the difference exchange, which mix models frame by
+ * frame on arrival, are in {@code dev.starling.learning}.
  *
  * <p>An algorithm runs on any graph unless its entry {@code needs} a {@code GraphRequirement}, such
  * as {@code BOUNDED_DEGREE} for one that stores a vector per neighbour.

@@ -37,7 +37,7 @@ public enum FrameKind {
    * the bits of a non-negative float64.
    */
   NUMBER(Payload.VALUE),
-  /** A compressed model; see {@link dev.starling.algorithm.compress.Compressor}. */
+  /** A compressed model; see {@code algorithm.compress.Compressor}. */
   PACKED_MODEL(Payload.PARAMETERS),
   /**
    * The activations that a pipeline stage sends to the next; see {@code MicroBatchScheduler}.
