@@ -132,7 +132,7 @@ record LearnerParts(
                 new ObjectiveScale(
                     settings.objective(),
                     task.samples(),
-                    settings.updates().hasWholeRunSpeed() && bound.isMeasurable(),
+                    bound.isMeasurable(),
                     method.correctsForSpeed() ? new UpdateRateEstimator() : rates,
                     counters),
                 guard,

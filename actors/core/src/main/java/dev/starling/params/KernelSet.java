@@ -27,9 +27,6 @@ public enum KernelSet {
   SKYLAKEX("SkylakeX", "avx512f", "avx512dq", "avx512bw", "avx512vl"),
   COOPERLAKE("Cooperlake", "avx512bw", "avx512_bf16");
 
-  /** AMD's Zen 5, the first family that OpenBLAS 0.3.19 does not know. */
-  private static final int FIRST_UNKNOWN_FAMILY = 26;
-
   private final String coreName;
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
@@ -62,19 +59,5 @@ public enum KernelSet {
     return Stream.of(SKYLAKEX, HASWELL)
         .filter(set -> set.missingOn(processor).isEmpty())
         .findFirst();
-  }
-
-  /**
-   * Returns the set that the launcher chose in the releases that recorded none; empty where it left
-   * the choice to OpenBLAS.
-   */
-  public static Optional<KernelSet> ofUnrecordedRun(Processor processor) {
-    if (!processor.vendor().equals("GenuineIntel") && processor.family() < FIRST_UNKNOWN_FAMILY) {
-      return Optional.empty();
-    }
-    if (processor.features().contains("avx512bw")) {
-      return Optional.of(SKYLAKEX);
-    }
-    return processor.features().contains("avx2") ? Optional.of(HASWELL) : Optional.empty();
   }
 }

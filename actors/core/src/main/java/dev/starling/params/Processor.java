@@ -16,14 +16,12 @@ import javax.management.ObjectName;
 /**
  * An x86-64 processor, as far as the choice of BLAS kernels depends on it.
  *
- * @param vendor the CPUID vendor string; empty if unknown
- * @param family the CPUID family; 0 if unknown
  * @param features instruction sets that both the processor and the operating system support, named
  *     as in {@code /proc/cpuinfo}
  */
-public record Processor(String vendor, int family, Set<String> features) {
+public record Processor(Set<String> features) {
   /** A processor of another architecture, or one that cannot be identified. */
-  static final Processor UNKNOWN = new Processor("", 0, Set.of());
+  static final Processor UNKNOWN = new Processor(Set.of());
 
   /** Identifies this machine's processor. */
   public static Processor here() {
@@ -40,11 +38,7 @@ public record Processor(String vendor, int family, Set<String> features) {
 
   /** Parses the lines of one processor in {@code /proc/cpuinfo}. */
   static Processor ofCpuInfo(List<String> lines) {
-    String family = value(lines, "cpu family");
-    return new Processor(
-        value(lines, "vendor_id"),
-        family.matches("\\d{1,4}") ? Integer.parseInt(family) : 0,
-        words(value(lines, "flags")));
+    return new Processor(words(value(lines, "flags")));
   }
 
   /** Reads the features from HotSpot's {@code VM.info}, which is portable but slow to start. */
@@ -57,7 +51,7 @@ public record Processor(String vendor, int family, Set<String> features) {
                   "vmInfo",
                   null,
                   null);
-      return new Processor("", 0, words(value(info.toString().lines().toList(), "CPU")));
+      return new Processor(words(value(info.toString().lines().toList(), "CPU")));
     } catch (JMException | RuntimeException | LinkageError notHotSpot) {
       return UNKNOWN;
     }

@@ -194,8 +194,8 @@ final class DescriptionReader {
 
   private RunDescription.Steps steps(RunDescription.Limits limits) {
     return new RunDescription.Steps(
-        new UpdateSettings(resolver.get(Keys.TAU), 0, settings.get(Keys.ATOMIC), UpdatePace.NATURAL)
-            .withHasWholeRunSpeed(true),
+        new UpdateSettings(
+            resolver.get(Keys.TAU), 0, settings.get(Keys.ATOMIC), UpdatePace.NATURAL),
         settings.get(Keys.BATCH),
         new OptimizerSettings(
             optimizerRule(),

@@ -17,7 +17,26 @@ public final class OverrideValue {
 
   private OverrideValue() {}
 
-  public static ConfigValue of(String typed) {
+  /**
+   * Applies an override of the form {@code key=value}.
+   *
+   * @param example a valid override, for the error message
+   * @throws RunConfigException if the text has another form
+   */
+  public static Config set(Config config, String override, String example) {
+    String[] parts = override.split("=", 2);
+    String advice = "cannot set '" + override + "': write key=value, such as " + example;
+    if (parts.length < 2) {
+      throw new RunConfigException(advice);
+    }
+    try {
+      return config.withValue(parts[0].strip(), of(parts[1]));
+    } catch (ConfigException.BadPath e) {
+      throw new RunConfigException(advice, e);
+    }
+  }
+
+  static ConfigValue of(String typed) {
     String text = typed.strip();
     if (text.startsWith("[") || text.startsWith("{") || text.startsWith("\"")) {
       try {

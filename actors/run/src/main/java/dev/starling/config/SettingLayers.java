@@ -146,19 +146,7 @@ final class SettingLayers {
   }
 
   private static Config override(String text) {
-    int equals = text.indexOf('=');
-    String key = equals < 0 ? "" : text.substring(0, equals).strip();
-    if (key.isEmpty()) {
-      throw new RunConfigException(
-          "cannot set '" + text + "': write key=value, such as run.learners=8");
-    }
-    try {
-      ConfigUtil.splitPath(key);
-      return ConfigFactory.empty().withValue(key, OverrideValue.of(text.substring(equals + 1)));
-    } catch (ConfigException.BadPath e) {
-      throw new RunConfigException(
-          "cannot set '" + key + "': a key looks like " + NearestKey.of(key, Keys.names()), e);
-    }
+    return OverrideValue.set(ConfigFactory.empty(), text, "run.learners=8");
   }
 
   private static void requireKnown(ConfigObject tree, String path) {

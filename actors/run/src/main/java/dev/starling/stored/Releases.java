@@ -1,14 +1,10 @@
 package dev.starling.stored;
 
+import dev.starling.rundir.RecordedLines;
 import dev.starling.rundir.RunDirectory;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Tells which release of Starling wrote a stored result. Stateless. */
@@ -31,7 +27,7 @@ public final class Releases {
 
   /** Returns the release that finished a run. */
   public static String ofRun(RunDirectory directory) {
-    return line(directory.versions(), "starling ")
+    return RecordedLines.after("starling ", directory.versions())
         .filter(version -> !version.equals(UNNUMBERED))
         .orElseGet(() -> byBehaviour(directory.versions()));
   }
@@ -39,11 +35,11 @@ public final class Releases {
   /**
    * Migrates a CSV file of an experiment, so that its last column is {@value #COLUMN}.
    *
-   * @param lines the header and the rows; not empty
+   * @param lines the header and the rows
    * @param directory the experiment's, which tells the release of rows that name none
    */
   public static List<String> withColumn(List<String> lines, Path directory) {
-    if (lines.get(0).endsWith("," + COLUMN)) {
+    if (lines.isEmpty() || lines.get(0).endsWith("," + COLUMN)) {
       return lines;
     }
     String release = byBehaviour(directory.resolve("behaviour-version.txt"));
@@ -54,22 +50,6 @@ public final class Releases {
   }
 
   private static String byBehaviour(Path file) {
-    return line(file, BEHAVIOUR).map(BY_BEHAVIOUR::get).orElse(OLDEST);
-  }
-
-  /** Returns the rest of the first line with a prefix; empty also if there is no such file. */
-  static Optional<String> line(Path file, String prefix) {
-    if (!Files.isRegularFile(file)) {
-      return Optional.empty();
-    }
-    try {
-      // The file may be a user's own, in any encoding.
-      return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-          .filter(line -> line.startsWith(prefix))
-          .map(line -> line.substring(prefix.length()).strip())
-          .findFirst();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
-    }
+    return RecordedLines.after(BEHAVIOUR, file).map(BY_BEHAVIOUR::get).orElse(OLDEST);
   }
 }

@@ -7,6 +7,7 @@ import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.rundir.RecordedLines;
 import dev.starling.rundir.RunDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,8 +83,8 @@ public final class RunMigration {
   public static boolean isConfigOfRun(Path file) {
     RunDirectory directory = RunDirectory.at(file.toAbsolutePath().getParent());
     return file.toAbsolutePath().equals(directory.config())
-        && (Releases.line(directory.versions(), "starling ").isPresent()
-            || Releases.line(directory.resume(), "# For starling train --resume.").isPresent());
+        && (RecordedLines.after("starling ", directory.versions()).isPresent()
+            || RecordedLines.of(directory.resume()).contains("# For starling train --resume."));
   }
 
   /** Migrates the resolved configuration of a stored run. Nothing else selects former rules. */

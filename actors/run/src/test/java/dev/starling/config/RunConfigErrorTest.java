@@ -101,7 +101,7 @@ class RunConfigErrorTest {
         "steps.size=-1 § steps.size must be above 0, was -1",
         "learners § cannot set 'learners': write key=value, such as run.learners=8",
         "=8 § cannot set '=8': write key=value, such as run.learners=8",
-        "run..seed=8 § cannot set 'run..seed': a key looks like run.seed",
+        "run..seed=8 § cannot set 'run..seed=8': write key=value, such as run.learners=8",
         "run=8 § run is a section: write run { … } with its keys inside",
       })
   void shouldTellWhatIsWrongWithAnOverride(String override, String message) {

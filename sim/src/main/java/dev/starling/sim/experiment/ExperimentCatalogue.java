@@ -56,8 +56,6 @@ public final class ExperimentCatalogue {
    */
   private static final List<String> REDEFINED = List.of("algorithms", "algorithms-64");
 
-  private static final String FOLDER = "dev/starling/sim/experiment/";
-
   private ExperimentCatalogue() {}
 
   /** Returns the names of the bundled experiments. */
@@ -88,8 +86,8 @@ public final class ExperimentCatalogue {
       String nameOrFile, List<String> sets, OptionalInt seeds, TrialHost host) {
     Map<String, SweepEngine> engines = engines(host);
     if (NAMES.contains(nameOrFile)) {
-      return ExperimentFile.readResource(
-          nameOrFile, FOLDER + nameOrFile + ".conf", sets, seeds, engines);
+      return ExperimentFile.read(
+          nameOrFile, ExperimentText.ofResource(nameOrFile + ".conf", sets), seeds, engines);
     }
     Path file = Path.of(nameOrFile);
     if (!Files.isRegularFile(file)) {
@@ -113,8 +111,11 @@ public final class ExperimentCatalogue {
       return Optional.empty();
     }
     return Optional.of(
-        ExperimentFile.readResource(
-            name, FOLDER + "earlier/" + name + ".conf", sets, seeds, engines(host)));
+        ExperimentFile.read(
+            name,
+            ExperimentText.ofResource("earlier/" + name + ".conf", sets),
+            seeds,
+            engines(host)));
   }
 
   /** Returns the engines by name, in display order. */

@@ -1,17 +1,8 @@
 package dev.starling.sim.experiment;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
-import com.typesafe.config.ConfigSyntax;
-import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
-import dev.starling.config.OverrideValue;
-import dev.starling.config.Place;
-import dev.starling.config.RunConfigException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,64 +80,16 @@ public final class ExperimentFile {
    */
   public static Experiment read(
       Path file, List<String> sets, OptionalInt seeds, Map<String, SweepEngine> engines) {
-    String base = nameOf(file);
-    try {
-      Config parsed = ConfigFactory.parseFile(file.toFile(), options());
-      return new ExperimentFile(base, new ExperimentText(with(parsed, sets), ""), seeds, engines)
-          .experiment();
-    } catch (ConfigException e) {
-      throw Place.unreadable(e, "");
-    }
+    return read(nameOf(file), ExperimentText.ofFile(file, sets), seeds, engines);
   }
 
   static String nameOf(Path file) {
     return String.valueOf(file.getFileName()).replaceFirst("\\.conf$", "");
   }
 
-  /** Reads a bundled experiment from the classpath. */
-  static Experiment readResource(
-      String name,
-      String resource,
-      List<String> sets,
-      OptionalInt seeds,
-      Map<String, SweepEngine> engines) {
-    String source = name + ".conf";
-    try {
-      Config parsed =
-          ConfigFactory.parseResources(ExperimentFile.class.getClassLoader(), resource, options());
-      return new ExperimentFile(
-              name, new ExperimentText(with(parsed, sets), source), seeds, engines)
-          .experiment();
-    } catch (ConfigException e) {
-      throw Place.unreadable(e, source);
-    }
-  }
-
-  private static Config with(Config parsed, List<String> sets) {
-    Config config = parsed;
-    for (String set : sets) {
-      config = overridden(config, set);
-    }
-    return config.resolve();
-  }
-
-  private static ConfigParseOptions options() {
-    return ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setAllowMissing(false);
-  }
-
-  private static Config overridden(Config config, String set) {
-    int equals = set.indexOf('=');
-    if (equals < 1) {
-      throw new RunConfigException(
-          "cannot set '" + set + "': write key=value, such as sweep.learners=[10, 100]");
-    }
-    String key = set.substring(0, equals).strip();
-    try {
-      ConfigUtil.splitPath(key);
-      return config.withValue(key, OverrideValue.of(set.substring(equals + 1)));
-    } catch (ConfigException.BadPath e) {
-      throw new RunConfigException("cannot set '" + key + "': not a valid key", e);
-    }
+  static Experiment read(
+      String name, ExperimentText text, OptionalInt seeds, Map<String, SweepEngine> engines) {
+    return new ExperimentFile(name, text, seeds, engines).experiment();
   }
 
   private Experiment experiment() {

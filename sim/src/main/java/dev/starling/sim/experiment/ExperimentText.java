@@ -1,35 +1,64 @@
 package dev.starling.sim.experiment;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import dev.starling.config.NearestKey;
+import dev.starling.config.OverrideValue;
 import dev.starling.config.Place;
 import dev.starling.config.RunConfigException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Typed access to the values of an experiment file. Errors name the file, line and key. Immutable.
  */
 final class ExperimentText {
+  private static final ConfigParseOptions OPTIONS =
+      ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setAllowMissing(false);
+
   private final Config config;
   private final String source;
 
   /**
    * @param source the name of a bundled file, which has no path that users could open; else empty
    */
-  ExperimentText(Config config, String source) {
-    this.config = config;
+  private ExperimentText(Supplier<Config> parser, String source, List<String> overrides) {
     this.source = source;
+    try {
+      Config parsed = parser.get();
+      for (String override : overrides) {
+        parsed = OverrideValue.set(parsed, override, "sweep.learners=[10, 100]");
+      }
+      config = parsed.resolve();
+    } catch (ConfigException e) {
+      throw Place.unreadable(e, source);
+    }
+  }
+
+  static ExperimentText ofFile(Path file, List<String> overrides) {
+    return new ExperimentText(() -> ConfigFactory.parseFile(file.toFile(), OPTIONS), "", overrides);
+  }
+
+  /** Reads a bundled experiment, by its path relative to this package. */
+  static ExperimentText ofResource(String resource, List<String> overrides) {
+    return new ExperimentText(
+        () -> ConfigFactory.parseResources(ExperimentText.class, resource, OPTIONS),
+        resource,
+        overrides);
   }
 
   ConfigObject root() {

@@ -52,8 +52,8 @@ enum GroupKey implements SweepKey {
     return this == SOURCE;
   }
 
-  /** Returns the default value. */
-  String fallback() {
+  @Override
+  public String fallback() {
     return fallback;
   }
 

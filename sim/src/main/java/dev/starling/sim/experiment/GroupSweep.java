@@ -1,16 +1,12 @@
 package dev.starling.sim.experiment;
 
 import com.typesafe.config.ConfigList;
-import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Sweep engine that trains a built-in model in a simulated group. Stateless. */
 final class GroupSweep implements SweepEngine {
@@ -26,12 +22,6 @@ final class GroupSweep implements SweepEngine {
   }
 
   @Override
-  public Map<String, String> fallbacks() {
-    return Stream.of(GroupKey.values())
-        .collect(Collectors.toMap(GroupKey::key, GroupKey::fallback));
-  }
-
-  @Override
   public boolean isOneValue(String key, ConfigValue value) {
     return key.equals(GroupKey.SPEEDS.key())
         && value instanceof ConfigList list
@@ -44,21 +34,17 @@ final class GroupSweep implements SweepEngine {
   }
 
   @Override
-  public Trial trial(
-      Map<String, ConfigValue> settings,
-      long seed,
-      Set<SweptFigure> wanted,
-      Function<ConfigOrigin, String> place) {
+  public Trial trial(PointSettings settings, long seed, Set<SweptFigure> wanted) {
     Map<GroupKey, String> texts = new EnumMap<>(GroupKey.class);
     for (GroupKey key : GroupKey.values()) {
-      texts.put(key, text(key, settings.get(key.key())));
+      texts.put(key, text(key, settings.values().get(key.key())));
     }
     GroupTrial trial = new GroupTrial(texts);
     try {
       trial.plan(seed);
       return trial;
     } catch (IllegalArgumentException e) {
-      throw new PointSettings(settings, place).placed(e);
+      throw settings.placed(e);
     }
   }
 

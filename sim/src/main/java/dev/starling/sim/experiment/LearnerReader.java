@@ -1,6 +1,5 @@
 package dev.starling.sim.experiment;
 
-import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
@@ -14,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -38,13 +36,9 @@ final class LearnerReader {
   private final int learners;
   private final double lambda;
 
-  /**
-   * @param settings the values by key
-   * @param place formats a value's location; given null, the location to cite for an unset key
-   */
-  LearnerReader(Map<String, ConfigValue> settings, Function<ConfigOrigin, String> place) {
-    this.settings = settings;
-    point = new PointSettings(settings, place);
+  LearnerReader(PointSettings point) {
+    this.point = point;
+    settings = point.values();
     learners = (int) number("run.learners", 0, Double.NaN);
     lambda = number("gossip.rate", learners, Double.NaN);
   }

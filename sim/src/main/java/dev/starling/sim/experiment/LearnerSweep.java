@@ -10,6 +10,7 @@ import dev.starling.config.AlgorithmKeys;
 import dev.starling.config.RunConfigException;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.stored.Releases;
 import dev.starling.stored.RunMigration;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -109,11 +110,6 @@ final class LearnerSweep implements SweepEngine {
   }
 
   @Override
-  public Map<String, String> fallbacks() {
-    return Map.of(LEARNERS, Keys.LEARNERS.example());
-  }
-
-  @Override
   public boolean isOneValue(String key, ConfigValue value) {
     return Keys.find(key).filter(declared -> declared.type() == Key.Type.NUMBERS).isPresent()
         && value instanceof ConfigList list
@@ -154,7 +150,7 @@ final class LearnerSweep implements SweepEngine {
   }
 
   private boolean isTaken(String column) {
-    return List.of("arm", "seed", "theory_kind").contains(column)
+    return List.of("arm", "seed", "theory_kind", Releases.COLUMN).contains(column)
         || column.endsWith("_theory")
         || column.startsWith("algorithm_")
         || Arrays.stream(LearnerFigure.values()).anyMatch(figure -> figure.column().equals(column))
@@ -162,19 +158,10 @@ final class LearnerSweep implements SweepEngine {
   }
 
   @Override
-  public Trial trial(
-      Map<String, ConfigValue> settings,
-      long seed,
-      Set<SweptFigure> wanted,
-      Function<ConfigOrigin, String> place) {
-    LearnerTrial trial =
-        new LearnerReader(settings, place)
-            .trial(
-                host,
-                Arrays.stream(LearnerFigure.values()).filter(wanted::contains).toList(),
-                customFigures,
-                seed);
-    return trial;
+  public Trial trial(PointSettings settings, long seed, Set<SweptFigure> wanted) {
+    List<LearnerFigure> figures =
+        Arrays.stream(LearnerFigure.values()).filter(wanted::contains).toList();
+    return new LearnerReader(settings).trial(host, figures, customFigures, seed);
   }
 
   @Override
@@ -200,6 +187,11 @@ final class LearnerSweep implements SweepEngine {
             "trial.method",
             "trial.step-sizes",
             "trial.step-size-factor");
+
+    @Override
+    public String fallback() {
+      return Keys.named(key).example();
+    }
 
     /** Returns the first clause of the key's description. */
     @Override

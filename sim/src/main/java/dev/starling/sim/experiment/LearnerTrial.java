@@ -18,6 +18,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -107,10 +108,9 @@ record LearnerTrial(
 
   @Override
   public TrialResult theory(long seed) {
-    double[] unmeasured = new double[FIGURES];
-    Arrays.fill(unmeasured, Double.NaN);
+
     return new TrialResult(
-        StalenessTheory.Kind.EXACT, List.of(), row(unmeasured, Map.of()), theories(seed));
+        StalenessTheory.Kind.EXACT, List.of(), row(unknown(), Map.of()), theories(seed));
   }
 
   @Override
@@ -230,12 +230,11 @@ record LearnerTrial(
   }
 
   private List<Double> theories(long seed) {
-    if (plan.method() != TrialMethod.GOSSIP) {
-      double[] silent = new double[FIGURES];
-      Arrays.fill(silent, Double.NaN);
-      return row(silent, Map.of());
-    }
-    return row(host.theory(plan, seed), Map.of());
+    return row(plan.method() == TrialMethod.GOSSIP ? host.theory(plan, seed) : unknown(), Map.of());
+  }
+
+  private static double[] unknown() {
+    return DoubleStream.generate(() -> Double.NaN).limit(FIGURES).toArray();
   }
 
   private double[] baseline(long seed) {
@@ -251,8 +250,7 @@ record LearnerTrial(
     double[] losses = scores.stream().mapToDouble(Evaluation::loss).toArray();
     DoubleSummaryStatistics percent =
         scores.stream().mapToDouble(score -> 100 * score.accuracy()).summaryStatistics();
-    double[] measured = new double[FIGURES];
-    Arrays.fill(measured, Double.NaN);
+    double[] measured = unknown();
     measured[LearnerFigure.MEAN_LOSS.ordinal()] = Arrays.stream(losses).average().orElseThrow();
     measured[LearnerFigure.WORST_LOSS.ordinal()] = Arrays.stream(losses).max().orElseThrow();
     measured[LearnerFigure.MEGABYTES.ordinal()] = 0;

@@ -12,7 +12,7 @@ import java.util.function.Function;
  * @param values by key
  * @param place formats a value's location; given null, the location to cite for an unset key
  */
-record PointSettings(Map<String, ConfigValue> values, Function<ConfigOrigin, String> place) {
+public record PointSettings(Map<String, ConfigValue> values, Function<ConfigOrigin, String> place) {
   /** Parses the text of a key that is set, and reports any error as that key's. */
   <T> T read(String key, Function<String, T> parser) {
     try {
@@ -22,7 +22,7 @@ record PointSettings(Map<String, ConfigValue> values, Function<ConfigOrigin, Str
     }
   }
 
-  RunConfigException refused(String key, IllegalArgumentException e) {
+  private RunConfigException refused(String key, IllegalArgumentException e) {
     ConfigValue value = values.get(key);
     return new RunConfigException(
         "%s%s = %s: %s"

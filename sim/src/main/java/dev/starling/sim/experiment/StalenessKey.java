@@ -40,8 +40,8 @@ public enum StalenessKey implements SweepKey {
     return this == DURATION || this == TRACKED_ORIGINS;
   }
 
-  /** Returns the default value. */
-  String fallback() {
+  @Override
+  public String fallback() {
     return fallback;
   }
 }

@@ -1,12 +1,7 @@
 package dev.starling.sim.experiment;
 
-import com.typesafe.config.ConfigOrigin;
-import com.typesafe.config.ConfigValue;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sweep engine backed by the version-only staleness simulator. Stateless. */
@@ -32,12 +27,6 @@ final class StalenessSweep implements SweepEngine {
   }
 
   @Override
-  public Map<String, String> fallbacks() {
-    return Stream.of(StalenessKey.values())
-        .collect(Collectors.toMap(StalenessKey::key, StalenessKey::fallback));
-  }
-
-  @Override
   public List<SweptFigure> figures() {
     return List.of(StalenessFigure.values());
   }
@@ -48,14 +37,10 @@ final class StalenessSweep implements SweepEngine {
   }
 
   @Override
-  public Trial trial(
-      Map<String, ConfigValue> settings,
-      long seed,
-      Set<SweptFigure> wanted,
-      Function<ConfigOrigin, String> place) {
+  public Trial trial(PointSettings settings, long seed, Set<SweptFigure> wanted) {
     boolean ages =
         Stream.of(StalenessFigure.values())
             .anyMatch(figure -> figure.needsAges() && wanted.contains(figure));
-    return new StalenessReader(new PointSettings(settings, place), seed, ages).trial();
+    return new StalenessReader(settings, seed, ages).trial();
   }
 }

@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigValue;
 import dev.starling.config.RunConfigException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -21,14 +20,14 @@ public interface SweepEngine {
     return known();
   }
 
-  /** Returns the setting columns for an experiment that sets the keys in {@code mentioned}. */
+  /**
+   * Returns the setting columns for an experiment that sets the keys in {@code mentioned}. Those
+   * that every experiment has get their {@link SweepKey#fallback}; others are left to the run.
+   */
   List<SweepKey> keys(Set<String> mentioned);
 
   /** Returns the key of the learner count, on which {@code from} blocks are conditioned. */
   String learnersKey();
-
-  /** Returns the default values; a key without a default is omitted unless the file sets it. */
-  Map<String, String> fallbacks();
 
   /**
    * Returns whether {@code value} is a single list-typed value rather than a list to sweep over.
@@ -57,15 +56,9 @@ public interface SweepEngine {
   /**
    * Builds the trial of one sweep point.
    *
-   * @param settings the values by key
-   * @param place formats a value's location; given null, the location to cite for an unset key
    * @throws RunConfigException with location and key, if the point cannot be run
    */
-  Trial trial(
-      Map<String, ConfigValue> settings,
-      long seed,
-      Set<SweptFigure> wanted,
-      Function<ConfigOrigin, String> place);
+  Trial trial(PointSettings settings, long seed, Set<SweptFigure> wanted);
 
   /** Names the directory for intermediate results, and loads those of an earlier start. */
   default void resumeIn(Path directory, String release) {}

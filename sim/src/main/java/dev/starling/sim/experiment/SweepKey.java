@@ -8,6 +8,9 @@ public interface SweepKey {
   /** Returns a description, including the unit. */
   String meaning();
 
+  /** Returns the value of a point that does not set the key. */
+  String fallback();
+
   /** Returns a short description for an axis label. */
   default String title() {
     return meaning();

@@ -1,6 +1,8 @@
 package dev.starling.sim.experiment;
 
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * One configuration of a sweep, run once per seed. Immutable.
@@ -24,6 +26,16 @@ public record SweepPoint(String arm, Trial trial, long firstSeed, int seeds) {
     } catch (NumberFormatException notOne) {
       return Double.NaN;
     }
+  }
+
+  /** Returns the seed of each run. */
+  public LongStream seedValues() {
+    return LongStream.range(firstSeed, firstSeed + seeds);
+  }
+
+  /** Returns the arm and its {@link #settings}, with which a row of a CSV file begins. */
+  public List<String> cells(List<SweepKey> keys) {
+    return Stream.concat(Stream.of(arm), settings(keys).stream()).toList();
   }
 
   /** Returns the values of {@code keys}, as written to the CSV files. */

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import dev.starling.config.RunConfigException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -149,24 +150,23 @@ final class SweepPoints {
     mentioned.addAll(chosen.keySet());
     return new SweepPoint(
         label,
-        engine.trial(chosen, seed, wanted, this::place),
+        engine.trial(new PointSettings(chosen, this::place), seed, wanted),
         seed,
         runs == 0 ? 0 : seedsForAll.orElse(runs));
   }
 
   private List<Map<String, ConfigValue>> product(
       Map<String, ConfigValue> sweep, Map<String, ConfigValue> arm) {
+    Map<String, ConfigValue> written = new HashMap<>();
+    engine
+        .keys(Set.of())
+        .forEach(key -> written.put(key.key(), ConfigValueFactory.fromAnyRef(key.fallback())));
+    written.putAll(sweep);
+    written.putAll(arm);
     List<Map<String, ConfigValue>> all = List.of(Map.of());
-    Set<String> written = new HashSet<>(sweep.keySet());
-    written.addAll(arm.keySet());
-    for (String key : engine.known(written)) {
-      ConfigValue values = arm.containsKey(key) ? arm.get(key) : sweep.get(key);
-      if (values == null && engine.fallbacks().containsKey(key)) {
-        values = ConfigValueFactory.fromAnyRef(engine.fallbacks().get(key));
-      }
-      if (values == null) {
-        continue;
-      }
+    for (String key :
+        engine.known(written.keySet()).stream().filter(written::containsKey).toList()) {
+      ConfigValue values = written.get(key);
       List<ConfigValue> each =
           engine.isOneValue(key, values) ? List.of(values) : ExperimentText.entries(values);
       if (each.isEmpty()) {

@@ -30,4 +30,8 @@ public record TrialResult(
       StalenessTheory.Kind kind, List<Double> checks, List<Double> measured, List<Double> theory) {
     this(kind, checks, measured, theory, LearningCurve.NONE);
   }
+
+  public TrialResult withCurve(LearningCurve other) {
+    return new TrialResult(kind, checks, measured, theory, other);
+  }
 }

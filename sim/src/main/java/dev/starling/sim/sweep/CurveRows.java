@@ -1,20 +1,16 @@
 package dev.starling.sim.sweep;
 
 import dev.starling.config.RunConfigException;
-import dev.starling.data.text.CommaLine;
 import dev.starling.data.text.CsvText;
+import dev.starling.sim.experiment.CsvLog;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.LearningCurve.Axis;
 import dev.starling.sim.experiment.LearningCurve.Sample;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,15 +25,21 @@ import java.util.stream.Stream;
 final class CurveRows {
   static final String FILE = "curve-rows.csv";
 
-  private final Path file;
-  private final Experiment experiment;
+  private final CsvLog log;
+  private final int identityCells;
 
   /** By the run's identity as it is written. */
-  private final Map<List<String>, List<Sample>> curves = new LinkedHashMap<>();
+  private final Map<List<String>, List<Sample>> curves = new HashMap<>();
 
   CurveRows(Path directory, Experiment experiment) {
-    file = directory.resolve(FILE);
-    this.experiment = experiment;
+    List<String> header = new ArrayList<>(ResultColumn.ofPoint(experiment));
+    header.add("seed");
+    identityCells = header.size();
+    Stream.of(Axis.values()).forEach(axis -> header.add(axis.key()));
+    LearningCurve.METRICS.forEach(metric -> header.add(metric.column()));
+    log =
+        new CsvLog(
+            directory.resolve(FILE), header, "; remove the file to go on without its curves");
   }
 
   /**
@@ -46,32 +48,17 @@ final class CurveRows {
    * @param finished the identities of those runs
    * @throws RunConfigException if a line cannot be read
    */
-  void resume(Collection<List<String>> finished) throws IOException {
-    if (!Files.exists(file)) {
-      return;
-    }
+  void resume(Collection<List<String>> finished) {
     Set<List<String>> kept = finished.stream().map(CurveRows::asText).collect(Collectors.toSet());
-    // A kill may have cut the last line within a character, which readString would refuse.
-    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    List<String> lines = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-    for (int i = 1; i < lines.size() && !kept.isEmpty(); i++) {
-      try {
-        load(CommaLine.cells(lines.get(i)), kept);
-      } catch (IllegalArgumentException e) {
-        throw new RunConfigException(
-            "%s:%d: the row cannot be read: %s; remove the file to go on without its curves"
-                .formatted(file, i + 1, e.getMessage()),
-            e);
-      }
+    if (!kept.isEmpty()) {
+      log.forEachRow(log.lines(), cells -> load(cells, kept));
     }
-    rewrite(List.copyOf(curves.keySet()));
+    sort(List.copyOf(finished));
   }
 
   private void load(List<String> cells, Set<List<String>> kept) {
-    if (cells.size() != header().size()) {
-      throw new IllegalArgumentException("has " + cells.size() + " cells, not " + header().size());
-    }
-    List<String> run = List.copyOf(cells.subList(0, experiment.keys().size() + 2));
+
+    List<String> run = List.copyOf(cells.subList(0, identityCells));
     if (kept.contains(run)) {
       List<Double> numbers = cells.stream().skip(run.size()).map(SweepRow::number).toList();
       List<Double> scores = numbers.subList(Axis.values().length, numbers.size());
@@ -81,17 +68,11 @@ final class CurveRows {
     }
   }
 
-  void append(List<String> identity, LearningCurve curve) throws IOException {
-    if (curve.isEmpty()) {
-      return;
+  void append(List<String> identity, LearningCurve curve) {
+    if (!curve.isEmpty()) {
+      curves.put(asText(identity), curve.samples());
+      log.append(rows(identity).toList());
     }
-    List<String> run = asText(identity);
-    curves.put(run, curve.samples());
-    Files.writeString(
-        file,
-        (Files.exists(file) ? "" : CommaLine.of(header()) + "\n") + lines(run),
-        StandardOpenOption.CREATE,
-        StandardOpenOption.APPEND);
   }
 
   /** Returns the curve of a run, which is empty if the run recorded none. */
@@ -100,39 +81,18 @@ final class CurveRows {
   }
 
   /** Rewrites the file with the runs in the given order. */
-  void sort(List<List<String>> identities) throws IOException {
-    rewrite(identities.stream().map(CurveRows::asText).filter(curves::containsKey).toList());
+  void sort(List<List<String>> identities) {
+    log.replaceOrRemove(identities.stream().flatMap(this::rows).toList());
   }
 
-  private void rewrite(List<List<String>> runs) throws IOException {
-    if (runs.isEmpty()) {
-      Files.deleteIfExists(file);
-      return;
-    }
-    StringBuilder text = new StringBuilder(CommaLine.of(header())).append('\n');
-    runs.forEach(run -> text.append(lines(run)));
-    SweepRows.replace(file, text.toString());
-  }
-
-  private String lines(List<String> run) {
-    StringBuilder text = new StringBuilder();
-    String start = CommaLine.of(run);
-    for (Sample sample : curves.get(run)) {
-      text.append(start);
-      Stream.concat(Stream.of(Axis.values()).map(sample::on), sample.scores().stream())
-          .forEach(number -> text.append(',').append(SweepRow.cell(number)));
-      text.append('\n');
-    }
-    return text.toString();
-  }
-
-  private List<String> header() {
-    List<String> cells = new ArrayList<>(List.of("arm"));
-    experiment.keys().forEach(key -> cells.add(key.column()));
-    cells.add("seed");
-    Stream.of(Axis.values()).forEach(axis -> cells.add(axis.key()));
-    LearningCurve.METRICS.forEach(metric -> cells.add(metric.column()));
-    return cells;
+  private Stream<List<String>> rows(List<String> identity) {
+    return of(identity).samples().stream()
+        .map(
+            sample ->
+                Stream.concat(Stream.of(Axis.values()).map(sample::on), sample.scores().stream()))
+        .map(
+            numbers ->
+                Stream.concat(asText(identity).stream(), numbers.map(SweepRow::cell)).toList());
   }
 
   /** Keeps a spreadsheet from taking a label or a setting for a formula. */

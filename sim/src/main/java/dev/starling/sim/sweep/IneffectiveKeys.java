@@ -66,18 +66,19 @@ public final class IneffectiveKeys {
   }
 
   /** Returns a sentence for each key whose values all gave the same results, bit for bit. */
-  public static List<String> afterRuns(Experiment experiment, SweepRows rows) {
+  public static List<String> afterRuns(FinishedSweep sweep) {
+    Experiment experiment = sweep.experiment();
     List<SweepPoint> run = experiment.points().stream().filter(p -> p.seeds() > 0).toList();
     List<String> lines = new ArrayList<>();
     for (SweepKey key : experiment.varied()) {
-      if (changesNothing(key, run, experiment, rows)) {
+      if (changesNothing(key, run, sweep)) {
         lines.add(sentence(key, run));
         continue;
       }
       grouped(run, SweepPoint::arm)
           .forEach(
               (arm, points) -> {
-                if (changesNothing(key, points, experiment, rows)) {
+                if (changesNothing(key, points, sweep)) {
                   lines.add(inArm(arm) + sentence(key, points));
                 }
               });
@@ -89,7 +90,8 @@ public final class IneffectiveKeys {
    * Returns the keys that each point ignores among those that its arm sweeps: the configuration
    * says so of all their values, or the values gave the same results.
    */
-  public static Map<SweepPoint, List<SweepKey>> byPoint(Experiment experiment, SweepRows rows) {
+  public static Map<SweepPoint, List<SweepKey>> byPoint(FinishedSweep sweep) {
+    Experiment experiment = sweep.experiment();
     Map<SweepPoint, List<SweepKey>> ignored = new HashMap<>();
     Map<SweepPoint, List<IdleKey>> warnings = new HashMap<>();
     experiment.points().forEach(point -> ignored.put(point, new ArrayList<>()));
@@ -100,7 +102,7 @@ public final class IneffectiveKeys {
                 warnings.computeIfAbsent(point, each -> each.trial().warnings()).stream()
                     .anyMatch(idle -> idle.isWhole() && idle.key().equals(key.key()));
         differingOnlyIn(key, arm, experiment).stream()
-            .filter(group -> areEqual(group, rows) || group.stream().allMatch(isIdle))
+            .filter(group -> areEqual(group, sweep) || group.stream().allMatch(isIdle))
             .forEach(group -> group.forEach(point -> ignored.get(point).add(key)));
       }
     }
@@ -109,9 +111,9 @@ public final class IneffectiveKeys {
 
   /** Returns whether some points differ only in {@code key}, and all such have equal results. */
   private static boolean changesNothing(
-      SweepKey key, List<SweepPoint> points, Experiment experiment, SweepRows rows) {
-    List<List<SweepPoint>> comparable = differingOnlyIn(key, points, experiment);
-    return !comparable.isEmpty() && comparable.stream().allMatch(group -> areEqual(group, rows));
+      SweepKey key, List<SweepPoint> points, FinishedSweep sweep) {
+    List<List<SweepPoint>> comparable = differingOnlyIn(key, points, sweep.experiment());
+    return !comparable.isEmpty() && comparable.stream().allMatch(group -> areEqual(group, sweep));
   }
 
   private static List<List<SweepPoint>> differingOnlyIn(
@@ -124,10 +126,14 @@ public final class IneffectiveKeys {
         .toList();
   }
 
-  private static boolean areEqual(List<SweepPoint> group, SweepRows rows) {
+  private static boolean areEqual(List<SweepPoint> group, FinishedSweep sweep) {
     List<List<Double>> results =
         group.stream()
-            .map(point -> rows.of(point).stream().flatMap(row -> row.measured().stream()).toList())
+            .map(
+                point ->
+                    sweep.runs().get(point).stream()
+                        .flatMap(row -> row.measured().stream())
+                        .toList())
             .distinct()
             .toList();
     return results.size() == 1 && results.get(0).stream().anyMatch(Double::isFinite);

@@ -1,16 +1,18 @@
 package dev.starling.sim.sweep;
 
-import dev.starling.data.text.CommaLine;
+import static dev.starling.sim.sweep.ResultColumn.ofNumber;
+
 import dev.starling.keys.Keys;
+import dev.starling.sim.experiment.CsvLog;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.LearningCurve.Axis;
 import dev.starling.sim.experiment.SweepPoint;
+import dev.starling.sim.experiment.TrialResult;
 import dev.starling.sim.staleness.Estimate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +28,33 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
 
   private static final int POSITIONS = 50;
 
+  private static final List<ResultColumn<Row>> COLUMNS =
+      List.of(
+          new ResultColumn<>(
+              "figure", "name of the metric, on the validation set", row -> row.curve.metric.key()),
+          new ResultColumn<>(
+              "axis",
+              "seconds, steps or megabytes, as in " + CurveRows.FILE,
+              row -> row.curve.axis.key()),
+          ofNumber(
+              "position",
+              "value on that axis, within the range of all seeds",
+              row -> row.value.position),
+          new ResultColumn<>(
+              "runs", "number of seeds that have a curve", row -> "" + row.value.estimate.runs()),
+          ofNumber(
+              "mean",
+              "mean over these seeds, each interpolated linearly",
+              row -> row.value.estimate.mean()),
+          ofNumber(
+              "standard_error",
+              "standard error of the mean",
+              row -> row.value.estimate.standardError()),
+          ofNumber("low95", "lower end of the 95 % confidence interval", row -> row.value.low),
+          ofNumber("high95", "upper end of the same interval", row -> row.value.high));
+
+  private record Row(MeanCurve curve, Value value) {}
+
   public MeanCurve {
     values = List.copyOf(values);
   }
@@ -39,10 +68,14 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
   public record Value(double position, Estimate estimate, double low, double high) {}
 
   /** Returns the curves of a finished sweep, point by point. */
-  public static List<MeanCurve> all(Experiment experiment, SweepRows rows) {
+  public static List<MeanCurve> all(FinishedSweep sweep) {
     List<MeanCurve> all = new ArrayList<>();
-    for (SweepPoint point : experiment.points()) {
-      List<LearningCurve> seeds = rows.curvesOf(point);
+    for (SweepPoint point : sweep.experiment().points()) {
+      List<LearningCurve> seeds =
+          sweep.runs().get(point).stream()
+              .map(TrialResult::curve)
+              .filter(curve -> !curve.isEmpty())
+              .toList();
       for (LearnerFigure metric : LearningCurve.METRICS) {
         for (Axis axis : Axis.values()) {
           List<Value> values = average(seeds, metric, axis);
@@ -88,40 +121,20 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
     return values;
   }
 
-  /** Returns whether some seeds of the point lack a curve, as those of an earlier release do. */
+  /** Returns whether some seeds of the point lack a curve. */
   public boolean lacksSeeds() {
     return values.get(0).estimate().runs() < point.seeds();
   }
 
   /** Formats curves as {@value #FILE}, with one line per position. */
   public static String csv(Experiment experiment, List<MeanCurve> curves) {
-    List<String> header = new ArrayList<>(List.of("arm"));
-    experiment.keys().forEach(key -> header.add(key.column()));
-    header.addAll(
-        List.of("figure", "axis", "position", "runs", "mean", "standard_error", "low95", "high95"));
-    StringBuilder text = new StringBuilder(CommaLine.of(header)).append('\n');
-    curves.forEach(curve -> curve.appendLines(experiment, text));
-    return text.toString();
-  }
-
-  private void appendLines(Experiment experiment, StringBuilder text) {
-    List<String> cells = new ArrayList<>(List.of(point.arm()));
-    cells.addAll(point.settings(experiment.keys()));
-    cells.addAll(List.of(metric.key(), axis.key()));
-    String start = CommaLine.of(CurveRows.asText(cells));
-    for (Value value : values) {
-      text.append(
-              String.join(
-                  ",",
-                  start,
-                  SweepRow.cell(value.position()),
-                  Integer.toString(value.estimate().runs()),
-                  SweepRow.cell(value.estimate().mean()),
-                  SweepRow.cell(value.estimate().standardError()),
-                  SweepRow.cell(value.low()),
-                  SweepRow.cell(value.high())))
-          .append('\n');
-    }
+    return ResultColumn.csv(
+        experiment,
+        row -> CurveRows.asText(row.curve.point.cells(experiment.keys())),
+        COLUMNS,
+        curves.stream()
+            .flatMap(curve -> curve.values.stream().map(value -> new Row(curve, value)))
+            .toList());
   }
 
   /** Returns the lines of {@code columns.csv} for the two files of curves. */
@@ -131,15 +144,7 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
         .forEach(axis -> lines.add(List.of(CurveRows.FILE, axis.key(), axis.title())));
     LearningCurve.METRICS.forEach(
         metric -> lines.add(List.of(CurveRows.FILE, metric.column(), title(metric))));
-    lines.add(List.of(FILE, "figure", "name of the metric, on the validation set"));
-    lines.add(List.of(FILE, "axis", "seconds, steps or megabytes, as in " + CurveRows.FILE));
-    lines.add(List.of(FILE, "position", "value on that axis, within the range of all seeds"));
-    lines.add(List.of(FILE, "runs", "number of seeds that have a curve"));
-    lines.add(List.of(FILE, "mean", "mean over these seeds, each interpolated linearly"));
-    lines.add(List.of(FILE, "standard_error", "standard error of the mean"));
-    lines.add(List.of(FILE, "low95", "lower end of the 95 % confidence interval"));
-    lines.add(List.of(FILE, "high95", "upper end of the same interval"));
-    return lines.stream().map(line -> CommaLine.of(line) + "\n").collect(Collectors.joining());
+    return CsvLog.text(lines) + ResultColumn.dictionary(FILE, COLUMNS);
   }
 
   /** Returns the description of a metric as it is measured during a run. */

@@ -3,7 +3,7 @@ package dev.starling.sim.sweep;
 import dev.starling.config.RunConfigException;
 import dev.starling.data.DataException;
 import dev.starling.data.Digests;
-import dev.starling.data.text.CommaLine;
+import dev.starling.sim.experiment.CsvLog;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
@@ -33,9 +33,7 @@ import java.util.stream.Stream;
 final class SweepInputs {
   static final String FILE = "inputs.csv";
 
-  private static final String HEADER = "input,sha256\n";
-
-  private final Path file;
+  private final CsvLog log;
   private final Map<String, String> digests = new TreeMap<>();
 
   private final List<SweepKey> keys;
@@ -47,7 +45,11 @@ final class SweepInputs {
   private record Version(TrialInput input, List<String> stamps) {}
 
   private SweepInputs(Path directory, List<SweepKey> keys) {
-    file = directory.resolve(FILE);
+    log =
+        new CsvLog(
+            directory.resolve(FILE),
+            List.of("input", "sha256"),
+            "; remove the file to accept the inputs as they are now");
     this.keys = keys;
   }
 
@@ -61,7 +63,7 @@ final class SweepInputs {
   static SweepInputs open(
       SweepRows rows, Experiment experiment, boolean isFinished, SweepListener listener) {
     SweepInputs inputs = new SweepInputs(rows.directory(), experiment.keys());
-    if (isFinished && !Files.exists(inputs.file)) {
+    if (isFinished && !inputs.log.exists()) {
       // There is nothing to compare with, and the report needs none of the files.
       return inputs;
     }
@@ -76,20 +78,20 @@ final class SweepInputs {
       }
       throw missing;
     }
-    try {
-      if (hasResults && Files.exists(inputs.file)) {
-        inputs.load();
-        inputs.requireSame(now);
-      } else if (hasResults && experiment.points().stream().anyMatch(SweepInputs::readsFiles)) {
-        listener.onWarning(
-            "the stored runs have no %s, so it is assumed that they read the files as they are now"
-                .formatted(inputs.file));
-      }
-      inputs.digests.putAll(now);
-      inputs.save();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot use " + inputs.file + ": " + e.getMessage(), e);
+    if (hasResults && inputs.log.exists()) {
+      inputs.log.forEachRow(
+          inputs.log.lines(), cells -> inputs.digests.put(cells.get(0), cells.get(1)));
+      inputs.requireSame(now);
+    } else if (hasResults && experiment.points().stream().anyMatch(SweepInputs::readsFiles)) {
+      listener.onWarning(
+          "the stored runs have no %s, so it is assumed that they read the files as they are now"
+              .formatted(inputs.log.file()));
     }
+    inputs.digests.putAll(now);
+    inputs.log.replaceOrRemove(
+        inputs.digests.entrySet().stream()
+            .map(each -> List.of(each.getKey(), each.getValue()))
+            .toList());
     return inputs;
   }
 
@@ -111,32 +113,9 @@ final class SweepInputs {
             throw new RunConfigException(
                 ("%s has changed since the experiment in %s began, and runs on different inputs"
                         + " cannot be combined; restore it, or choose another directory with --out")
-                    .formatted(name, file.getParent()));
+                    .formatted(name, log.file().getParent()));
           }
         });
-  }
-
-  private void load() throws IOException {
-    List<String> lines = Files.readAllLines(file);
-    for (int i = 1; i < lines.size(); i++) {
-      List<String> cells = lines.get(i).isEmpty() ? List.of() : CommaLine.cells(lines.get(i));
-      if (cells.size() != 2) {
-        throw new RunConfigException(
-            "%s:%d: the row must have 2 cells; remove the file to accept the inputs as they are now"
-                .formatted(file, i + 1));
-      }
-      digests.put(cells.get(0), cells.get(1));
-    }
-  }
-
-  private void save() throws IOException {
-    if (digests.isEmpty()) {
-      Files.deleteIfExists(file);
-      return;
-    }
-    StringBuilder text = new StringBuilder(HEADER);
-    digests.forEach((name, digest) -> text.append(CommaLine.of(List.of(name, digest)) + "\n"));
-    SweepRows.replace(file, text.toString());
   }
 
   private static boolean readsFiles(SweepPoint point) {

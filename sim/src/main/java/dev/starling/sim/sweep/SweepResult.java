@@ -44,10 +44,11 @@ public record SweepResult(
   }
 
   /** Returns all results of a finished sweep, point by point. */
-  public static List<SweepResult> all(Experiment experiment, SweepRows rows) {
+  public static List<SweepResult> all(FinishedSweep sweep) {
+    Experiment experiment = sweep.experiment();
     List<SweepResult> results = new ArrayList<>();
     for (SweepPoint point : experiment.points()) {
-      List<SweepRow> runs = rows.of(point);
+      List<TrialResult> runs = sweep.runs().get(point);
       TrialResult theory = runs.isEmpty() ? point.trial().theory(point.firstSeed()) : null;
       for (SweptFigure figure : experiment.figures()) {
         int column = experiment.engine().figures().indexOf(figure);
@@ -72,7 +73,7 @@ public record SweepResult(
   }
 
   private static SweepResult measured(
-      SweepPoint point, SweptFigure figure, int column, List<SweepRow> runs) {
+      SweepPoint point, SweptFigure figure, int column, List<TrialResult> runs) {
     double stored =
         Estimate.of(runs.stream().mapToDouble(row -> row.theory().get(column)).toArray()).mean();
     double theory = Double.isNaN(stored) || point.trial().mayPredict(figure) ? stored : Double.NaN;

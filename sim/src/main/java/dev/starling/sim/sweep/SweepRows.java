@@ -2,60 +2,51 @@ package dev.starling.sim.sweep;
 
 import dev.starling.config.RunConfigException;
 import dev.starling.data.text.CommaLine;
-import dev.starling.platform.Platform;
+import dev.starling.sim.experiment.CsvLog;
 import dev.starling.sim.experiment.Experiment;
-import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.TrialHost;
+import dev.starling.sim.experiment.TrialResult;
 import dev.starling.stored.Releases;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The resumable result log of a sweep, {@code rows.csv}. A row is appended when its run finishes,
- * so a killed sweep loses only the runs in progress; a truncated last line is dropped on resume. At
- * the end the rows are sorted into plan order, so that the file does not depend on interruptions.
- * Not thread-safe.
+ * so a killed sweep loses only the runs in progress. At the end the rows are sorted into plan
+ * order, so that the file does not depend on interruptions. Not thread-safe.
  */
 public final class SweepRows {
   public static final String FILE = "rows.csv";
-  private static final String END = "\n";
 
-  private final Path file;
+  private static final String FOREIGN =
+      "belongs to another experiment, or to other settings of this one";
+
+  private final CsvLog log;
   private final Experiment experiment;
   private final String release;
-  private final Map<List<String>, SweepRow> rows = new HashMap<>();
-
-  /** The rows of each point after {@link #byRelease}; otherwise empty. */
-  private final Map<SweepPoint, List<SweepRow>> parts;
-
+  private final Map<List<String>, SweepRow> rows = new LinkedHashMap<>();
   private final CurveRows curves;
 
-  private SweepRows(
-      Path file,
-      Experiment experiment,
-      String release,
-      Map<SweepPoint, List<SweepRow>> parts,
-      CurveRows curves) {
-    this.file = file;
+  private SweepRows(Path directory, Experiment experiment, String release) {
+    log = logOf(directory, experiment);
     this.experiment = experiment;
     this.release = release;
-    this.parts = parts;
-    this.curves = curves;
+    curves = new CurveRows(directory(), experiment);
+  }
+
+  private static CsvLog logOf(Path directory, Experiment experiment) {
+    return new CsvLog(
+        directory.resolve(FILE),
+        List.copyOf(SweepRow.columns(experiment).keySet()),
+        "; choose another directory with --out, or remove this one");
   }
 
   /**
@@ -65,19 +56,9 @@ public final class SweepRows {
    * @throws RunConfigException if the stored rows belong to another experiment
    */
   public static SweepRows open(Path directory, Experiment experiment, String release) {
-    SweepRows rows =
-        new SweepRows(
-            directory.resolve(FILE),
-            experiment,
-            release,
-            Map.of(),
-            new CurveRows(directory, experiment));
-    try {
-      rows.readOrBegin();
-      rows.curves.resume(rows.rows.keySet());
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot use " + rows.file + ": " + e.getMessage(), e);
-    }
+    SweepRows rows = new SweepRows(directory, experiment, release);
+    rows.read();
+    rows.curves.resume(rows.rows.keySet());
     return rows;
   }
 
@@ -85,192 +66,105 @@ public final class SweepRows {
    * Returns whether {@code directory} holds rows whose columns {@code experiment} cannot continue.
    */
   public static boolean hasOtherColumns(Path directory, Experiment experiment) {
-    Path file = directory.resolve(FILE);
-    if (!Files.isRegularFile(file)) {
-      return false;
-    }
-    try (Stream<String> lines = Files.lines(file)) {
-      return lines.findFirst().filter(stored -> newColumns(stored, experiment) < 0).isPresent();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot use " + file + ": " + e.getMessage(), e);
-    }
+    return currentLines(logOf(directory, experiment)).isEmpty();
   }
 
-  /** Returns how many metrics' columns a stored header lacks; -1 if it differs otherwise. */
-  private static int newColumns(String storedHeader, Experiment experiment) {
-    List<String> all = SweepRow.header(experiment);
-    List<String> stored =
-        CommaLine.cells(storedHeader.replaceFirst("," + Releases.COLUMN + "$", ""));
-    return stored.size() < all.size() && stored.equals(all.subList(0, stored.size()))
-        ? all.size() - 1 - stored.size()
-        : -1;
+  /** Returns the stored lines with today's columns; empty if they have others. */
+  private static Optional<List<String>> currentLines(CsvLog log) {
+    List<String> lines = Releases.withColumn(log.lines(), log.file().toAbsolutePath().getParent());
+    List<String> stored = lines.isEmpty() ? log.header() : CommaLine.cells(lines.get(0));
+    int missing = log.header().size() - stored.size();
+    int shared = stored.size() - 1;
+    if (missing < 0 || !stored.subList(0, shared).equals(log.header().subList(0, shared))) {
+      return Optional.empty();
+    }
+    // A version with fewer metrics has no cells for the last ones, which precede the release.
+    return Optional.of(
+        lines.stream()
+            .map(line -> line.replaceFirst(",[^,]*$", ",".repeat(missing) + "$0"))
+            .toList());
   }
 
-  /** Returns the experiment whose points these rows belong to. */
-  public Experiment experiment() {
-    return experiment;
+  private void read() {
+    List<String> lines =
+        currentLines(log)
+            .orElseThrow(
+                () -> new RunConfigException(log.file() + ":1: " + FOREIGN + log.remedy()));
+    Set<List<String>> planned =
+        experiment.points().stream().flatMap(this::identities).collect(Collectors.toSet());
+    log.forEachRow(
+        lines,
+        cells -> {
+          SweepRow row = SweepRow.parse(experiment, cells);
+          if (!planned.contains(row.identity())) {
+            throw new IllegalArgumentException(FOREIGN);
+          }
+          rows.put(row.identity(), row);
+        });
+    log.replace(rows.values().stream().map(SweepRow::cells).toList());
+  }
+
+  Path directory() {
+    return log.file().toAbsolutePath().getParent();
   }
 
   String release() {
     return release;
   }
 
-  /** Returns the releases that made the runs, in alphabetical order. */
-  public List<String> releases() {
-    return rows.values().stream().map(SweepRow::release).distinct().sorted().toList();
+  /** Returns whether the directory holds a finished run or a result of tuning. */
+  boolean hasResults() {
+    return !rows.isEmpty() || Files.exists(directory().resolve(TrialHost.TUNING_FILE));
+  }
+
+  /** Returns whether a run has finished. */
+  boolean has(SweepPoint point, long seed) {
+    return rows.containsKey(SweepRow.identity(experiment, point, seed));
+  }
+
+  void append(SweepPoint point, long seed, TrialResult result) {
+    SweepRow row = new SweepRow(SweepRow.identity(experiment, point, seed), result, release);
+    rows.put(row.identity(), row);
+    curves.append(row.identity(), result.curve());
+    log.append(List.of(row.cells()));
   }
 
   /**
-   * Returns the rows of a finished sweep for its results. If several releases made the runs, each
-   * arm is divided into one arm per release, so that no mean mixes them.
+   * Rewrites the files of a finished sweep in plan order, and returns its runs. If several releases
+   * made them, each arm is divided into one arm per release, so that no mean mixes releases.
    */
-  public SweepRows byRelease() {
-    List<String> releases = releases();
+  public FinishedSweep finish() {
+    List<List<String>> planned = experiment.points().stream().flatMap(this::identities).toList();
+    log.replace(planned.stream().map(identity -> rows.get(identity).cells()).toList());
+    curves.sort(planned.stream().distinct().toList());
+    List<String> releases =
+        rows.values().stream().map(SweepRow::release).distinct().sorted().toList();
+    Map<SweepPoint, List<TrialResult>> runs = new LinkedHashMap<>();
     if (releases.size() < 2) {
-      return this;
+      experiment.points().forEach(point -> runs.put(point, results(point, releases)));
+      return new FinishedSweep(experiment, runs, releases);
     }
-    Map<SweepPoint, List<SweepRow>> divided = new LinkedHashMap<>();
     for (String each : releases) {
       for (SweepPoint point : experiment.points()) {
-        List<SweepRow> runs = of(point).stream().filter(row -> row.release().equals(each)).toList();
-        if (!runs.isEmpty() || point.seeds() == 0) {
+        List<TrialResult> results = results(point, List.of(each));
+        if (!results.isEmpty() || point.seeds() == 0) {
           String arm = point.arm() + " (" + each + ")";
-          divided.put(new SweepPoint(arm, point.trial(), point.firstSeed(), runs.size()), runs);
+          runs.put(new SweepPoint(arm, point.trial(), point.firstSeed(), results.size()), results);
         }
       }
     }
-    return new SweepRows(
-        file, experiment.withPoints(List.copyOf(divided.keySet())), release, divided, curves);
+    return new FinishedSweep(experiment.withPoints(List.copyOf(runs.keySet())), runs, releases);
   }
 
-  Path directory() {
-    return file.toAbsolutePath().getParent();
-  }
-
-  /** Returns whether the directory holds a finished run or a result of tuning. */
-  boolean hasResults() {
-    return !rows.isEmpty() || Files.exists(file.resolveSibling(TrialHost.TUNING_FILE));
-  }
-
-  /** Returns the row of one run; null if the run has not finished yet. */
-  SweepRow find(SweepPoint point, long seed) {
-    return rows.get(SweepRow.identity(experiment, point, seed));
-  }
-
-  void append(SweepRow row, LearningCurve curve) {
-    rows.put(row.identity(), row);
-    try {
-      curves.append(row.identity(), curve);
-      Files.writeString(file, row.toLine() + END, StandardOpenOption.APPEND);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
-    }
-  }
-
-  /** Returns the rows of a point in seed order; all of them must exist. */
-  List<SweepRow> of(SweepPoint point) {
-    if (parts.containsKey(point)) {
-      return parts.get(point);
-    }
-    long first = point.firstSeed();
-    return LongStream.range(first, first + point.seeds())
-        .mapToObj(seed -> Objects.requireNonNull(find(point, seed), "a run is missing"))
+  private List<TrialResult> results(SweepPoint point, List<String> releases) {
+    return identities(point)
+        .map(rows::get)
+        .filter(row -> releases.contains(row.release()))
+        .map(row -> row.result().withCurve(curves.of(row.identity())))
         .toList();
   }
 
-  /** Returns the learning curves of those runs of a point that have one. */
-  List<LearningCurve> curvesOf(SweepPoint point) {
-    return of(point).stream()
-        .map(row -> curves.of(row.identity()))
-        .filter(curve -> !curve.isEmpty())
-        .toList();
-  }
-
-  /** Rewrites the files in plan order. */
-  public void sort() {
-    StringBuilder text = new StringBuilder(CommaLine.of(SweepRow.header(experiment))).append(END);
-    for (SweepPoint point : experiment.points()) {
-      of(point).forEach(row -> text.append(row.toLine()).append(END));
-    }
-    try {
-      replace(text.toString());
-      curves.sort(
-          experiment.points().stream()
-              .flatMap(point -> of(point).stream())
-              .map(SweepRow::identity)
-              .distinct()
-              .toList());
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
-    }
-  }
-
-  private void readOrBegin() throws IOException {
-    String header = CommaLine.of(SweepRow.header(experiment));
-    String text = Files.exists(file) ? Files.readString(file, StandardCharsets.UTF_8) : "";
-    String whole = text.substring(0, text.lastIndexOf(END) + 1);
-    if (whole.isEmpty()) {
-      replace(header + END);
-      return;
-    }
-    List<String> stored = Releases.withColumn(whole.lines().toList(), directory());
-    int newColumns = newColumns(stored.get(0), experiment);
-    if (newColumns < 0) {
-      throw foreign(1);
-    }
-    List<String> lines = new ArrayList<>(List.of(header));
-    for (String line : stored.subList(1, stored.size())) {
-      // A version with fewer metrics has no cells for the last ones.
-      lines.add(
-          new StringBuilder(line)
-              .insert(Math.max(0, line.lastIndexOf(',')), ",".repeat(newColumns))
-              .toString());
-    }
-    Set<List<String>> planned = new HashSet<>();
-    for (SweepPoint point : experiment.points()) {
-      for (int k = 0; k < point.seeds(); k++) {
-        planned.add(SweepRow.identity(experiment, point, point.firstSeed() + k));
-      }
-    }
-    for (int i = 1; i < lines.size(); i++) {
-      SweepRow row = parse(lines.get(i), i + 1);
-      if (!planned.contains(row.identity())) {
-        throw foreign(i + 1);
-      }
-      rows.put(row.identity(), row);
-    }
-    String current = String.join(END, lines) + END;
-    if (!current.equals(text)) {
-      replace(current);
-    }
-  }
-
-  private SweepRow parse(String line, int number) {
-    try {
-      return SweepRow.parse(experiment, line);
-    } catch (IllegalArgumentException e) {
-      throw new RunConfigException(
-          file + ":" + number + ": the row cannot be read: " + e.getMessage(), e);
-    }
-  }
-
-  private RunConfigException foreign(int line) {
-    return new RunConfigException(
-        file
-            + ":"
-            + line
-            + ": belongs to another experiment, or to other settings of this one; choose another"
-            + " directory with --out, or remove this one");
-  }
-
-  private void replace(String text) throws IOException {
-    replace(file, text);
-  }
-
-  /** Replaces a file's text atomically. */
-  static void replace(Path file, String text) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + ".part");
-    Files.writeString(fresh, text);
-    Platform.current().replace(fresh, file);
+  private Stream<List<String>> identities(SweepPoint point) {
+    return point.seedValues().mapToObj(seed -> SweepRow.identity(experiment, point, seed));
   }
 }

@@ -2,7 +2,6 @@ package dev.starling.sim.sweep;
 
 import dev.starling.platform.Daemons;
 import dev.starling.sim.experiment.Experiment;
-import dev.starling.sim.experiment.LearningCurve;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.TrialResult;
 import java.util.ArrayList;
@@ -18,9 +17,9 @@ import java.util.concurrent.Executors;
  * results do not depend on the number of threads. Called by one thread.
  */
 public final class SweepRunner {
-  private record Run(SweepPoint point, int seedIndex) {}
+  private record Run(SweepPoint point, long seed) {}
 
-  private record Ended(Run run, SweepRow row, LearningCurve curve) {}
+  private record Ended(Run run, TrialResult result) {}
 
   private SweepRunner() {}
 
@@ -37,12 +36,12 @@ public final class SweepRunner {
     ExecutorService workers = Executors.newFixedThreadPool(jobs, Daemons.named("sweep"));
     try {
       CompletionService<Ended> ended = new ExecutorCompletionService<>(workers);
-      open.forEach(run -> ended.submit(() -> execute(experiment, run, rows.release())));
+      open.forEach(run -> ended.submit(() -> new Ended(run, run.point().trial().run(run.seed()))));
       double made = 0;
       for (int i = 0; i < open.size(); i++) {
         Ended one = ended.take().get();
         inputs.requireUnchanged(one.run().point());
-        rows.append(one.row(), one.curve());
+        rows.append(one.run().point(), one.run().seed(), one.result());
         made += one.run().point().trial().work();
         listener.onRun(++done, total, made / work);
       }
@@ -56,20 +55,12 @@ public final class SweepRunner {
   private static List<Run> open(Experiment experiment, SweepRows rows) {
     List<Run> open = new ArrayList<>();
     for (SweepPoint point : experiment.points()) {
-      for (int k = 0; k < point.seeds(); k++) {
-        if (rows.find(point, point.firstSeed() + k) == null) {
-          open.add(new Run(point, k));
-        }
-      }
+      point
+          .seedValues()
+          .filter(seed -> !rows.has(point, seed))
+          .forEach(seed -> open.add(new Run(point, seed)));
     }
     return open;
-  }
-
-  private static Ended execute(Experiment experiment, Run run, String release) {
-    SweepPoint point = run.point();
-    long seed = point.firstSeed() + run.seedIndex();
-    TrialResult result = point.trial().run(seed);
-    return new Ended(run, SweepRow.of(experiment, point, seed, result, release), result.curve());
   }
 
   private static RuntimeException fault(ExecutionException e) {

@@ -56,7 +56,7 @@ class AsyncChaosTest {
       String name = "seed " + seed + ": " + algorithm + " among " + count + " on " + graph;
       AlgorithmSpec spec = AlgorithmRegistry.get(algorithm);
       double every = spec.setting("every").map(Setting::defaultValue).orElse(1.0);
-      AlgorithmSettings chosen = TestSettings.with(spec.defaults(), "every", Math.min(2, every));
+      AlgorithmSettings chosen = TestSettings.every(spec.defaults(), Math.min(2, every));
       LearnerSettings settings =
           LearnerSettings.defaults()
               .withUpdates(new UpdateSettings(1, UPDATES, false, UpdatePace.poisson(3)))

@@ -16,8 +16,6 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  *     slower learner makes fewer updates
  * @param firstIncarnation lowest incarnation since the run was last resumed; 0 if it never was
  * @param resumedUpdates mean updates per learner with which the run was last resumed
- * @param hasWholeRunSpeed whether the objective scale compares speeds over the whole run, and not
- *     over the latest updates; ignored in rounds and at fixed gossip rates
  * @param mayStopEarly whether a target accuracy or early stopping may end the run before its limits
  */
 @RecordBuilder
@@ -30,13 +28,12 @@ public record UpdateSettings(
     boolean isLimitShared,
     int firstIncarnation,
     long resumedUpdates,
-    boolean hasWholeRunSpeed,
     boolean mayStopEarly)
     implements UpdateSettingsBuilder.With {
 
   /** Creates settings with a limit for each learner. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead) {
-    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false, false);
+    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false);
   }
 
   /** Creates settings without a staleness bound. */

@@ -37,9 +37,9 @@ class RankingTest {
     Experiment experiment =
         ExperimentCatalogue.open("algorithms", SMALL, OptionalInt.of(2), new VirtualTrials());
     ExperimentRun.run(experiment, directory, 1, "again", (done, total, share) -> {});
-    SweepRows rows = SweepRows.open(directory, experiment, Versions.starling());
+    FinishedSweep sweep = SweepRows.open(directory, experiment, Versions.starling()).finish();
     List<Ranking> rankings =
-        Ranking.of(experiment, experiment.figures().get(0), SweepResult.all(experiment, rows));
+        Ranking.of(experiment, experiment.figures().get(0), SweepResult.all(sweep));
 
     assertThat(rankings).extracting(Ranking::condition).containsExactly("quiet", "stragglers");
     // In rounds all have made the same updates in either case, however long that took.
@@ -71,8 +71,7 @@ class RankingTest {
         Ranking.of(
             experiment,
             experiment.figures().get(0),
-            SweepResult.all(
-                experiment, SweepRows.open(directory, experiment, Versions.starling())));
+            SweepResult.all(SweepRows.open(directory, experiment, Versions.starling()).finish()));
 
     assertThat(rankings)
         .extracting(Ranking::title)

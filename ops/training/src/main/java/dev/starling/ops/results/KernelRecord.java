@@ -3,6 +3,7 @@ package dev.starling.ops.results;
 import dev.starling.params.KernelSet;
 import dev.starling.params.OpenBlas;
 import dev.starling.params.Processor;
+import dev.starling.rundir.RecordedLines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,13 +27,13 @@ public final class KernelRecord {
   }
 
   /**
-   * Loads the kernels that {@code file} records. Without a record, loads those that the releases
-   * without such records chose on this processor.
+   * Loads the kernels that {@code file} records. Without a record, loads the fastest.
    *
    * @return a warning if other kernels than the recorded ones are in use
    */
   public static Optional<String> select(Path file) {
-    Optional<String> recorded = read(file);
+    Optional<String> recorded =
+        RecordedLines.after(PREFIX, file).filter(name -> !name.equals(OpenBlas.UNKNOWN));
     Processor processor = Processor.here();
     String inUse = OpenBlas.load(choose(recorded, processor));
     return recorded
@@ -47,12 +48,14 @@ public final class KernelRecord {
    * @return a warning if other kernels are in use
    */
   public static Optional<String> selectForExperiment(Path rows) {
-    return lines(rows).size() < 2 ? Optional.empty() : select(rows.resolveSibling(EXPERIMENT_FILE));
+    return RecordedLines.of(rows).size() < 2
+        ? Optional.empty()
+        : select(rows.resolveSibling(EXPERIMENT_FILE));
   }
 
   /** Records the kernels in use beside {@code rows}, if the experiment has no results yet. */
   public static void recordForExperiment(Path rows) {
-    if (lines(rows).size() >= 2) {
+    if (RecordedLines.of(rows).size() >= 2) {
       return;
     }
     try {
@@ -66,10 +69,8 @@ public final class KernelRecord {
 
   /** Never returns a set that the processor cannot run, which would crash the JVM. */
   static Optional<KernelSet> choose(Optional<String> recorded, Processor processor) {
-    if (recorded.isEmpty()) {
-      return KernelSet.ofUnrecordedRun(processor);
-    }
-    return KernelSet.named(recorded.get())
+    return recorded
+        .flatMap(KernelSet::named)
         .filter(set -> set.missingOn(processor).isEmpty())
         .or(() -> KernelSet.fastest(processor));
   }
@@ -88,21 +89,5 @@ public final class KernelRecord {
     }
     return "the stored results were computed with the BLAS kernels %s, but %s. With the kernels %s, parameters may differ in their last bits"
         .formatted(recorded, reason, inUse);
-  }
-
-  private static Optional<String> read(Path file) {
-    return lines(file).stream()
-        .filter(line -> line.startsWith(PREFIX))
-        .map(line -> line.substring(PREFIX.length()).strip())
-        .filter(name -> !name.equals(OpenBlas.UNKNOWN))
-        .findFirst();
-  }
-
-  private static List<String> lines(Path file) {
-    try {
-      return Files.exists(file) ? Files.readAllLines(file) : List.of();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
-    }
   }
 }

@@ -9,8 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class KernelRecordTest {
-  private static final Processor ZEN_3 =
-      new Processor("AuthenticAMD", 25, Set.of("sse2", "avx", "avx2", "fma"));
+  private static final Processor ZEN_3 = new Processor(Set.of("sse2", "avx", "avx2", "fma"));
 
   @Test
   void shouldChooseTheRecordedKernelsOrElseTheFastestThatCanRun() {
@@ -18,11 +17,7 @@ final class KernelRecordTest {
         .contains(KernelSet.SANDYBRIDGE);
     assertThat(KernelRecord.choose(Optional.of("SkylakeX"), ZEN_3)).contains(KernelSet.HASWELL);
     assertThat(KernelRecord.choose(Optional.of("ARMV8"), ZEN_3)).contains(KernelSet.HASWELL);
-  }
-
-  @Test
-  void shouldLeaveARunWithoutARecordToOpenBlasWhereTheEarlierReleasesDid() {
-    assertThat(KernelRecord.choose(Optional.empty(), ZEN_3)).isEmpty();
+    assertThat(KernelRecord.choose(Optional.empty(), ZEN_3)).contains(KernelSet.HASWELL);
   }
 
   @Test

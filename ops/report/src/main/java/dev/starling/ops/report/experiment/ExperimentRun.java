@@ -4,6 +4,7 @@ import dev.starling.ops.process.Versions;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweptFigure;
+import dev.starling.sim.sweep.FinishedSweep;
 import dev.starling.sim.sweep.IneffectiveKeys;
 import dev.starling.sim.sweep.MeanCurve;
 import dev.starling.sim.sweep.SweepListener;
@@ -52,12 +53,11 @@ public final class ExperimentRun {
       List<String> ignored = IneffectiveKeys.beforeRuns(planned);
       ignored.forEach(listener::onWarning);
       SweepRunner.run(planned, log, jobs, listener);
-      log.sort();
-      SweepRows rows = log.byRelease();
-      Experiment experiment = rows.experiment();
-      List<SweepResult> results = SweepResult.all(experiment, rows);
+      FinishedSweep sweep = log.finish();
+      Experiment experiment = sweep.experiment();
+      List<SweepResult> results = SweepResult.all(sweep);
       Files.writeString(directory.resolve("summary.csv"), SweepSummary.csv(experiment, results));
-      List<MeanCurve> curves = MeanCurve.all(experiment, rows);
+      List<MeanCurve> curves = MeanCurve.all(sweep);
       if (!curves.isEmpty()) {
         Files.writeString(directory.resolve(MeanCurve.FILE), MeanCurve.csv(experiment, curves));
       }
@@ -66,8 +66,7 @@ public final class ExperimentRun {
           SweepSummary.dictionary(experiment) + (curves.isEmpty() ? "" : MeanCurve.dictionary()));
       Files.writeString(directory.resolve("experiment.conf"), experiment.text());
       SweepTable table = new SweepTable(experiment, results);
-      SeriesNotes notes =
-          new SeriesNotes(table.learningRates(), IneffectiveKeys.byPoint(experiment, rows));
+      SeriesNotes notes = new SeriesNotes(table.learningRates(), IneffectiveKeys.byPoint(sweep));
       List<Plot> pictures = pictures(experiment, results, notes);
       SweepPage.Curves drawn =
           new SweepPage.Curves(
@@ -75,9 +74,9 @@ public final class ExperimentRun {
               curves.stream().anyMatch(MeanCurve::lacksSeeds));
       write(pictures, directory);
       write(drawn.plots(), directory);
-      List<String> remarks = new ArrayList<>(IneffectiveKeys.afterRuns(experiment, rows));
-      if (log.releases().size() > 1) {
-        remarks.add(SEVERAL_RELEASES.formatted(String.join(" and ", log.releases())));
+      List<String> remarks = new ArrayList<>(IneffectiveKeys.afterRuns(sweep));
+      if (sweep.releases().size() > 1) {
+        remarks.add(SEVERAL_RELEASES.formatted(String.join(" and ", sweep.releases())));
       }
       List<String> warnings = Stream.concat(ignored.stream(), remarks.stream()).toList();
       Files.writeString(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.starling.ops.process.Versions;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
+import dev.starling.sim.sweep.FinishedSweep;
 import dev.starling.sim.sweep.IneffectiveKeys;
 import dev.starling.sim.sweep.LearningRates;
 import dev.starling.sim.sweep.SweepResult;
@@ -169,9 +170,10 @@ class SweepChartTest {
     experiment = open(sets);
     SweepRows rows = SweepRows.open(directory, experiment, Versions.starling());
     SweepRunner.run(experiment, rows, 1, (done, total, share) -> {});
-    results = SweepResult.all(experiment, rows);
+    FinishedSweep sweep = rows.finish();
+    results = SweepResult.all(sweep);
     SeriesNotes notes =
-        new SeriesNotes(new LearningRates(experiment), IneffectiveKeys.byPoint(experiment, rows));
+        new SeriesNotes(new LearningRates(experiment), IneffectiveKeys.byPoint(sweep));
     SweepChart chart = new SweepChart(experiment, experiment.figures().get(0), results, notes);
     assertThat(chart.plot("mine").toSvg()).doesNotContain("NaN");
     return chart.canvas();

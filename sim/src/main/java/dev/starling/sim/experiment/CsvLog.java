@@ -1,0 +1,104 @@
+package dev.starling.sim.experiment;
+
+import dev.starling.config.RunConfigException;
+import dev.starling.data.text.CommaLine;
+import dev.starling.platform.Platform;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * A CSV file of an experiment that survives a kill: a truncated last line is ignored, and a rewrite
+ * is atomic.
+ *
+ * @param remedy ends the message about an unreadable row, such as "; remove the file"
+ */
+public record CsvLog(Path file, List<String> header, String remedy) {
+
+  /** Returns the complete lines, including the stored header; empty if there is no file. */
+  public List<String> lines() {
+    try {
+      // A kill may have cut the last line within a character, which readString would refuse.
+      String text = exists() ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+      return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  public boolean exists() {
+    return Files.exists(file);
+  }
+
+  /**
+   * Passes the cells of each line below the header to {@code reader}.
+   *
+   * @throws RunConfigException with the line's number, if a line does not fit the header or the
+   *     reader throws an IllegalArgumentException
+   */
+  public void forEachRow(List<String> lines, Consumer<List<String>> reader) {
+    for (int i = 1; i < lines.size(); i++) {
+      try {
+        List<String> cells = lines.get(i).isEmpty() ? List.of() : CommaLine.cells(lines.get(i));
+        if (cells.size() != header.size()) {
+          throw new IllegalArgumentException(
+              "the row has %d cells, not %d".formatted(cells.size(), header.size()));
+        }
+        reader.accept(cells);
+      } catch (IllegalArgumentException e) {
+        String reason = e instanceof NumberFormatException ? "the row cannot be read: " : "";
+        throw new RunConfigException(
+            "%s:%d: %s%s%s".formatted(file, i + 1, reason, e.getMessage(), remedy), e);
+      }
+    }
+  }
+
+  /** Appends rows, and creates the file if necessary. */
+  public void append(List<List<String>> rows) {
+    try {
+      String text = (exists() ? "" : text(List.of(header))) + text(rows);
+      Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
+  }
+
+  /** Replaces all rows. */
+  public void replace(List<List<String>> rows) {
+    try {
+      Path fresh = file.resolveSibling(file.getFileName() + ".part");
+      Files.writeString(fresh, text(List.of(header)) + text(rows));
+      Platform.current().replace(fresh, file);
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
+  }
+
+  /** Replaces all rows, or removes the file if there are none. */
+  public void replaceOrRemove(List<List<String>> rows) {
+    if (!rows.isEmpty()) {
+      replace(rows);
+      return;
+    }
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
+  }
+
+  /** Formats rows as terminated lines. */
+  public static String text(List<List<String>> rows) {
+    return rows.stream().map(row -> CommaLine.of(row) + "\n").collect(Collectors.joining());
+  }
+
+  private UncheckedIOException unwritable(IOException e) {
+    return new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+  }
+}
