@@ -17,8 +17,6 @@ public enum ReadingRule {
   GROUPED_DECIMALS(3),
   /** A LIBSVM label may carry a sample weight. */
   LIBSVM_WEIGHTS(3),
-  /** Further code pages are detected. */
-  MORE_CODE_PAGES(3),
   /** Repeated headers, units and totals are dropped. */
   NON_SAMPLE_ROWS(3),
   /** Typographic minus signs are read. */

@@ -201,7 +201,7 @@ final class FileSamples {
       throw new DataException(file + " is a Parquet file; expected LIBSVM format");
     }
     KindGuess.requireText(file);
-    TextFile text = TextFile.of(file, source.option("encoding"), ReadingVersion.of(source));
+    TextFile text = TextFile.of(file, source.option("encoding"));
     return known == null ? text : text.decodedFor(known);
   }
 

@@ -3,7 +3,6 @@ package dev.starling.data.source;
 import dev.starling.data.DataException;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
-import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.table.format.PartFolder;
 import dev.starling.data.text.DataFile;
@@ -51,7 +50,7 @@ final class KindGuess {
     }
     String ofAscii = TextFile.encodingOfAscii(requireText(file));
     String encoding = source.option("encoding").isEmpty() ? ofAscii : source.option("encoding");
-    return of(TextFile.of(file, encoding, ReadingVersion.of(source)));
+    return of(TextFile.of(file, encoding));
   }
 
   /** Detects whether a text file is a table or in LIBSVM format. */

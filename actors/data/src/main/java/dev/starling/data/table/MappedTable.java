@@ -87,14 +87,20 @@ public final class MappedTable implements AutoCloseable {
       String header,
       Predicate<String> isUsed,
       List<FeatureColumn> agreed) {
-    // A site's stored runs name no reading version, and depend on the order of the rows.
-    TableInput file =
-        TableInput.of(path, TextFile::of, ReadingVersion.before(ReadingRule.NUMBERED_PARTS));
     List<String> named =
         Stream.concat(
                 mappings.values().stream().flatMap(each -> each.values().keySet().stream()),
                 agreed.stream().flatMap(each -> each.categories().stream()))
             .toList();
+    List<String> spellings = new ArrayList<>(named);
+    agreed.forEach(column -> spellings.add(column.name()));
+    mappings.values().forEach(mapping -> spellings.add(mapping.from()));
+    // A site's stored runs name no reading version, and depend on the order of the rows.
+    TableInput file =
+        TableInput.of(
+            path,
+            part -> TextFile.of(part).decodedFor(spellings.stream()),
+            ReadingVersion.before(ReadingRule.NUMBERED_PARTS));
     // A schema or mapping that names durations as times of day goes on getting them so.
     ReadingVersion reading =
         named.stream().anyMatch(TIME_OF_DAY.asMatchPredicate())

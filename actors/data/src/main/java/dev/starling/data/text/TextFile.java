@@ -2,20 +2,23 @@ package dev.starling.data.text;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.FeatureColumn;
 import dev.starling.data.LoadProgress;
-import dev.starling.data.frozen.ReadingRule;
-import dev.starling.data.frozen.ReadingVersion;
+import dev.starling.data.frozen.FormerCodePages;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.io.SequenceInputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A user-supplied text file in any encoding, optionally compressed, that can be read repeatedly. A
@@ -48,46 +51,51 @@ public record TextFile(
    * @throws DataException if the file does not exist or cannot be read
    */
   public static TextFile of(Path file) {
-    return of(file, "", ReadingVersion.LATEST);
+    return of(file, "");
   }
 
   /**
-   * @param encoding a charset name such as {@code windows-1251}; "" to detect one that {@code
-   *     reading} knows
+   * @param encoding a charset name such as {@code windows-1251}; "" to detect it
    * @throws DataException if there is no such file or encoding
    */
-  public static TextFile of(Path file, String encoding, ReadingVersion reading) {
-    return of(file.toString(), () -> DataFile.open(file), encoding, reading);
+  public static TextFile of(Path file, String encoding) {
+    return of(file.toString(), () -> DataFile.open(file), encoding);
   }
 
   public static TextFile of(String name, Opener opener, String encoding) {
-    return of(name, opener, encoding, ReadingVersion.LATEST);
-  }
-
-  public static TextFile of(String name, Opener opener, String encoding, ReadingVersion reading) {
     if (!encoding.isEmpty()) {
       return new TextFile(name, opener, charset(name, encoding), true, 0, true);
     }
-    try (LineLimit in = limited(name, opener)) {
-      Encodings.Found found = Encodings.of(in, reading);
-      // UTF-16 is detected from the start of the text alone.
-      long lines = found.charset().name().startsWith("UTF-16") ? 0 : in.lines();
+    try {
+      TextFile text = detect(name, opener);
       LoadProgress.report(0, 0);
-      return new TextFile(
-          name,
-          opener,
-          found.charset(),
-          found.isCertain(),
-          lines,
-          lines == 0 || in.hasEscapedQuote());
+      return text;
     } catch (IOException e) {
       throw DataFile.unreadable(name, e);
     }
   }
 
+  private static TextFile detect(String name, Opener opener) throws IOException {
+    try (LineLimit in = limited(name, opener)) {
+      byte[] start = in.readNBytes(Encodings.START_BYTES);
+      Optional<Charset> utf16 = Encodings.utf16(start);
+      if (utf16.isPresent()) {
+        return new TextFile(name, opener, utf16.get(), true, 0, true);
+      }
+      if (Encodings.isUtf8(new SequenceInputStream(new ByteArrayInputStream(start), in))) {
+        return new TextFile(
+            name, opener, StandardCharsets.UTF_8, true, in.lines(), in.hasEscapedQuote());
+      }
+    }
+    try (LineLimit in = limited(name, opener)) {
+      Charset codePage = Encodings.codePage(in);
+      return new TextFile(name, opener, codePage, false, in.lines(), in.hasEscapedQuote());
+    }
+  }
+
   /** Returns an encoding that is right for the ASCII characters of a text with this start. */
   public static String encodingOfAscii(byte[] start) {
-    return Objects.requireNonNullElse(Encodings.wide(start), StandardCharsets.ISO_8859_1).name();
+    return Encodings.utf16(start).orElse(StandardCharsets.ISO_8859_1).name();
   }
 
   /**
@@ -103,15 +111,28 @@ public record TextFile(
     return new TextFile(newName, bytes, charset, certain, 0, true);
   }
 
-  /** Returns this text, or the one in the {@link EarlierEncoding} if {@code schema} needs that. */
+  /** Returns this text in the code page in which it has a stored schema's spellings. */
   public TextFile decodedFor(DataSchema schema) {
+    return decodedFor(
+        Stream.of(
+                Stream.of(schema.target().name()),
+                schema.target().classes().stream(),
+                schema.columns().stream().map(FeatureColumn::name),
+                schema.categoricalColumns().stream().flatMap(each -> each.categories().stream()))
+            .flatMap(Function.identity()));
+  }
+
+  /** Returns this text in the code page in which it has most of these names and categories. */
+  public TextFile decodedFor(Stream<String> spellings) {
     if (certain) {
       return this;
     }
-    TextFile earlier = of(name, opener, "", ReadingVersion.before(ReadingRule.MORE_CODE_PAGES));
-    return !earlier.charset.equals(charset) && EarlierEncoding.fitsBetter(earlier, this, schema)
-        ? earlier
-        : this;
+    try (InputStream in = opener.open()) {
+      Charset matching = FormerCodePages.matching(spellings, in, charset);
+      return new TextFile(name, opener, matching, false, scannedLines, mayHaveEscapedQuote);
+    } catch (IOException e) {
+      throw DataFile.unreadable(name, e);
+    }
   }
 
   private static LineLimit limited(String name, Opener opener) throws IOException {

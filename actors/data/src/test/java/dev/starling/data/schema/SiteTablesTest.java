@@ -10,6 +10,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.ShareableText;
 import dev.starling.data.source.DataSources;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -34,6 +35,19 @@ class SiteTablesTest {
 
   private static SiteTables mapped(SiteTables site, Map<String, ?> section) {
     return SiteTables.in(site.trainFile().getParent(), SiteMapping.of(section));
+  }
+
+  @Test
+  void shouldReadATableInTheCodePageThatHasTheSpellingsOfTheSchema() throws IOException {
+    List<List<String>> polish = table(1, 200);
+    change(polish, "pain", cell -> cell.equals("dull") ? "tępy" : cell);
+    SiteTables site = Clinics.site(folder, polish);
+    AgreedSchema agreed = Clinics.draft(site, "disease").schema();
+    DataSet expected = site.read(agreed).train();
+    Files.writeString(
+        site.trainFile(), Files.readString(site.trainFile()), Charset.forName("windows-1250"));
+
+    assertThat(site.read(agreed).train().featureArray()).isEqualTo(expected.featureArray());
   }
 
   @Test

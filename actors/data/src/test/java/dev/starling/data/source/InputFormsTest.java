@@ -134,11 +134,14 @@ class InputFormsTest {
   @ParameterizedTest
   @CsvSource({
     "windows-31j, ①これは東京の会社です, ㈱大阪のさくら商店です",
-    "x-windows-949, 똠방각하 서울특별시 사람입니다, 대한민국 부산광역시 사람입니다",
-    "windows-1250, Łódź, Świętokrzyskie",
-    "windows-1250, příliš, žluťoučký kůň",
-    "windows-1250, Győr, Hódmezővásárhely",
-    "windows-1254, Eskişehir, Diyarbakır Muğla",
+    "x-windows-949, 서울특별시 사람입니다, 대한민국 부산광역시 사람입니다",
+    "windows-1251, кошка, собака",
+    "windows-1252, Bär, Wal",
+    "windows-1252, 5 €, free",
+    "windows-1252, Straße, Weg",
+    "windows-1252, Grün, weiß",
+    "windows-1252, süß, Größe",
+    "GBK, 男, 女",
     "windows-1252, crème brûlée, façade",
     "windows-1252, perché più, così è",
     "windows-1252, Tromsø, Ærø på"
@@ -148,6 +151,24 @@ class InputFormsTest {
 
     assertThat(ReadSamples.ofTable(table.getBytes(Charset.forName(charset)), "").classes())
         .containsExactlyInAnyOrder(first, second);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "windows-1252"})
+  void shouldReadAFirstNonAsciiCharacterLateInTheFile(String charset) {
+    String table = "x,y\n" + "1.5,oak\n".repeat(30_000) + "2.5,Föhre €\n".repeat(2);
+
+    assertThat(ReadSamples.ofTable(table.getBytes(Charset.forName(charset)), "").classes())
+        .containsExactlyInAnyOrder("oak", "Föhre €");
+  }
+
+  /** The detector alone takes this text for GB18030. */
+  @Test
+  void shouldNeverTakeValidUtf8ForACodePage() {
+    String table = "x,y\n" + "1.5,Łódź\n2.5,Świętokrzyskie\n".repeat(150);
+
+    assertThat(ReadSamples.ofTable(table.getBytes(UTF_8), "").classes())
+        .containsExactlyInAnyOrder("Łódź", "Świętokrzyskie");
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Inputs on which the detection of totals, units and encodings could go wrong. */
@@ -70,13 +71,23 @@ class MisreadsTest {
     assertThat(split.notes()).anyMatch(note -> note.matches(".*north.csv.*dropped as units.*"));
   }
 
+  /** Releases have read these files in the second code page, which is not always the right one. */
   @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void shouldPredictWithTheEncodingThatTrainingDetected(int reading) throws IOException {
-    String table = "town,y\n" + "Łódź,a\nŚwiętokrzyskie,b\n".repeat(20);
-    byte[] bytes = table.getBytes(Charset.forName("windows-1250"));
+  @CsvSource({
+    "windows-1250, windows-1250, Łódź, Świętokrzyskie",
+    "windows-1250, windows-1252, Łódź, Świętokrzyskie",
+    "windows-1250, windows-1250, příliš, kůň",
+    "windows-1250, windows-1252, příliš, kůň",
+    "windows-1252, ISO-8859-7, Größe, Grüße",
+    "windows-1254, windows-1254, Eskişehir, Diyarbakır Muğla",
+    "x-windows-949, x-windows-949, 똠방각하 서울특별시, 부산광역시"
+  })
+  void shouldPredictInTheCodePageThatHasTheSpellingsOfTheModel(
+      String written, String trained, String first, String second) throws IOException {
+    String table = "town,y\n" + "%s,a\n%s,b\n".formatted(first, second).repeat(20);
+    byte[] bytes = table.getBytes(Charset.forName(written));
     Path file = Files.write(folder.resolve("towns.csv"), bytes);
-    DataSchema schema = DataSources.open(file + "?reading=" + reading, 1).schema();
+    DataSchema schema = DataSources.open(file + "?encoding=" + trained, 1).schema();
     List<Float> hot = new ArrayList<>();
 
     PredictionInputs.open(SourceSpec.parse(file.toString()), schema)
@@ -84,7 +95,8 @@ class MisreadsTest {
     PredictionInputs.open(SourceSpec.parse("-"), new ByteArrayInputStream(bytes), schema)
         .forEachBlock(ReadSamples.byRow((cells, features) -> hot.add(features[0] + features[1])));
 
-    assertThat(schema.columns().get(0).categories().contains("Łódź")).isEqualTo(reading == 3);
+    assertThat(schema.columns().get(0).categories().contains(first))
+        .isEqualTo(written.equals(trained));
     assertThat(hot).hasSize(80).containsOnly(1f);
   }
 }
