@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ObjDoubleConsumer;
+import java.util.stream.Stream;
 
 /**
  * The discrete-event simulator: an event queue, the network and churn. It runs the same {@link
@@ -49,7 +50,6 @@ public final class VirtualCluster implements AutoCloseable {
   private static final double NANOS = 1e9;
 
   private final VirtualSlot[] slots;
-  private final VirtualSlots all;
   private final DeadlineQueue wakes;
   private final PrefetchScheduler prefetcher;
   private final VirtualMembership membership;
@@ -100,7 +100,6 @@ public final class VirtualCluster implements AutoCloseable {
     wakes = new DeadlineQueue(CLOCKS * learners);
     bursts = options.bursts().hasPauses() ? options.bursts() : null;
     slots = new VirtualSlot[learners];
-    all = new VirtualSlots(slots, presence);
     for (int id = 0; id < learners; id++) {
       slots[id] =
           new VirtualSlot(
@@ -136,7 +135,7 @@ public final class VirtualCluster implements AutoCloseable {
         machines.onChoice(exchanges::follow);
       }
     } catch (RuntimeException | Error fault) {
-      all.closeLearners();
+      closeLearners();
       throw fault;
     }
   }
@@ -166,11 +165,12 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Starts the clocks; call once. */
   public void start() {
-    all.forEachLive(
-        learnerSlot -> {
-          membership.announceLivePeers(learnerSlot);
-          learnerSlot.start(nowNs);
-        });
+    liveSlots()
+        .forEach(
+            learnerSlot -> {
+              membership.announceLivePeers(learnerSlot);
+              learnerSlot.start(nowNs);
+            });
     if (machines != null) {
       machines.start(nowNs);
     }
@@ -294,7 +294,9 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Returns the sum of all learners' counters, including departed learners. */
   public LearnerCounters counters() {
-    return all.counters(membership.departed());
+    return liveSlots()
+        .map(slot -> slot.learner().counters())
+        .reduce(membership.departed().snapshot(), LearnerCounters::plus);
   }
 
   /** Returns the traffic on each link. */
@@ -308,7 +310,7 @@ public final class VirtualCluster implements AutoCloseable {
    * @param updateRate the rate of a paced clock, by learner id
    */
   List<LearnerActivity> activities(IntToDoubleFunction updateRate) {
-    return all.activities(updateRate);
+    return liveSlots().map(slot -> slot.activity(updateRate.applyAsDouble(slot.id()))).toList();
   }
 
   /** Returns the counts of departures and recoveries. */
@@ -351,20 +353,30 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Returns the hash of all events so far and of the learners' current versions. */
   public long traceHash() {
-    return all.traceHash(trace);
+    TraceHash hash = new TraceHash();
+    hash.add(trace.value());
+    for (VirtualSlot slot : slots) {
+      hash.add(slot.newestVersion());
+      Learner learner = slot.learner();
+      for (int column = 0; learner != null && column < learner.versions().count(); column++) {
+        hash.add(learner.versions().column(column));
+      }
+    }
+    return hash.value();
   }
 
   /** Stops all clocks. Models no longer change, and frames in flight are not delivered. */
   public void stop() {
-    all.forEachLive(
-        learnerSlot -> {
-          wakes.clear(slot(learnerSlot.id(), Wake.STEP));
-          wakes.clear(slot(learnerSlot.id(), Wake.GOSSIP));
-          learnerSlot.stop(nowNs);
-          if (exchanges != null) {
-            exchanges.silence(learnerSlot.id());
-          }
-        });
+    liveSlots()
+        .forEach(
+            learnerSlot -> {
+              wakes.clear(slot(learnerSlot.id(), Wake.STEP));
+              wakes.clear(slot(learnerSlot.id(), Wake.GOSSIP));
+              learnerSlot.stop(nowNs);
+              if (exchanges != null) {
+                exchanges.silence(learnerSlot.id());
+              }
+            });
   }
 
   /** Delivers the frames in flight after {@link #stop}; their receivers refuse them. */
@@ -383,7 +395,7 @@ public final class VirtualCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    all.closeLearners();
+    closeLearners();
     network.close();
     if (exchanges != null) {
       exchanges.close();
@@ -447,6 +459,20 @@ public final class VirtualCluster implements AutoCloseable {
     presence.enter(now);
   }
 
+  private Stream<VirtualSlot> liveSlots() {
+    return presence.live().stream().mapToObj(id -> slots[id]);
+  }
+
+  private void closeLearners() {
+    for (VirtualSlot slot : slots) {
+      if (slot.isAbsent()) {
+        slot.host().abandonValidation();
+      } else {
+        slot.host().close();
+      }
+    }
+  }
+
   private void placeDelegates() {
     if (exchanges != null) {
       exchanges.place(presence.known(), nowNs);
@@ -460,7 +486,7 @@ public final class VirtualCluster implements AutoCloseable {
   private void saveCheckpoints() {
     nowNs = Math.max(nowNs, checkpoints.nextNs());
     checkpoints.advance();
-    all.forEachLive(learnerSlot -> checkpoints.save(learnerSlot.learner(), nowNs));
+    liveSlots().forEach(learnerSlot -> checkpoints.save(learnerSlot.learner(), nowNs));
   }
 
   private void wake(int slot) {

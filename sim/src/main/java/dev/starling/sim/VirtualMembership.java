@@ -18,7 +18,7 @@ final class VirtualMembership {
   private final ChurnQueue churn;
   private final MemoryCheckpoints checkpoints;
   private final LearnerPresence presence;
-  private LearnerCounters departed;
+  private LearnerCounters departed = new LearnerCounters();
   private ChurnSummary counters = ChurnSummary.NONE;
 
   VirtualMembership(
@@ -46,10 +46,7 @@ final class VirtualMembership {
     return counters;
   }
 
-  /**
-   * Returns the counts of departed learners, minus those restored from checkpoints; null before the
-   * first departure.
-   */
+  /** Returns the counts of departed learners, minus those restored from checkpoints. */
   LearnerCounters departed() {
     return departed;
   }
@@ -145,7 +142,7 @@ final class VirtualMembership {
     change(id, false, nowNs);
     cluster.silence(id);
     LearnerCounters counted = slots[id].vacate(nowNs);
-    departed = departed == null ? counted : departed.plus(counted);
+    departed = departed.plus(counted);
     counters = counters.withDeparture();
     presence.leave(LearnerState.STOPPED);
     return true;

@@ -91,10 +91,5 @@ public final class ImplicitGossip extends RoundAlgorithm {
     public boolean isSymmetric() {
       return true;
     }
-
-    @Override
-    public boolean keepsMean() {
-      return true;
-    }
   }
 }

@@ -86,11 +86,6 @@ record MovingRings(int size, List<Integer> rings, long seed) implements MixingRo
   }
 
   @Override
-  public boolean isSymmetric() {
-    return false;
-  }
-
-  @Override
   public boolean keepsMean() {
     return true;
   }

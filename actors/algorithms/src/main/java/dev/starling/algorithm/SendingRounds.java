@@ -53,14 +53,5 @@ record SendingRounds(int size, Targets targets) implements MixingRounds {
     return targets.of(learner, round);
   }
 
-  @Override
-  public boolean isSymmetric() {
-    return false;
-  }
-
   /** Returns false: a learner that sends to peers of low in-degree gets more weight. */
-  @Override
-  public boolean keepsMean() {
-    return false;
-  }
 }

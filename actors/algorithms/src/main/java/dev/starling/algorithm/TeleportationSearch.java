@@ -203,11 +203,6 @@ public final class TeleportationSearch extends RoundAlgorithm {
     }
 
     @Override
-    public boolean isSymmetric() {
-      return false;
-    }
-
-    @Override
     public boolean keepsMean() {
       return true;
     }

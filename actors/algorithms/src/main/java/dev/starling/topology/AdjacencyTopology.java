@@ -1,30 +1,48 @@
 package dev.starling.topology;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.stream.IntStream;
 
-/** A static graph stored as adjacency lists. */
+/**
+ * A static graph, stored as adjacency lists in compressed sparse row (CSR) form: the sorted
+ * neighbours of learner i occupy positions {@code starts[i]} to {@code starts[i + 1]} of one array.
+ * Immutable.
+ */
 final class AdjacencyTopology implements Topology {
-  private final EdgeTable pushes;
-  private final EdgeTable reads;
+  private final int[] starts;
+  private final int[] neighbours;
+
+  /** Null if all weights are 1. */
+  private final double[] weights;
+
+  /** The graph with all edges reversed; this one if it is undirected. */
+  private final AdjacencyTopology reads;
+
   private final MixingRounds rounds;
 
-  private AdjacencyTopology(EdgeTable pushes, EdgeTable reads) {
-    this.pushes = pushes;
-    this.reads = reads;
-    rounds = new TableRounds(reads, pushes);
+  /**
+   * Takes ownership of the arrays.
+   *
+   * @param reversed null for an undirected graph
+   */
+  AdjacencyTopology(int[] starts, int[] neighbours, double[] weights, AdjacencyTopology reversed) {
+    this.starts = starts;
+    this.neighbours = neighbours;
+    this.weights = weights;
+    reads = reversed == null ? this : reversed;
+    rounds = new TableRounds(reads, this);
   }
 
   /** Builds an undirected graph; the orientation of the given edges is ignored. */
   static AdjacencyTopology undirected(int size, EdgeList edges) {
-    EdgeTable table = EdgeTableBuilder.bothWays(size, edges);
-    return new AdjacencyTopology(table, table);
+    return EdgeTableBuilder.of(size, edges, true, true).build(null);
   }
 
   /** Builds a directed graph, in which an edge's first learner may push to its second. */
   static AdjacencyTopology directed(int size, EdgeList edges) {
-    return new AdjacencyTopology(
-        EdgeTableBuilder.forwards(size, edges), EdgeTableBuilder.backwards(size, edges));
+    AdjacencyTopology reversed = EdgeTableBuilder.of(size, edges, false, true).build(null);
+    return EdgeTableBuilder.of(size, edges, true, false).build(reversed);
   }
 
   /**
@@ -44,8 +62,8 @@ final class AdjacencyTopology implements Topology {
       System.arraycopy(readers, 0, neighbours, starts[learner], readers.length);
       starts[learner + 1] = end;
     }
-    EdgeTable table = new EdgeTable(starts, Arrays.copyOf(neighbours, starts[rounds.size()]), null);
-    return new AdjacencyTopology(table, table);
+    return new AdjacencyTopology(
+        starts, Arrays.copyOf(neighbours, starts[rounds.size()]), null, null);
   }
 
   /** Returns the distinct readers of {@code learner} over one period, in ascending order. */
@@ -59,33 +77,52 @@ final class AdjacencyTopology implements Topology {
 
   @Override
   public int size() {
-    return pushes.size();
+    return starts.length - 1;
   }
 
   @Override
   public int degree(int learner) {
-    return pushes.degree(learner);
+    CompleteTopology.checkIndex("learner", learner, size());
+    return starts[learner + 1] - starts[learner];
   }
 
   @Override
   public int neighbour(int learner, int index) {
-    return pushes.neighbour(learner, index);
+    CompleteTopology.checkIndex("neighbour", index, degree(learner));
+    return neighbours[starts[learner] + index];
   }
 
-  @Override
-  public boolean isWeighted() {
-    return pushes.isWeighted();
+  int[] neighbours(int learner) {
+    return Arrays.copyOfRange(neighbours, starts[learner], starts[learner + 1]);
   }
 
   @Override
   public double weight(int learner, int index) {
     CompleteTopology.checkIndex("neighbour", index, degree(learner));
-    return pushes.weight(learner, index);
+    return weights == null ? 1 : weights[starts[learner] + index];
+  }
+
+  /** Returns the weighted degree of {@code learner}. */
+  double sum(int learner) {
+    if (weights == null) {
+      return degree(learner);
+    }
+    double sum = 0;
+    for (int at = starts[learner]; at < starts[learner + 1]; at++) {
+      sum += weights[at];
+    }
+    return sum;
+  }
+
+  @Override
+  public boolean isWeighted() {
+    return weights != null;
   }
 
   @Override
   public boolean isComplete() {
-    return pushes.isComplete() && !isWeighted();
+    long size = size();
+    return neighbours.length == size * (size - 1) && !isWeighted();
   }
 
   @Override
@@ -98,12 +135,31 @@ final class AdjacencyTopology implements Topology {
    * it; −1 if the graph is strongly connected.
    */
   int firstUnreached() {
-    int unreached = pushes.firstUnreached();
-    return unreached < 0 && reads != pushes ? reads.firstUnreached() : unreached;
+    int unreached = firstUnreachedFromFirst();
+    return unreached < 0 && reads != this ? reads.firstUnreachedFromFirst() : unreached;
   }
 
   /** Returns whether a path leads from learner 0 to every other learner. */
   boolean reachesAllFromFirst() {
-    return pushes.firstUnreached() < 0;
+    return firstUnreachedFromFirst() < 0;
+  }
+
+  /** Returns the lowest learner that is unreachable from learner 0; −1 if all are reachable. */
+  private int firstUnreachedFromFirst() {
+    BitSet reached = new BitSet(size());
+    int[] queue = new int[size()];
+    reached.set(0);
+    int tail = 1;
+    for (int head = 0; head < tail; head++) {
+      int learner = queue[head];
+      for (int at = starts[learner]; at < starts[learner + 1]; at++) {
+        if (!reached.get(neighbours[at])) {
+          reached.set(neighbours[at]);
+          queue[tail++] = neighbours[at];
+        }
+      }
+    }
+    int unreached = reached.nextClearBit(0);
+    return unreached < size() ? unreached : -1;
   }
 }

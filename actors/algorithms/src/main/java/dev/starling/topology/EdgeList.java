@@ -1,48 +1,37 @@
 package dev.starling.topology;
 
-import java.util.Arrays;
+import org.agrona.collections.IntArrayList;
+import org.apache.commons.math3.util.ResizableDoubleArray;
 
 /** A growable list of directed edges, in insertion order. Used by one thread. */
 final class EdgeList {
   /** Maximum number of edges; with the table built from them they take a gigabyte. */
   private static final int MOST = 1 << 26;
 
-  private int[] from = new int[64];
-  private int[] to = new int[64];
+  private final IntArrayList from = new IntArrayList();
+  private final IntArrayList to = new IntArrayList();
 
   /** Null while all weights are 1. */
-  private double[] weights;
-
-  private int count;
+  private ResizableDoubleArray weights;
 
   void add(int first, int second) {
-    if (count == from.length) {
-      requireRoom(count + 1.0);
-      int room = 2 * count;
-      from = Arrays.copyOf(from, room);
-      to = Arrays.copyOf(to, room);
-      weights = weights == null ? null : Arrays.copyOf(weights, room);
-    }
-    from[count] = first;
-    to[count] = second;
-    if (weights != null) {
-      weights[count] = 1;
-    }
-    count++;
+    add(first, second, 1);
   }
 
   /**
    * @param weight above 0
    */
   void add(int first, int second, double weight) {
-    add(first, second);
+    requireRoom(count() + 1.0);
     if (weights == null && weight != 1) {
-      weights = new double[from.length];
-      Arrays.fill(weights, 0, count, 1);
+      weights = new ResizableDoubleArray();
+      from.forEachInt(earlier -> weights.addElement(1));
     }
     if (weights != null) {
-      weights[count - 1] = weight;
+      weights.addElement(weight);
     }
+    from.addInt(first);
+    to.addInt(second);
   }
 
   /** Rejects a graph with too many edges before its memory is allocated. */
@@ -58,15 +47,15 @@ final class EdgeList {
   }
 
   int count() {
-    return count;
+    return from.size();
   }
 
   int from(int edge) {
-    return from[edge];
+    return from.getInt(edge);
   }
 
   int to(int edge) {
-    return to[edge];
+    return to.getInt(edge);
   }
 
   boolean isWeighted() {
@@ -74,6 +63,6 @@ final class EdgeList {
   }
 
   double weight(int edge) {
-    return weights == null ? 1 : weights[edge];
+    return weights == null ? 1 : weights.getElement(edge);
   }
 }

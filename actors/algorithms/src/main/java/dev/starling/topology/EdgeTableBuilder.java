@@ -2,7 +2,7 @@ package dev.starling.topology;
 
 import java.util.Arrays;
 
-/** Sorts edges into an {@link EdgeTable}. Used once, by one thread. */
+/** Sorts edges into an {@link AdjacencyTopology}. Used once, by one thread. */
 final class EdgeTableBuilder {
   private final int[] ends;
   private final int[] filled;
@@ -16,23 +16,11 @@ final class EdgeTableBuilder {
     weights = isWeighted ? new double[neighbours.length] : null;
   }
 
-  /** Builds the adjacency lists of undirected edges. */
-  static EdgeTable bothWays(int size, EdgeList edges) {
-    return of(size, edges, true, true);
-  }
-
-  /** Builds the lists of out-neighbours. */
-  static EdgeTable forwards(int size, EdgeList edges) {
-    return of(size, edges, true, false);
-  }
-
-  /** Builds the lists of in-neighbours. */
-  static EdgeTable backwards(int size, EdgeList edges) {
-    return of(size, edges, false, true);
-  }
-
-  /** Merges duplicate edges. The caller must have rejected self-loops and out-of-range learners. */
-  private static EdgeTable of(int size, EdgeList edges, boolean forwards, boolean backwards) {
+  /**
+   * @param forwards whether an edge's second learner is listed under its first
+   * @param backwards whether the first is listed under the second
+   */
+  static EdgeTableBuilder of(int size, EdgeList edges, boolean forwards, boolean backwards) {
     int[] ends = new int[size + 1];
     for (int e = 0; e < edges.count(); e++) {
       ends[edges.from(e) + 1] += forwards ? 1 : 0;
@@ -50,7 +38,7 @@ final class EdgeTableBuilder {
         builder.put(edges.to(e), edges.from(e), edges.weight(e));
       }
     }
-    return builder.compacted();
+    return builder;
   }
 
   private void put(int learner, int neighbour, double weight) {
@@ -61,7 +49,7 @@ final class EdgeTableBuilder {
     }
   }
 
-  private EdgeTable compacted() {
+  AdjacencyTopology build(AdjacencyTopology reversed) {
     int[] starts = new int[ends.length];
     int kept = 0;
     for (int i = 0; i < ends.length - 1; i++) {
@@ -77,10 +65,11 @@ final class EdgeTableBuilder {
       }
       starts[i + 1] = kept;
     }
-    return new EdgeTable(
+    return new AdjacencyTopology(
         starts,
         Arrays.copyOf(neighbours, kept),
-        weights == null ? null : Arrays.copyOf(weights, kept));
+        weights == null ? null : Arrays.copyOf(weights, kept),
+        reversed);
   }
 
   private void keep(int from, int to) {

@@ -3,6 +3,7 @@ package dev.starling.topology;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.util.ArithmeticUtils;
 
 /**
  * The EquiTopo graphs (arXiv 2210.07881), whose consensus rate is independent of n. The static
@@ -69,12 +70,7 @@ final class EquiGraphs {
     int[] offsets = new int[size == 1 ? 0 : draws];
     do {
       Arrays.setAll(offsets, index -> 1 + random.nextInt(size - 1));
-    } while (offsets.length > 0 && Arrays.stream(offsets).reduce(size, EquiGraphs::divisor) > 1);
+    } while (offsets.length > 0 && Arrays.stream(offsets).reduce(size, ArithmeticUtils::gcd) > 1);
     return offsets;
-  }
-
-  /** Returns the greatest common divisor. */
-  private static int divisor(int first, int second) {
-    return second == 0 ? first : divisor(second, first % second);
   }
 }

@@ -31,11 +31,6 @@ record RepeatedGroup(GroupRounds group) implements MixingRounds {
   }
 
   @Override
-  public boolean keepsMean() {
-    return true;
-  }
-
-  @Override
   public boolean isExact() {
     return true;
   }

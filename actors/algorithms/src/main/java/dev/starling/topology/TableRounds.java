@@ -16,13 +16,13 @@ import java.util.stream.IntStream;
  * </ul>
  */
 final class TableRounds implements MixingRounds {
-  private final EdgeTable reads;
-  private final EdgeTable readers;
+  private final AdjacencyTopology reads;
+  private final AdjacencyTopology readers;
   private final double[] sums;
   private final boolean isReady;
 
-  /** For an undirected graph, both arguments must be the same table. */
-  TableRounds(EdgeTable reads, EdgeTable readers) {
+  /** For an undirected graph, both arguments must be the same graph. */
+  TableRounds(AdjacencyTopology reads, AdjacencyTopology readers) {
     this.reads = reads;
     this.readers = readers;
     sums = IntStream.range(0, reads.size()).mapToDouble(reads::sum).toArray();
@@ -69,6 +69,6 @@ final class TableRounds implements MixingRounds {
 
   @Override
   public boolean isExact() {
-    return reads.isComplete() && !reads.isWeighted();
+    return reads.isComplete();
   }
 }

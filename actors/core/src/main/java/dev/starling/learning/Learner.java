@@ -484,13 +484,6 @@ public final class Learner implements LearnerView, AutoCloseable {
   }
 
   /**
-   * Returns the last estimate r̂ of updates per second per learner; 0 before the first estimate.
-   */
-  public double networkUpdateRate() {
-    return gossip.updateRate();
-  }
-
-  /**
    * Returns the sequence number of the last push or exchange started, with the incarnation in the
    * upper bits as in {@link Version}.
    */

@@ -45,11 +45,6 @@ record MetropolisRounds(Topology graph) implements MixingRounds {
   }
 
   @Override
-  public boolean keepsMean() {
-    return true;
-  }
-
-  @Override
   public boolean isExact() {
     return graph.isComplete();
   }

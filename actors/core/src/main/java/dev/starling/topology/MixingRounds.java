@@ -28,13 +28,18 @@ public interface MixingRounds {
    */
   int[] readers(int learner, long round);
 
-  /** Returns whether w_ij = w_ji in every round. */
-  boolean isSymmetric();
+  /** Returns whether w_ij = w_ji in every round; false unless that is known. */
+  default boolean isSymmetric() {
+    return false;
+  }
 
   /**
-   * Returns whether every W(k) is doubly stochastic, and so preserves the average over learners.
+   * Returns whether every W(k) is doubly stochastic, and so preserves the average over learners. A
+   * symmetric one is.
    */
-  boolean keepsMean();
+  default boolean keepsMean() {
+    return isSymmetric();
+  }
 
   /**
    * Returns whether all learners hold the exact average after {@link #period()} rounds, starting at

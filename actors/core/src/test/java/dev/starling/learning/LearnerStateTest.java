@@ -210,7 +210,7 @@ class LearnerStateTest {
     }
     learner.onGossipTick(effects.gossipAtNs, effects);
     // Two models told of 4 or 5 updates of each of 3 peers, in a window of 16 at 2 per second.
-    assertThat(learner.networkUpdateRate()).isBetween(2.0, 2.8);
+    assertThat(learner.gossip().updateRate()).isBetween(2.0, 2.8);
   }
 
   @Test

@@ -183,7 +183,7 @@ class LearnerTest {
     started(SETTINGS.withCapacity(CapacitySettings.Law.feedForward(1)));
     assertThat(effects.gossipAtNs).isEqualTo(-1);
     learner.onStep(SECOND, effects);
-    assertThat(learner.networkUpdateRate()).isEqualTo(1);
+    assertThat(learner.gossip().updateRate()).isEqualTo(1);
     // r̂·H(2) with three learners.
     assertThat(learner.gossipRate()).isEqualTo(1.5);
     assertThat(effects.gossipAtNs).isGreaterThan(SECOND);

@@ -49,7 +49,7 @@ class OpportunisticCapacityTest {
           .isCloseTo(lambda, Percentage.withPercentage(5));
       Learner any = host.learners[0];
       assertThat(any.gossip().predictedStaleness())
-          .isCloseTo(staleness * any.networkUpdateRate(), Percentage.withPercentage(0.1));
+          .isCloseTo(staleness * any.gossip().updateRate(), Percentage.withPercentage(0.1));
     }
   }
 

@@ -101,7 +101,7 @@ class StalenessInVirtualTimeTest {
       double sum = 0;
       for (int second = 101; second <= 500; second++) {
         host.runUntil(second);
-        sum += host.learners[second % 16].networkUpdateRate();
+        sum += host.learners[second % 16].gossip().updateRate();
       }
       assertThat(sum / 400).as("seed %d", SEED).isCloseTo(1, within(0.04));
     }

@@ -1,6 +1,7 @@
 package dev.starling.algorithm.compress;
 
 import dev.starling.random.RandomStream;
+import org.apache.commons.math3.util.ArithmeticUtils;
 
 /**
  * Random-k sparsification. Sender and receiver derive the k indices from a shared seed, so only the
@@ -59,7 +60,7 @@ final class RandomK implements Compressor {
       RandomStream random = RandomStream.named(draw, "places", length);
       place = random.nextInt(length);
       int drawn = 1 + random.nextInt(length);
-      while (greatestDivisor(drawn, length) > 1) {
+      while (ArithmeticUtils.gcd(drawn, length) > 1) {
         drawn = 1 + random.nextInt(length);
       }
       step = drawn;
@@ -68,10 +69,6 @@ final class RandomK implements Compressor {
     int next() {
       place = (int) (((long) place + step) % length);
       return place;
-    }
-
-    private static int greatestDivisor(int a, int b) {
-      return b == 0 ? a : greatestDivisor(b, a % b);
     }
   }
 }

@@ -1,5 +1,8 @@
 package dev.starling.algorithm.compress;
 
+import java.util.Arrays;
+import org.apache.commons.math3.util.KthSelector;
+
 /**
  * Top-k sparsification: sends the k values of largest magnitude with their indices, 8·k bytes.
  * ‖C(x) − x‖² ≤ (1 − k/d)·‖x‖². Source: Stich, Cordonnier and Jaggi, "Sparsified SGD with memory".
@@ -53,40 +56,10 @@ final class TopK implements Compressor {
     return at + 2;
   }
 
-  /** Returns the {@code count}-th largest magnitude, by Hoare's quickselect. */
+  /** Returns the {@code count}-th largest magnitude, by quickselect. */
   private static float leastOfLargest(float[] values, int count) {
-    float[] sizes = new float[values.length];
-    for (int i = 0; i < sizes.length; i++) {
-      sizes[i] = Math.abs(values[i]);
-    }
-    int wanted = sizes.length - count;
-    int low = 0;
-    int high = sizes.length - 1;
-    while (low < high) {
-      float pivot = sizes[(low + high) >>> 1];
-      int left = low;
-      int right = high;
-      while (left <= right) {
-        while (sizes[left] < pivot) {
-          left++;
-        }
-        while (sizes[right] > pivot) {
-          right--;
-        }
-        if (left <= right) {
-          float swapped = sizes[left];
-          sizes[left++] = sizes[right];
-          sizes[right--] = swapped;
-        }
-      }
-      if (wanted <= right) {
-        high = right;
-      } else if (wanted >= left) {
-        low = left;
-      } else {
-        break;
-      }
-    }
-    return sizes[wanted];
+    double[] sizes = new double[values.length];
+    Arrays.setAll(sizes, i -> Math.abs(values[i]));
+    return (float) new KthSelector().select(sizes, null, sizes.length - count);
   }
 }

@@ -7,11 +7,13 @@ import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.learning.mixing.RoundTimeout;
+import dev.starling.params.Kernels;
 import dev.starling.topology.Topology;
 
 /**
  * The state machine of a synchronous learner: decides when each exchange runs and when a new
- * membership epoch begins. Used by one thread.
+ * membership epoch begins. In an exchange the learner publishes its vector, and goes on once the
+ * vectors of all its in-neighbours have arrived. Used by one thread.
  */
 final class RoundStateMachine {
   private final MixedModel model;
@@ -24,7 +26,7 @@ final class RoundStateMachine {
   private final RoundPlan plan;
   private final MembershipEpoch epoch = new MembershipEpoch();
   private final RoundReading reading;
-  private final RoundExchange exchange;
+  private final RoundSum sum;
   private final RoundReaders readers;
 
   /** Whether the learner has finished training; it keeps mixing for peers that have not. */
@@ -33,7 +35,11 @@ final class RoundStateMachine {
   /** Whether the learner has restarted and has not mixed with any peer since. */
   private boolean isBack;
 
+  /** Whether the learner has published its vector for the current exchange. */
+  private boolean isOffered;
+
   private boolean isUpdateOpen;
+  private boolean isBroken;
 
   RoundStateMachine(
       MixedModel model,
@@ -50,17 +56,20 @@ final class RoundStateMachine {
     this.peers = peers;
     this.timeout = timeout;
     this.offer = offer;
+    this.sum = sum;
     this.sender = sender;
     plan = new RoundPlan(algorithm);
     reading = new RoundReading(model.counters(), epoch, plan, sum, sender);
-    exchange =
-        new RoundExchange(model, algorithm.attack(), epoch, plan, reading, offer, sum, sender);
     readers = new RoundReaders(model.counters(), epoch, offer, sender);
   }
 
   /** Returns the label of the next exchange; 0 before the first membership epoch. */
   long label() {
-    return epoch.number() == 0 ? 0 : exchange.label();
+    return epoch.number() == 0 ? 0 : exchangeLabel();
+  }
+
+  private long exchangeLabel() {
+    return epoch.label(plan.exchange());
   }
 
   /** Whether the next update must wait until the previous round is mixed. */
@@ -73,8 +82,9 @@ final class RoundStateMachine {
     return plan.isDue();
   }
 
+  /** Whether the vector to be published is not finite. */
   boolean isBroken() {
-    return exchange.isBroken();
+    return isBroken;
   }
 
   /** Sets whether the learner has finished training. */
@@ -123,7 +133,8 @@ final class RoundStateMachine {
   /** Leaves the rounds. */
   void abandon() {
     isUpdateOpen = false;
-    exchange.abandon();
+    isBroken = false;
+    offer.withdraw();
     readers.forget();
   }
 
@@ -134,7 +145,9 @@ final class RoundStateMachine {
     plan.begin(epoch.members(), firstRound, isUpdateOpen);
     isUpdateOpen = isUpdateOpen && plan.isDue();
     sender.beginEpoch(firstRound);
-    exchange.beginEpoch();
+    offer.withdraw();
+    isOffered = false;
+    reading.beginEpoch();
     readers.beginEpoch();
     if (!isResting || isUpdateOpen) {
       reading.ask();
@@ -143,10 +156,10 @@ final class RoundStateMachine {
 
   /** Completes as many exchanges as possible without waiting. */
   void advance() {
-    while (isDue() && isOffering() && exchange.isComplete() && isUseful()) {
+    while (isDue() && isOffering() && sum.isComplete() && isUseful()) {
       timeout.decay();
       isBack = isBack && reading.isAlone();
-      exchange.finish();
+      finishExchange();
       if (plan.isFirstStage() && (!isResting || plan.isDue())) {
         reading.ask();
       }
@@ -165,29 +178,81 @@ final class RoundStateMachine {
 
   /** Whether the next update must wait, as it must until the previous one's model is published. */
   private boolean isHeld() {
-    boolean isYetToOffer = plan.isFirstStage() && !exchange.isOffered();
+    boolean isYetToOffer = plan.isFirstStage() && !isOffered;
     return plan.isDue() && (isYetToOffer || isTakeDue());
   }
 
   /** Whether the next exchange is due. A finished learner takes part as long as a peer needs it. */
   private boolean isDue() {
-    if (isResting && !plan.isDue() && readers.need(exchange.label())) {
+    if (isResting && !plan.isDue() && readers.need(exchangeLabel())) {
       plan.skipUpdate();
     }
     return plan.isDue();
   }
 
   private boolean isOffering() {
-    if (!exchange.isOffered() && exchange.offerOwn()) {
+    if (!isOffered && offerOwn()) {
       readers.answerWaiting();
     }
-    return exchange.isOffered();
+    return isOffered;
+  }
+
+  /**
+   * Publishes the learner's current vector.
+   *
+   * @return false if the previous vector is still unacknowledged or being sent, or if this one is
+   *     not finite
+   */
+  private boolean offerOwn() {
+    if (!offer.isFree() || sender.isOfferLeaving()) {
+      return false;
+    }
+    if (plan.isFirstStage()) {
+      plan.mixing().offer().write(model.theta(), offer.vector());
+    } else {
+      offer.vector().copyFrom(sum.vector());
+    }
+    // Compressed words can hold any bit pattern, so check the model instead.
+    boolean isPacked = plan.mixing().isPacked();
+    if (!Kernels.isSane(isPacked ? model.theta() : offer.vector(), Float.MAX_VALUE)) {
+      isBroken = true;
+      return false;
+    }
+    if (plan.isFirstStage()) {
+      offer.publish(exchangeLabel(), plan.readers(), plan.mixing(), model.versions());
+    } else {
+      offer.publish(exchangeLabel(), plan.readers(), plan.mixing(), sum.versions());
+    }
+    if (!reading.isAsked()) {
+      reading.ask();
+    }
+    sum.addOwn(offer);
+    if (!isPacked) {
+      algorithm.attack().alter(offer.vector());
+    }
+    isOffered = true;
+    reading.askResting();
+    return true;
+  }
+
+  /** Applies the result of the exchange and advances to the next one. */
+  private void finishExchange() {
+    sum.finish();
+    if (plan.isLastStage()) {
+      plan.mixing().take().use(model.theta(), offer.vector(), sum.vector());
+      model.versions().raise(sum.versions());
+      model.check().forget();
+      model.counters().increment(LearnerCounter.EXCHANGES_COMPLETED);
+    }
+    plan.advance();
+    isOffered = false;
+    reading.next();
   }
 
   /** Requests missing data again, and queries readers that have not acknowledged. */
   void remind() {
     reading.remind();
-    if (!exchange.isOffered()) {
+    if (!isOffered) {
       readers.remind();
     }
   }
@@ -197,7 +262,7 @@ final class RoundStateMachine {
     switch (frame.kind()) {
       case REQUEST -> {
         if (agrees(frame)) {
-          readers.onRequest(frame, exchange.label(), isResting, timeout.roundTripNs(), nowNs);
+          readers.onRequest(frame, exchangeLabel(), isResting, timeout.roundTripNs(), nowNs);
         }
       }
       case MODEL_VERSIONS, MODEL_PARAMETERS, PACKED_MODEL -> {
@@ -218,7 +283,7 @@ final class RoundStateMachine {
       // The source has finished training or is ahead of this learner; agrees() handles the latter.
       case GONE -> {
         if (agrees(frame)) {
-          reading.onResting(frame, exchange.isOffered());
+          reading.onResting(frame, isOffered);
         }
       }
       default -> model.counters().increment(LearnerCounter.FRAMES_MALFORMED);
@@ -243,9 +308,9 @@ final class RoundStateMachine {
       beginEpoch(its + 1, Math.max(itsFirstRound, epoch.firstRound()));
     }
     if (its < epoch.number()) {
-      sender.addOnce(PeerMessage.Type.QUERY, frame.source(), exchange.label(), epoch.value(0));
+      sender.addOnce(PeerMessage.Type.QUERY, frame.source(), exchangeLabel(), epoch.value(0));
     }
-    if (isBack && its == epoch.number() && frame.pushSequence() > exchange.label()) {
+    if (isBack && its == epoch.number() && frame.pushSequence() > exchangeLabel()) {
       // The peers missed this learner's restart, and are in the middle of an epoch that it cannot
       // enter.
       isBack = false;

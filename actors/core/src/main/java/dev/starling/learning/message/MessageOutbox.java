@@ -1,21 +1,21 @@
 package dev.starling.learning.message;
 
+import java.util.ArrayDeque;
+
 /**
- * A learner's FIFO send queue; the host sends one message at a time. The ring buffer grows up to a
- * limit, beyond which messages are dropped and counted, which is equivalent to loss in the network.
- * Used by one thread.
+ * A learner's FIFO send queue; the host sends one message at a time. The queue grows up to a limit,
+ * beyond which messages are dropped and counted, which is equivalent to loss in the network. Used
+ * by one thread.
  */
 public final class MessageOutbox {
   public static final int CAPACITY = 32;
 
   private final LearnerCounters counters;
   private final int limit;
-  private PeerMessage.Type[] types = new PeerMessage.Type[CAPACITY];
-  private int[] targets = new int[CAPACITY];
-  private long[] sequences = new long[CAPACITY];
-  private long[] values = new long[CAPACITY];
-  private int first;
-  private int size;
+  private final ArrayDeque<Entry> queue = new ArrayDeque<>();
+
+  /** Entries for reuse, so that a message allocates nothing. */
+  private final ArrayDeque<Entry> spare = new ArrayDeque<>();
 
   public MessageOutbox(LearnerCounters counters) {
     this(counters, CAPACITY);
@@ -30,34 +30,30 @@ public final class MessageOutbox {
   }
 
   public int size() {
-    return size;
+    return queue.size();
   }
 
   public boolean isEmpty() {
-    return size == 0;
+    return queue.isEmpty();
   }
 
   public void add(PeerMessage.Type type, int target, long sequence, long value) {
-    if (size == limit) {
+    if (queue.size() == limit) {
       counters.increment(LearnerCounter.MESSAGES_DROPPED);
       return;
     }
-    if (size == types.length) {
-      grow();
-    }
-    int at = (first + size) % types.length;
-    types[at] = type;
-    targets[at] = target;
-    sequences[at] = sequence;
-    values[at] = value;
-    size++;
+    Entry entry = spare.isEmpty() ? new Entry() : spare.pop();
+    entry.type = type;
+    entry.target = target;
+    entry.sequence = sequence;
+    entry.value = value;
+    queue.add(entry);
   }
 
   /** Calls {@link #add}, unless a message with the same type, target and sequence is queued. */
   public void addOnce(PeerMessage.Type type, int target, long sequence, long value) {
-    for (int i = 0; i < size; i++) {
-      int at = (first + i) % types.length;
-      if (types[at] == type && targets[at] == target && sequences[at] == sequence) {
+    for (Entry entry : queue) {
+      if (entry.type == type && entry.target == target && entry.sequence == sequence) {
         return;
       }
     }
@@ -66,50 +62,24 @@ public final class MessageOutbox {
 
   /** Dequeues the oldest message into {@code peerMessage}. */
   public void poll(PeerMessage peerMessage) {
-    peerMessage.aim(types[first], targets[first], sequences[first], values[first]);
-    first = (first + 1) % types.length;
-    size--;
+    Entry entry = queue.remove();
+    peerMessage.aim(entry.type, entry.target, entry.sequence, entry.value);
+    spare.push(entry);
   }
 
   public void clear() {
-    size = 0;
+    queue.clear();
   }
 
   /** Drops all messages of {@code type}, keeping the others in order. */
   public void remove(PeerMessage.Type type) {
-    int kept = 0;
-    for (int i = 0; i < size; i++) {
-      int at = (first + i) % types.length;
-      if (types[at] != type) {
-        int to = (first + kept++) % types.length;
-        types[to] = types[at];
-        targets[to] = targets[at];
-        sequences[to] = sequences[at];
-        values[to] = values[at];
-      }
-    }
-    size = kept;
+    queue.removeIf(entry -> entry.type == type);
   }
 
-  /** Doubles the full ring, up to the limit, and moves its first element to index 0. */
-  private void grow() {
-    int old = types.length;
-    int length = (int) Math.min(limit, 2L * old);
-    PeerMessage.Type[] oldTypes = types;
-    int[] oldTargets = targets;
-    long[] oldSequences = sequences;
-    long[] oldValues = values;
-    types = new PeerMessage.Type[length];
-    targets = new int[length];
-    sequences = new long[length];
-    values = new long[length];
-    for (int i = 0; i < old; i++) {
-      int from = (first + i) % old;
-      types[i] = oldTypes[from];
-      targets[i] = oldTargets[from];
-      sequences[i] = oldSequences[from];
-      values[i] = oldValues[from];
-    }
-    first = 0;
+  private static final class Entry {
+    private PeerMessage.Type type;
+    private int target;
+    private long sequence;
+    private long value;
   }
 }

@@ -208,7 +208,7 @@ public final class GossipProcess {
     return capacity.integral();
   }
 
-  /** Returns the last estimate r̂ of updates per second per learner. */
+  /** Returns the last estimate r̂ of updates per second per learner; 0 before the first. */
   public double updateRate() {
     return updateRate;
   }
