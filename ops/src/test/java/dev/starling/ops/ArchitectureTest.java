@@ -73,7 +73,8 @@ class ArchitectureTest {
                       "topology",
                       "params",
                       "random",
-                      "platform")
+                      "platform",
+                      "check")
                   .map(name -> HOUSE + name)
                   .toArray(String[]::new));
 
@@ -327,7 +328,9 @@ class ArchitectureTest {
   }
 
   private static ArchRule mayOnlySee(String room, String... below) {
-    String[] allowed = new String[below.length + 1];
+    String[] allowed = new String[below.length + 2];
+    // Any package may check its arguments.
+    allowed[below.length + 1] = HOUSE + "check";
     allowed[0] = HOUSE + room + "..";
     Arrays.setAll(below, i -> HOUSE + below[i] + "..");
     System.arraycopy(below, 0, allowed, 1, below.length);

@@ -1,5 +1,7 @@
 package dev.starling.gossiprate;
 
+import dev.starling.check.Check;
+
 /** Settings of the gossip-rate policy ("capacity"), which chooses a learner's gossip rate λ. */
 public sealed interface CapacitySettings {
   /** Returns the staleness target in updates; 0 if the rate is fixed. */
@@ -14,10 +16,7 @@ public sealed interface CapacitySettings {
    */
   record Fixed(double rate) implements CapacitySettings {
     public Fixed {
-      if (!(rate >= 0) || Double.isInfinite(rate)) {
-        throw new IllegalArgumentException(
-            "gossip rate must be 0 or more pushes per second, was " + rate);
-      }
+      Check.atLeast("gossip rate per second", rate, 0);
     }
   }
 
@@ -33,12 +32,8 @@ public sealed interface CapacitySettings {
     public static final double DEFAULT_GAIN = 0.01;
 
     public Law {
-      if (!(target > 0) || Double.isInfinite(target)) {
-        throw new IllegalArgumentException("staleness target must be above 0, was " + target);
-      }
-      if (!(gain > 0 && gain <= 1)) {
-        throw new IllegalArgumentException("feedback gain must be in (0, 1], was " + gain);
-      }
+      Check.above("staleness target", target, 0);
+      Check.fraction("feedback gain", gain);
     }
 
     /** Returns open-loop settings: the analytical rate without feedback. */

@@ -1,5 +1,6 @@
 package dev.starling.gossiprate;
 
+import dev.starling.check.Check;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -88,9 +89,6 @@ public record ControlSettings(
 
   public ControlSettings {
     int limit = exchanges ? MAX_EXCHANGE_LENGTH : MAX_IID_LENGTH;
-    if (maxUpdateLength < 1 || maxUpdateLength > limit) {
-      throw new IllegalArgumentException(
-          "the longest update must lie in [1, %d], was %d".formatted(limit, maxUpdateLength));
-    }
+    Check.within("the longest update", maxUpdateLength, 1, limit);
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.version;
 
+import dev.starling.check.Check;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.Objects;
@@ -50,9 +51,9 @@ public final class Origins {
    * @param seed the run's seed
    */
   public static Origins of(int learners, int fullUpTo, int sampled, long seed) {
-    requirePositive("learners", learners);
-    requirePositive("fullUpTo", fullUpTo);
-    requirePositive("sampled origins", sampled);
+    Check.atLeast("learners", learners, 1);
+    Check.atLeast("fullUpTo", fullUpTo, 1);
+    Check.atLeast("sampled origins", sampled, 1);
     boolean all = learners <= fullUpTo || sampled >= learners;
     int count = all ? learners : sampled;
     Origins known = latest;
@@ -109,11 +110,5 @@ public final class Origins {
       drawn.add(drawn.contains(candidate) ? last : candidate);
     }
     return drawn.stream().mapToInt(Integer::intValue).toArray();
-  }
-
-  private static void requirePositive(String name, int value) {
-    if (value < 1) {
-      throw new IllegalArgumentException(name + " must be at least 1, was " + value);
-    }
   }
 }

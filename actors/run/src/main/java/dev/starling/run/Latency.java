@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.check.Check;
 import dev.starling.random.RandomStream;
 import java.util.Locale;
 

@@ -3,6 +3,7 @@ package dev.starling.run;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
+import dev.starling.check.Check;
 import dev.starling.data.Fnv;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.source.DataSource;

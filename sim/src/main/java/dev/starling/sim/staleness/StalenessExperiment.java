@@ -1,5 +1,6 @@
 package dev.starling.sim.staleness;
 
+import dev.starling.check.Check;
 import dev.starling.run.NamedTopology;
 import dev.starling.topology.EdgeRates;
 import dev.starling.topology.Topology;
@@ -41,8 +42,8 @@ public record StalenessExperiment(
   private static final double DEFAULT_DURATION = 20;
 
   public StalenessExperiment {
-    requireAtLeastOne("learners", learners);
-    requireAtLeastOne("tracked origins", trackedOrigins);
+    Check.atLeast("learners", learners, 1);
+    Check.atLeast("tracked origins", trackedOrigins, 1);
     if (!(hopDelay >= 0) || Double.isInfinite(hopDelay)) {
       throw new IllegalArgumentException("hop delay must be 0 or more, was " + hopDelay);
     }
@@ -142,12 +143,6 @@ public record StalenessExperiment(
               + " counts each take more than "
               + VersionMatrix.LARGEST
               + " counts; track fewer origins");
-    }
-  }
-
-  private static void requireAtLeastOne(String name, int value) {
-    if (value < 1) {
-      throw new IllegalArgumentException(name + " must be at least 1, was " + value);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.learning.settings;
 
+import dev.starling.check.Check;
 import dev.starling.version.ReceivedVersions;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
@@ -32,9 +33,7 @@ public sealed interface GossipMixingRule {
    */
   record Uniform(double weight) implements GossipMixingRule {
     public Uniform {
-      if (!(weight > 0 && weight <= 1)) {
-        throw new IllegalArgumentException("mixing weight must be in (0, 1], was " + weight);
-      }
+      Check.fraction("mixing weight", weight);
     }
 
     @Override

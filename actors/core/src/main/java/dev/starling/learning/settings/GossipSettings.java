@@ -1,6 +1,7 @@
 package dev.starling.learning.settings;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.check.Check;
 import java.util.Optional;
 
 /**
@@ -34,8 +35,8 @@ public record GossipSettings(
   public static final GossipSettings EXCHANGE = of(Protocol.EXCHANGE);
 
   public GossipSettings {
-    LearnerSettings.requireAtLeast("exchange slots", exchangeSlots, 1);
-    LearnerSettings.requireAtLeast("exchange timeout in ns", exchangeTimeoutNs, 0);
+    Check.atLeast("exchange slots", exchangeSlots, 1);
+    Check.atLeast("exchange timeout in ns", (double) exchangeTimeoutNs, 0);
     boolean isPlain = protocol == Protocol.PUSH || protocol == Protocol.EXCHANGE;
     boolean isAnchoredPush =
         protocol == Protocol.PUSH && algorithm.filter(AlgorithmSettings::keepsAverage).isPresent();

@@ -1,5 +1,6 @@
 package dev.starling.learning.settings;
 
+import dev.starling.check.Check;
 import dev.starling.gossiprate.CapacitySettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
@@ -38,11 +39,8 @@ public record LearnerSettings(
   private static final int DEFAULT_SLOTS = 16;
 
   public LearnerSettings {
-    requireAtLeast("slot count", slotCount, 1);
-    if (!(plainRateFactor > 0 && plainRateFactor <= 1)) {
-      throw new IllegalArgumentException(
-          "plain rate factor must be in (0, 1], was " + plainRateFactor);
-    }
+    Check.atLeast("slot count", slotCount, 1);
+    Check.fraction("plain rate factor", plainRateFactor);
     if (gossip.protocol() == GossipSettings.Protocol.EXCHANGE
         && !mixing.equals(GossipMixingRule.half())) {
       throw new IllegalArgumentException(
@@ -77,11 +75,5 @@ public record LearnerSettings(
   /** Returns a copy with gossip disabled, for local-only training. */
   public LearnerSettings withoutGossip() {
     return withGossip(GossipSettings.PUSH).withCapacity(new CapacitySettings.Fixed(0));
-  }
-
-  static void requireAtLeast(String name, long value, long least) {
-    if (value < least) {
-      throw new IllegalArgumentException(name + " must be at least " + least + ", was " + value);
-    }
   }
 }

@@ -1,5 +1,7 @@
 package dev.starling.learning.settings;
 
+import dev.starling.check.Check;
+
 /**
  * Defines how the learners' losses are weighted in the global objective. See {@code
  * ObjectiveScale}.
@@ -14,15 +16,9 @@ public record Objective(boolean pooled, double meanSamples, double scaleCap, dou
   public static final double DEFAULT_SCALE_CAP = 8;
 
   public Objective {
-    if (!(meanSamples >= 0) || Double.isInfinite(meanSamples)) {
-      throw new IllegalArgumentException("mean samples must be 0 or more, was " + meanSamples);
-    }
-    if (!(scaleCap >= 1) || Double.isInfinite(scaleCap)) {
-      throw new IllegalArgumentException("scale cap must be at least 1, was " + scaleCap);
-    }
-    if (!(frequency > 0 && frequency <= 1)) {
-      throw new IllegalArgumentException("frequency must lie in (0, 1], was " + frequency);
-    }
+    Check.atLeast("mean samples", meanSamples, 0);
+    Check.atLeast("scale cap", scaleCap, 1);
+    Check.fraction("frequency", frequency);
   }
 
   /** Creates the objective of a learner that trains in every update. */

@@ -4,6 +4,7 @@ import dev.starling.algorithm.AdamOptimizer;
 import dev.starling.algorithm.MomentumOptimizer;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.SgdOptimizer;
+import dev.starling.check.Check;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -21,13 +22,8 @@ public record OptimizerSettings(
   public static final double MAX_MOMENTUM = 0.9999;
 
   public OptimizerSettings {
-    if (!(momentum >= 0 && momentum <= MAX_MOMENTUM)) {
-      throw new IllegalArgumentException(
-          "momentum must be in [0, " + MAX_MOMENTUM + "], was " + momentum);
-    }
-    if (!(weightDecay >= 0) || Double.isInfinite(weightDecay)) {
-      throw new IllegalArgumentException("weight decay must be 0 or more, was " + weightDecay);
-    }
+    Check.within("momentum", momentum, 0, MAX_MOMENTUM);
+    Check.atLeast("weight decay", weightDecay, 0);
     if (rule != Rule.ADAM && rule != sgdWith(momentum)) {
       throw new IllegalArgumentException(rule + " does not go with a momentum of " + momentum);
     }

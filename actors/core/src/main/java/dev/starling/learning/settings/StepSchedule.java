@@ -1,5 +1,6 @@
 package dev.starling.learning.settings;
 
+import dev.starling.check.Check;
 import java.util.Locale;
 
 /**
@@ -58,9 +59,7 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
   }
 
   public StepSchedule {
-    if (!(initialRate > 0) || Double.isInfinite(initialRate)) {
-      throw new IllegalArgumentException("learning rate must be above 0, was " + initialRate);
-    }
+    Check.above("learning rate", initialRate, 0);
     if (horizonUpdates < 0 || horizonNs < 0) {
       throw new IllegalArgumentException(
           "a horizon must not be negative: " + horizonUpdates + " updates, " + horizonNs + " ns");

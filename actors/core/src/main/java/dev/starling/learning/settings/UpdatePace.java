@@ -1,5 +1,6 @@
 package dev.starling.learning.settings;
 
+import dev.starling.check.Check;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -15,11 +16,8 @@ public record UpdatePace(double updateRate, long computeDelayNs) implements Upda
   public static final UpdatePace NATURAL = new UpdatePace(0, 0);
 
   public UpdatePace {
-    if (!(updateRate >= 0) || Double.isInfinite(updateRate)) {
-      throw new IllegalArgumentException(
-          "update rate must be above 0 updates per second (0: unpaced), was " + updateRate);
-    }
-    LearnerSettings.requireAtLeast("compute delay in ns", computeDelayNs, 0);
+    Check.atLeast("updates per second", updateRate, 0);
+    Check.atLeast("compute delay in ns", (double) computeDelayNs, 0);
   }
 
   /** Returns a Poisson process of the given rate per second. */

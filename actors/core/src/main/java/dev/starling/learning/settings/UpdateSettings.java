@@ -1,5 +1,6 @@
 package dev.starling.learning.settings;
 
+import dev.starling.check.Check;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -42,9 +43,9 @@ public record UpdateSettings(
   }
 
   public UpdateSettings {
-    LearnerSettings.requireAtLeast("lead", lead, 0);
-    LearnerSettings.requireAtLeast("steps per update", stepsPerUpdate, 1);
-    LearnerSettings.requireAtLeast("limit of updates", limit, isLimitShared ? 1 : 0);
+    Check.atLeast("lead", lead, 0);
+    Check.atLeast("steps per update", stepsPerUpdate, 1);
+    Check.atLeast("limit of updates", (double) limit, isLimitShared ? 1 : 0);
     pace.requireFeasible();
   }
 }

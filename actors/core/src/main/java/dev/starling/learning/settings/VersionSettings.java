@@ -1,5 +1,7 @@
 package dev.starling.learning.settings;
 
+import dev.starling.check.Check;
+
 /**
  * Selects the origins whose versions are tracked. See {@link dev.starling.version.Origins}.
  *
@@ -11,7 +13,7 @@ public record VersionSettings(int fullUpTo, int tracked) {
   public static final int DEFAULT_TRACKED = 64;
 
   public VersionSettings {
-    LearnerSettings.requireAtLeast("versions in full up to", fullUpTo, 1);
-    LearnerSettings.requireAtLeast("tracked origins", tracked, 1);
+    Check.atLeast("versions in full up to", fullUpTo, 1);
+    Check.atLeast("tracked origins", tracked, 1);
   }
 }

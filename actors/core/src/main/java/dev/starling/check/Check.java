@@ -1,33 +1,40 @@
-package dev.starling.run;
+package dev.starling.check;
 
 /** Range checks for values that are not configuration keys, or are only a part of one. */
-final class Check {
+public final class Check {
   private Check() {}
 
-  static void text(String key, String value) {
+  public static void text(String key, String value) {
     if (value == null || value.isBlank()) {
       throw new IllegalArgumentException(key + " must not be empty");
     }
   }
 
-  static void atLeast(String key, double value, double least) {
+  public static void atLeast(String key, double value, double least) {
     if (!(value >= least) || Double.isInfinite(value)) {
       throw new IllegalArgumentException(
           key + " must be at least " + plain(least) + ", was " + plain(value));
     }
   }
 
-  static void above(String key, double value, double bound) {
+  public static void above(String key, double value, double bound) {
     if (!(value > bound) || Double.isInfinite(value)) {
       throw new IllegalArgumentException(
           key + " must be above " + plain(bound) + ", was " + plain(value));
     }
   }
 
-  static void within(String key, double value, double least, double most) {
+  public static void within(String key, double value, double least, double most) {
     if (!(value >= least && value <= most)) {
       throw new IllegalArgumentException(
           key + " must lie in [" + plain(least) + ", " + plain(most) + "], was " + plain(value));
+    }
+  }
+
+  /** Requires a value in (0, 1]. */
+  public static void fraction(String key, double value) {
+    if (!(value > 0 && value <= 1)) {
+      throw new IllegalArgumentException(key + " must lie in (0, 1], was " + plain(value));
     }
   }
 
