@@ -18,38 +18,15 @@ import dev.starling.params.ParameterVector;
  *
  * <p>Based on the abstract of ADSGD, arXiv 2505.10322; the update rule is ours.
  */
-public final class FreshGradient extends AsyncAlgorithm {
-  private final NeighbourModels newest;
+public final class FreshGradient extends NeighbourMixing {
 
   public FreshGradient(AlgorithmSetup setup) {
     super(setup);
-    newest = saved(new NeighbourModels(setup));
   }
 
   @Override
   protected void begin(ParameterVector theta) {
     newest.mixInto(theta, this::mixed);
-  }
-
-  @Override
-  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
-    newest.set(source, message);
-  }
-
-  @Override
-  public void forget(int learner) {
-    newest.forget(learner);
-    dropped(learner);
-  }
-
-  @Override
-  public void onReturned() {
-    newest.clear();
-  }
-
-  @Override
-  public boolean keepsForLater() {
-    return true;
   }
 
   @Override

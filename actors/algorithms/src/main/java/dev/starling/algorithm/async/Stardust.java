@@ -29,7 +29,7 @@ import java.util.List;
  * <p>A machine-generated summary of the work of Mitra and Ulukus describes such a method, but they
  * have not published one. The update rule is ours, and its results say nothing about their work.
  */
-public final class Stardust extends AsyncAlgorithm {
+public final class Stardust extends NeighbourMixing {
   public static final Setting PIPELINE_DEPTH =
       Setting.ofInt(
           "pipeline-depth",
@@ -50,7 +50,6 @@ public final class Stardust extends AsyncAlgorithm {
   private static final double EPSILON = 1e-12;
   private static final double SMOOTHING = 0.9;
 
-  private final NeighbourModels newest;
   private final PeerVectors moves = peerVectors();
   private final ParameterVector momentum = vector();
   private final ParameterVector mean = vector();
@@ -64,7 +63,6 @@ public final class Stardust extends AsyncAlgorithm {
 
   public Stardust(AlgorithmSetup setup) {
     super(setup);
-    newest = saved(new NeighbourModels(setup));
     guard = saved(new DelayGuard(setup.parameters()));
     kappa = setup.settings().getDouble(DAMPING);
     kept = setup.settings().getDouble(MOMENTUM);
@@ -106,14 +104,13 @@ public final class Stardust extends AsyncAlgorithm {
       move.copyFrom(message.vector());
       Kernels.axpy(-1, newest.of(source), move);
     }
-    newest.set(source, message);
+    super.take(theta, source, message, out);
   }
 
   @Override
   public void forget(int learner) {
-    newest.forget(learner);
+    super.forget(learner);
     moves.forget(learner);
-    dropped(learner);
   }
 
   /** Also discards the momentum and the delayed steps, which belong to the outdated model. */
@@ -125,13 +122,8 @@ public final class Stardust extends AsyncAlgorithm {
 
   @Override
   public void onReturned() {
-    newest.clear();
+    super.onReturned();
     moves.clear();
-  }
-
-  @Override
-  public boolean keepsForLater() {
-    return true;
   }
 
   @Override

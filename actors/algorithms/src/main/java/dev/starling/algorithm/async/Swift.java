@@ -18,22 +18,15 @@ import dev.starling.params.ParameterVector;
  * <p>Source: umd-huang-lab/SWIFT, Communicators/AsyncCommunicator.py, in the variant that keeps no
  * old models. There, neighbours negotiate the weights; here the graph defines them.
  */
-public final class Swift extends AsyncAlgorithm {
+public final class Swift extends NeighbourMixing {
   public static final Setting SYNC_PERIOD =
       Setting.ofInt("sync-period", 1, "[1, inf)", "H: updates between two mixings.");
 
-  private final NeighbourModels newest;
   private final int every;
 
   public Swift(AlgorithmSetup setup) {
     super(setup);
-    newest = saved(new NeighbourModels(setup));
     every = setup.settings().getInt(SYNC_PERIOD);
-  }
-
-  @Override
-  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
-    newest.set(source, message);
   }
 
   @Override
@@ -42,21 +35,5 @@ public final class Swift extends AsyncAlgorithm {
       newest.mixInto(theta, this::mixed);
       newest.clear();
     }
-  }
-
-  @Override
-  public void forget(int learner) {
-    newest.forget(learner);
-    dropped(learner);
-  }
-
-  @Override
-  public void onReturned() {
-    newest.clear();
-  }
-
-  @Override
-  public boolean keepsForLater() {
-    return true;
   }
 }
