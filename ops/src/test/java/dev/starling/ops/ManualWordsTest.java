@@ -7,7 +7,7 @@ import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.keys.Keys;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
-import dev.starling.policy.Rule;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.SitePolicy;
 import dev.starling.stored.RunMigration;
 import dev.starling.summary.RunSummary;
@@ -72,7 +72,7 @@ class ManualWordsTest {
     Set<String> blocks = known.stream().map(ManualWordsTest::block).collect(Collectors.toSet());
     known.addAll(summaryKeys());
     known.addAll(SitePolicy.keys());
-    Stream.of(Rule.values()).map(Rule::key).forEach(known::add);
+    Stream.of(PolicyRule.values()).map(PolicyRule::key).forEach(known::add);
     AlgorithmRegistry.all().stream()
         .flatMap(spec -> spec.settings().stream())
         .forEach(setting -> known.add("algorithm." + setting.name()));

@@ -4,8 +4,8 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.RowLayout;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
-import dev.starling.policy.Rule;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -62,7 +62,7 @@ public final class RareCategories {
     }
     if (2 * IntStream.of(counts).filter(count -> count < minCount).sum() > rows.size()) {
       throw new RefusedException(
-          Rule.TARGETS,
+          PolicyRule.TARGETS,
           "most rows have a class of fewer than " + minCount + " rows, which identifies them");
     }
   }

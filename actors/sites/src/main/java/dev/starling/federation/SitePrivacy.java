@@ -2,9 +2,9 @@ package dev.starling.federation;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.keys.Keys;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Release;
-import dev.starling.policy.Rule;
 import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.DpSgdPlan;
 import dev.starling.privacy.NoiseSource;
@@ -172,7 +172,7 @@ public final class SitePrivacy {
   public void requireDpSgdIfBudgeted() {
     if (total.isPresent() && !run.privacy().isEnabled()) {
       throw new RefusedException(
-          Rule.PRIVACY_BUDGET,
+          PolicyRule.PRIVACY_BUDGET,
           "this site trains only with DP-SGD, and the run has no --dp-epsilon");
     }
   }
@@ -185,7 +185,7 @@ public final class SitePrivacy {
     if (begun.isPresent()) {
       // The site returns to this run. The ledger allows only the steps that are left.
       if (!RdpAccountant.EMPTY.plus(begun.get()).isWithin(ofRun)) {
-        throw new RefusedException(Rule.REPLAY, "this run's id was used with another budget");
+        throw new RefusedException(PolicyRule.REPLAY, "this run's id was used with another budget");
       }
       return begun.get();
     }
@@ -199,7 +199,9 @@ public final class SitePrivacy {
         counted
             .leastNoise(ofRun, samplingRate, steps)
             .orElseThrow(
-                () -> new RefusedException(Rule.PRIVACY_BUDGET, "no noise fits the run's budget"));
+                () ->
+                    new RefusedException(
+                        PolicyRule.PRIVACY_BUDGET, "no noise fits the run's budget"));
     if (total.isPresent()) {
       OptionalDouble needed = ledger.spent().leastNoise(total.get(), samplingRate, steps);
       if (needed.isEmpty() || needed.getAsDouble() > MAX_EXTRA_NOISE * noise) {
@@ -214,7 +216,7 @@ public final class SitePrivacy {
     PrivacyBudget budget = total.orElseThrow();
     double left = epsilonLeft();
     return new RefusedException(
-        Rule.PRIVACY_BUDGET,
+        PolicyRule.PRIVACY_BUDGET,
         "this site has spent ε = %s of its budget ε = %s, δ = %s; %s"
             .formatted(
                 Setting.format(rounded(ledger.spent().epsilon(budget.delta()))),

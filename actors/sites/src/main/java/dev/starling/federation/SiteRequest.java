@@ -8,8 +8,8 @@ import dev.starling.keys.Keys;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.ModelTraits;
 import dev.starling.policy.AuditLog;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
-import dev.starling.policy.Rule;
 import dev.starling.policy.RunKeys;
 import dev.starling.policy.SitePolicy;
 import dev.starling.run.DataPlacement;
@@ -174,7 +174,7 @@ public record SiteRequest(
   private static void requireSize(long parameters) {
     if (parameters > MAX_PARAMETERS) {
       throw new RefusedException(
-          Rule.MODELS,
+          PolicyRule.MODELS,
           "a model has at most %d parameters: use fewer columns or narrower layers"
               .formatted(MAX_PARAMETERS));
     }

@@ -23,7 +23,7 @@ public record SiteResults(
     String withheld,
     SiteReport report,
     List<String> warnings,
-    Optional<LearningCurve> curve,
+    Optional<PooledCurve> curve,
     Optional<DataSet> test,
     Models models) {
 

@@ -152,7 +152,8 @@ public final class AuditLog {
   public void requireNotEnded(String runId) {
     if (hasEnded(runId)) {
       throw new RefusedException(
-          Rule.REPLAY, "run " + RefusedException.quote(runId) + " has already ended at this site");
+          PolicyRule.REPLAY,
+          "run " + RefusedException.quote(runId) + " has already ended at this site");
     }
   }
 

@@ -7,18 +7,18 @@ public final class RefusedException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
   private static final int MAX_QUOTED_CHARS = 80;
 
-  private final Rule rule;
+  private final PolicyRule rule;
 
   /**
    * @param reason built from the request and the policy; must not depend on the site's cells
    */
-  public RefusedException(Rule rule, String reason) {
+  public RefusedException(PolicyRule rule, String reason) {
     super("refused by rule " + rule.key() + ": " + reason);
     this.rule = rule;
     ShareableText.attach(this, getMessage().replace("%", "%%"));
   }
 
-  public Rule rule() {
+  public PolicyRule rule() {
     return rule;
   }
 

@@ -29,7 +29,7 @@ public final class RunCheck {
   public static void requireRunId(String id) {
     if (!RUN_ID.matcher(id).matches()) {
       throw new RefusedException(
-          Rule.RUN_KEYS,
+          PolicyRule.RUN_KEYS,
           "a run's id must be at most 128 letters, digits, '.', '-' and '_', was " + quote(id));
     }
   }
@@ -53,19 +53,20 @@ public final class RunCheck {
         && run.steps().optimizer().rule() == OptimizerSettings.Rule.ADAM
         && !run.gossip().control().exchanges()) {
       throw new RefusedException(
-          Rule.RUN_KEYS,
+          PolicyRule.RUN_KEYS,
           "anchored-gossip with adam shares Adam's second moment, which a site sends only for the"
               + " model tabular at its own speed: use --model tabular without --tau and --update-rate,"
               + " or --algorithm gossip, or another optimizer");
     }
     int batch = run.steps().batch();
     if (batch < policy.minBatch()) {
-      throw tooFew(Rule.MIN_BATCH, "steps.batch is " + batch, policy.minBatch());
+      throw tooFew(PolicyRule.MIN_BATCH, "steps.batch is " + batch, policy.minBatch());
     }
     // In floating point, because the product of the two limits can overflow.
     double steps = (double) run.limits().updates() * run.steps().perUpdate();
     if (run.limits().updates() > 0 && steps < policy.minSteps()) {
-      throw tooFew(Rule.MIN_STEPS, "run.updates × steps.tau is " + (long) steps, policy.minSteps());
+      throw tooFew(
+          PolicyRule.MIN_STEPS, "run.updates × steps.tau is " + (long) steps, policy.minSteps());
     }
   }
 
@@ -74,7 +75,7 @@ public final class RunCheck {
     String kind = model.split(":", 2)[0];
     if (!policy.models().contains(model) && !policy.models().contains(kind)) {
       throw new RefusedException(
-          Rule.MODELS,
+          PolicyRule.MODELS,
           "run.model is "
               + quote(model)
               + ", and this site allows "
@@ -89,16 +90,16 @@ public final class RunCheck {
   public void requireEvaluation() {
     if (!policy.releasesEvaluation()) {
       throw new RefusedException(
-          Rule.RELEASE_EVALUATION,
+          PolicyRule.RELEASE_EVALUATION,
           "this site scores no model of a submitter, because such a model can reveal rows; its"
               + " owner can set release.evaluation = true in site.conf, and restart the site");
     }
     if (!policy.releasesScores()) {
-      throw new RefusedException(Rule.RELEASE_SCORES, "this site releases no scores");
+      throw new RefusedException(PolicyRule.RELEASE_SCORES, "this site releases no scores");
     }
     if (!policy.releases(Release.SCORES, false)) {
       throw new RefusedException(
-          Rule.PRIVACY_BUDGET,
+          PolicyRule.PRIVACY_BUDGET,
           "this site has a privacy budget, and releases scores only if privacy.public lists them");
     }
   }
@@ -112,7 +113,8 @@ public final class RunCheck {
   public void requirePeers(Collection<String> names, String ownName) {
     for (String name : names) {
       if (!policy.allowsPeer(name) && !name.equals(ownName)) {
-        throw new RefusedException(Rule.PEERS, "this site does not train with " + quote(name));
+        throw new RefusedException(
+            PolicyRule.PEERS, "this site does not train with " + quote(name));
       }
     }
   }
@@ -120,7 +122,8 @@ public final class RunCheck {
   /** Checks the least number of sites with which a run goes on. */
   public void requireQuorum(int quorum) {
     if (quorum < policy.minSites()) {
-      throw tooFew(Rule.MIN_SITES, "the run goes on with " + quorum + " sites", policy.minSites());
+      throw tooFew(
+          PolicyRule.MIN_SITES, "the run goes on with " + quorum + " sites", policy.minSites());
     }
   }
 
@@ -128,7 +131,7 @@ public final class RunCheck {
   public void requireSealed(boolean isSealed) {
     if (!isSealed) {
       throw new RefusedException(
-          Rule.SEAL, "a site sends only encrypted models: remove --seal off");
+          PolicyRule.SEAL, "a site sends only encrypted models: remove --seal off");
     }
   }
 
@@ -140,12 +143,12 @@ public final class RunCheck {
   public void requireColumns(String target, List<String> features) {
     if (!policy.allowsTarget(target)) {
       throw new RefusedException(
-          Rule.TARGETS, "this site does not allow " + quote(target) + " as the target");
+          PolicyRule.TARGETS, "this site does not allow " + quote(target) + " as the target");
     }
     for (String feature : features) {
       if (!policy.allowsColumn(feature)) {
         throw new RefusedException(
-            Rule.COLUMNS,
+            PolicyRule.COLUMNS,
             "this site does not allow the column "
                 + quote(feature)
                 + ": remove it from the schema");
@@ -157,7 +160,7 @@ public final class RunCheck {
   public void requireRows(int rows, int learnersAtSite) {
     if (rows < (long) policy.minRows() * learnersAtSite) {
       throw new RefusedException(
-          Rule.MIN_ROWS,
+          PolicyRule.MIN_ROWS,
           "a learner at this site would have fewer than " + policy.minRows() + " training rows");
     }
   }
@@ -169,7 +172,8 @@ public final class RunCheck {
    */
   public void requireSites(int sites) {
     if (sites < policy.minSites()) {
-      throw tooFew(Rule.MIN_SITES, "the number of sites in the run is " + sites, policy.minSites());
+      throw tooFew(
+          PolicyRule.MIN_SITES, "the number of sites in the run is " + sites, policy.minSites());
     }
   }
 
@@ -177,13 +181,13 @@ public final class RunCheck {
   public void requireStatistics(boolean isPrivateRun) {
     if (isPrivateRun || policy.budget().isPresent()) {
       throw new RefusedException(
-          Rule.PRIVACY_SCHEMA,
+          PolicyRule.PRIVACY_SCHEMA,
           "differential privacy requires a declared schema: write one with 'starling schema', and"
               + " pass it with --schema");
     }
     if (!policy.releasesStatistics()) {
       throw new RefusedException(
-          Rule.RELEASE_STATISTICS,
+          PolicyRule.RELEASE_STATISTICS,
           "this site releases no column statistics: declare a schema with --schema");
     }
   }
@@ -200,7 +204,7 @@ public final class RunCheck {
     }
     if (!(epsilon <= budget.epsilon() && delta <= budget.delta())) {
       throw new RefusedException(
-          Rule.PRIVACY_BUDGET,
+          PolicyRule.PRIVACY_BUDGET,
           "the run asks for ε = %s, δ = %s, and this site's budget is ε = %s, δ = %s"
               .formatted(
                   Setting.format(epsilon),
@@ -210,7 +214,7 @@ public final class RunCheck {
     }
   }
 
-  private static RefusedException tooFew(Rule rule, String found, int least) {
+  private static RefusedException tooFew(PolicyRule rule, String found, int least) {
     return new RefusedException(rule, found + ", and this site requires at least " + least);
   }
 }

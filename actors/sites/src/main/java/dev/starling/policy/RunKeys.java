@@ -119,7 +119,7 @@ public final class RunKeys {
     }
     if (key.equals(Keys.MODEL.name()) && !isSiteModel(value)) {
       throw new RefusedException(
-          Rule.MODELS,
+          PolicyRule.MODELS,
           "run.model is "
               + quote(value)
               + ", and a site trains only linear, logistic, softmax, mlp or tabular");
@@ -145,6 +145,6 @@ public final class RunKeys {
   }
 
   private static RefusedException refused(String reason) {
-    return new RefusedException(Rule.RUN_KEYS, reason);
+    return new RefusedException(PolicyRule.RUN_KEYS, reason);
   }
 }

@@ -3,8 +3,8 @@ package dev.starling.site;
 import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.federation.AddedKey;
-import dev.starling.federation.LearningCurve;
 import dev.starling.federation.Participation;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
@@ -109,7 +109,7 @@ public sealed interface Answer extends SiteMessage {
       @AddedKey Map<String, Integer> statedRows,
       @AddedKey boolean verifies,
       @AddedKey String embeddings,
-      @AddedKey List<LearningCurve> curve)
+      @AddedKey List<PooledCurve> curve)
       implements Answer {
     /**
      * Describes the model.

@@ -1,8 +1,8 @@
 package dev.starling.site;
 
 import dev.starling.federation.SiteRequest;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
-import dev.starling.policy.Rule;
 import dev.starling.policy.RunCheck;
 import java.time.Duration;
 import java.util.List;
@@ -96,14 +96,17 @@ public final class Approvals {
       throw new PendingException(isNew);
     }
     if (!decision.get().isApproved()) {
-      throw new RefusedException(Rule.REQUIRE_APPROVAL, "the site's owner has denied the request");
+      throw new RefusedException(
+          PolicyRule.REQUIRE_APPROVAL, "the site's owner has denied the request");
     }
     if (!decision.get().terms().covers(terms)) {
       throw new RefusedException(
-          Rule.REQUIRE_APPROVAL, "the request differs from the one that the owner has approved");
+          PolicyRule.REQUIRE_APPROVAL,
+          "the request differs from the one that the owner has approved");
     }
     if (clock.time() - decision.get().timeMs() > VALIDITY.toMillis()) {
-      throw new RefusedException(Rule.REQUIRE_APPROVAL, "the approval is more than a day old");
+      throw new RefusedException(
+          PolicyRule.REQUIRE_APPROVAL, "the approval is more than a day old");
     }
   }
 

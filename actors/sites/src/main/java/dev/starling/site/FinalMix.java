@@ -2,7 +2,7 @@ package dev.starling.site;
 
 import dev.starling.federation.SiteRequest;
 import dev.starling.policy.AuditLog;
-import dev.starling.policy.Rule;
+import dev.starling.policy.PolicyRule;
 import dev.starling.summary.ConsensusSummary;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -89,11 +89,11 @@ public record FinalMix(float[] theta, List<String> sites, String withheld, boole
     long trained = models.stream().filter(RunMessage.FinalModel::hasMinSteps).count();
     if (models.size() < quorum) {
       return "rule %s: %d sites have a final model, and the run requires %d"
-          .formatted(Rule.MIN_SITES.key(), models.size(), quorum);
+          .formatted(PolicyRule.MIN_SITES.key(), models.size(), quorum);
     }
     return trained < quorum
         ? "rule %s: %d sites made their least number of steps, and the run requires %d"
-            .formatted(Rule.MIN_STEPS.key(), trained, quorum)
+            .formatted(PolicyRule.MIN_STEPS.key(), trained, quorum)
         : "";
   }
 

@@ -1,6 +1,6 @@
 package dev.starling.site;
 
-import dev.starling.federation.LearningCurve;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.SiteTraining;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ValidationPoint;
@@ -232,13 +232,13 @@ public final class PooledValidation {
   }
 
   /** Returns the pooled curve; empty if no site has released a loss. */
-  Optional<LearningCurve> curve(List<State> peers) {
+  Optional<PooledCurve> curve(List<State> peers) {
     int marks = Math.min(own.pooledMarks, own.losses.length);
     List<ValidationPoint> points = points(with(peers), marks);
     long bestUpdates = hasBestMark() && own.bestMark < marks ? updatesAt(own.bestMark) : 0;
     return points.isEmpty()
         ? Optional.empty()
-        : Optional.of(new LearningCurve(points, bestUpdates, own.anneal));
+        : Optional.of(new PooledCurve(points, bestUpdates, own.anneal));
   }
 
   /**

@@ -1,8 +1,8 @@
 package dev.starling.site;
 
 import dev.starling.federation.AddedKey;
-import dev.starling.federation.LearningCurve;
 import dev.starling.federation.Participation;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
@@ -56,7 +56,7 @@ record SavedRun(
     @AddedKey long splitSeed,
     @AddedKey List<PooledValidation.State> marks,
     @AddedKey List<PooledValidation.Snapshot> snapshots,
-    @AddedKey List<LearningCurve> curve)
+    @AddedKey List<PooledCurve> curve)
     implements SavedRunBuilder.With {
   /** The ways in which a run ends at a site. */
   enum End {

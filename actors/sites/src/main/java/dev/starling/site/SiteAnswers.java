@@ -5,16 +5,16 @@ import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteData;
 import dev.starling.data.schema.SiteStatistics;
 import dev.starling.federation.Benefit;
-import dev.starling.federation.LearningCurve;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
 import dev.starling.federation.SiteTraining;
 import dev.starling.federation.TestScore;
 import dev.starling.policy.AuditLog;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Release;
-import dev.starling.policy.Rule;
 import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.PrivacyBudget;
 import dev.starling.run.RunDescription;
@@ -139,7 +139,7 @@ final class SiteAnswers {
   private Answer histograms(String submitter, SiteRequest request, SiteRules rules) {
     requireOutline(submitter, request);
     if (!request.hasEmbeddings()) {
-      throw new RefusedException(Rule.MODELS, "only the model tabular needs histograms");
+      throw new RefusedException(PolicyRule.MODELS, "only the model tabular needs histograms");
     }
     if (!site.policy().releases(Release.STATISTICS, false)) {
       return new Answer.Histograms(List.of());
@@ -191,7 +191,7 @@ final class SiteAnswers {
     AgreedSchema schema = rules.schema();
     ModelDescription model = rules.model(schema);
     if (!FinalMix.isUsable(request.start(), model.parameters())) {
-      throw new RefusedException(Rule.MODELS, "the model to evaluate is not finite");
+      throw new RefusedException(PolicyRule.MODELS, "the model to evaluate is not finite");
     }
     SiteData data = rules.read(schema);
     TestScore score =
@@ -290,7 +290,7 @@ final class SiteAnswers {
     if (report.together().rows() > 0) {
       release(request, "scores", submitter, Map.of());
     }
-    List<LearningCurve> curve =
+    List<PooledCurve> curve =
         policy.releases(Release.LOSSES, isPrivate) ? saved.curve() : List.of();
     if (!curve.isEmpty()) {
       release(request, "losses", submitter, Map.of());

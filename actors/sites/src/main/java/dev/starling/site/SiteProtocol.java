@@ -2,8 +2,8 @@ package dev.starling.site;
 
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteRequest;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
-import dev.starling.policy.Rule;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -181,7 +181,7 @@ public final class SiteProtocol implements AutoCloseable {
     String who = caller.name();
     if (!caller.isSubmitter()) {
       throw new RefusedException(
-          Rule.SUBMITTERS,
+          PolicyRule.SUBMITTERS,
           caller.isSite()
               ? "the certificate of " + who + " is a site's, and a run needs a submitter's"
               : "the certificate carries no name and role: make one with 'starling certificate request'");
@@ -205,13 +205,14 @@ public final class SiteProtocol implements AutoCloseable {
   private void requireIdle() {
     if (run != null) {
       throw new RefusedException(
-          Rule.BUSY, "run " + run.id() + " is in progress: stop it or wait for it to finish");
+          PolicyRule.BUSY, "run " + run.id() + " is in progress: stop it or wait for it to finish");
     }
   }
 
   private static void requireSubmitterOf(RunFiles.Header header, String who) {
     if (!header.submitter().equals(who)) {
-      throw new RefusedException(Rule.SUBMITTERS, "only the run's submitter gets its results");
+      throw new RefusedException(
+          PolicyRule.SUBMITTERS, "only the run's submitter gets its results");
     }
   }
 
@@ -244,7 +245,7 @@ public final class SiteProtocol implements AutoCloseable {
   private void startAsSubmitter(String who, RunFiles.Header header, Consumer<Answer> reply) {
     if (!header.submitter().equals(who)) {
       throw new RefusedException(
-          Rule.SUBMITTERS, "only the submitter who has signed a request starts its run");
+          PolicyRule.SUBMITTERS, "only the submitter who has signed a request starts its run");
     }
     start(who, header, reply);
   }
@@ -307,12 +308,13 @@ public final class SiteProtocol implements AutoCloseable {
 
   private void stopRun(Caller caller, String runId) {
     if (!isCurrent(runId)) {
-      throw new RefusedException(Rule.STOP, "this site does not take part in the run");
+      throw new RefusedException(PolicyRule.STOP, "this site does not take part in the run");
     }
     String submitter = run.header().submitter();
     if (!caller.isSubmitter() || !caller.name().equals(submitter)) {
       throw new RefusedException(
-          Rule.STOP, "a run is stopped only with the certificate of its submitter, " + submitter);
+          PolicyRule.STOP,
+          "a run is stopped only with the certificate of its submitter, " + submitter);
     }
     run.stop();
     recordStop(runId, caller);
@@ -320,10 +322,11 @@ public final class SiteProtocol implements AutoCloseable {
 
   private void stopSite(Caller caller, String name) {
     if (!caller.equals(Caller.LOCAL) && !caller.equals(Caller.site(site.name()))) {
-      throw new RefusedException(Rule.STOP, "a site is stopped only with its own certificate");
+      throw new RefusedException(
+          PolicyRule.STOP, "a site is stopped only with its own certificate");
     }
     if (!name.equals(site.name())) {
-      throw new RefusedException(Rule.STOP, "the request is for another site");
+      throw new RefusedException(PolicyRule.STOP, "the request is for another site");
     }
     recordStop("", caller);
     isStopped = true;

@@ -14,8 +14,8 @@ import dev.starling.federation.SiteRequest;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.model.ModelTraits;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
-import dev.starling.policy.Rule;
 import dev.starling.policy.RunCheck;
 import dev.starling.policy.SitePolicy;
 import dev.starling.run.RunDescription;
@@ -54,7 +54,8 @@ final class SiteRules {
 
   static void requireSubmitter(SitePolicy policy, String submitter) {
     if (!policy.allowsSubmitter(submitter)) {
-      throw new RefusedException(Rule.SUBMITTERS, "this site accepts no runs from " + submitter);
+      throw new RefusedException(
+          PolicyRule.SUBMITTERS, "this site accepts no runs from " + submitter);
     }
   }
 
@@ -64,7 +65,7 @@ final class SiteRules {
     if (request.waitSeconds() < SiteRequest.MIN_WAIT_SECONDS
         || request.waitSeconds() > SiteRequest.MAX_WAIT_SECONDS) {
       throw new RefusedException(
-          Rule.RUN_KEYS,
+          PolicyRule.RUN_KEYS,
           "a run waits for %d to %d s"
               .formatted(SiteRequest.MIN_WAIT_SECONDS, SiteRequest.MAX_WAIT_SECONDS));
     }
@@ -94,7 +95,7 @@ final class SiteRules {
     List<String> names = request.siteNames();
     if (!request.admits(site.name()) || Set.copyOf(names).size() < names.size()) {
       throw new RefusedException(
-          Rule.PEERS, "the run must list each site once, and admit this one");
+          PolicyRule.PEERS, "the run must list each site once, and admit this one");
     }
     check.requirePeers(names, site.name());
     check.requirePeers(request.joiners(), site.name());
@@ -112,7 +113,7 @@ final class SiteRules {
     check.requireStatistics(isPrivateRun);
     if (site.disk().schema().isPresent()) {
       throw new RefusedException(
-          Rule.PRIVACY_SCHEMA,
+          PolicyRule.PRIVACY_SCHEMA,
           "this site accepts only the schema in its directory: pass it with --schema");
     }
   }
@@ -185,7 +186,7 @@ final class SiteRules {
     AgreedSchema pinned = disk.schema().orElse(asked);
     if (!pinned.data().equals(asked.data())) {
       throw new RefusedException(
-          Rule.PRIVACY_SCHEMA,
+          PolicyRule.PRIVACY_SCHEMA,
           "this site accepts only the schema in its directory; to change the schema, the site replaces its "
               + SCHEMA_FILE);
     }
@@ -217,10 +218,12 @@ final class SiteRules {
     // The owner approves the user's keys and the digest, so neither may be changed by other means.
     if (!request.settings().containsKey(Keys.MODEL.name())
         && !kind.equals(SiteConfig.modelFor(schema.data().target()))) {
-      throw new RefusedException(Rule.MODELS, "a run that names no model trains a linear one");
+      throw new RefusedException(
+          PolicyRule.MODELS, "a run that names no model trains a linear one");
     }
     if (!request.startDigest().equals(request.startSha256())) {
-      throw new RefusedException(Rule.SIGNATURE, "the start model does not have the stated digest");
+      throw new RefusedException(
+          PolicyRule.SIGNATURE, "the start model does not have the stated digest");
     }
     if (request.start().length > 0 && request.start().length != model.parameters()) {
       throw ShareableText.attach(

@@ -20,7 +20,7 @@ class AuditLogTest {
     AuditLog log = open();
     log.accepted("r1", "alice", Map.of("rows", 30, "event", "forged"));
     log.released("r1", "model", List.of("north", "alice"), Map.of());
-    log.refused("r\n2", "bob", new RefusedException(Rule.SUBMITTERS, "no"));
+    log.refused("r\n2", "bob", new RefusedException(PolicyRule.SUBMITTERS, "no"));
 
     String start = "{'time':'1970-01-01T00:00:01Z',";
     assertThat(Files.readAllLines(site.resolve("audit.jsonl")))

@@ -23,7 +23,7 @@ class PolicyPageTest {
 
   @Test
   void shouldHaveARowForEachKeyAndEachRule() {
-    Stream.concat(SitePolicy.keys().stream(), Stream.of(Rule.values()).map(Rule::key))
+    Stream.concat(SitePolicy.keys().stream(), Stream.of(PolicyRule.values()).map(PolicyRule::key))
         .forEach(name -> assertThat(page).contains("\n| `" + name + "` |"));
   }
 

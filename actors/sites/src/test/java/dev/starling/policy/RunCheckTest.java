@@ -60,7 +60,7 @@ class RunCheckTest {
         "\"run\".model § class:a.B § RUN_KEYS",
         "no.such.key § 1 § RUN_KEYS"
       })
-  void shouldRefuseAKey(String key, String value, Rule rule) {
+  void shouldRefuseAKey(String key, String value, PolicyRule rule) {
     assertRefused(rule, () -> DEFAULT.admitKeys(Map.of(key, value)));
   }
 
@@ -95,8 +95,8 @@ class RunCheckTest {
 
     check.requireTraining(run("run.model=logistic"));
     check.requireTraining(run("run.model=mlp:8"));
-    assertRefused(Rule.MODELS, () -> check.admitKeys(Map.of("run.model", "mlp:80")));
-    assertRefused(Rule.MODELS, () -> check.requireTraining(run()));
+    assertRefused(PolicyRule.MODELS, () -> check.admitKeys(Map.of("run.model", "mlp:80")));
+    assertRefused(PolicyRule.MODELS, () -> check.requireTraining(run()));
   }
 
   @Test
@@ -105,7 +105,7 @@ class RunCheckTest {
         .isThrownBy(() -> DEFAULT.requireTraining(run("steps.batch=1", "run.updates=1")))
         .withMessage(
             "refused by rule min-batch: steps.batch is 1, and this site requires at least 8");
-    assertRefused(Rule.MIN_STEPS, () -> DEFAULT.requireTraining(run("run.updates=9")));
+    assertRefused(PolicyRule.MIN_STEPS, () -> DEFAULT.requireTraining(run("run.updates=9")));
 
     DEFAULT.requireTraining(run("steps.batch=8", "run.updates=5", "steps.tau=2"));
     DEFAULT.requireTraining(run("run.updates=0", "run.seconds=5"));
@@ -117,9 +117,9 @@ class RunCheckTest {
     DEFAULT.requireSites(3);
     DEFAULT.requireSealed(true);
 
-    assertRefused(Rule.MIN_ROWS, () -> DEFAULT.requireRows(39, 2)).doesNotContain("39");
-    assertRefused(Rule.MIN_SITES, () -> DEFAULT.requireSites(2));
-    assertRefused(Rule.SEAL, () -> DEFAULT.requireSealed(false));
+    assertRefused(PolicyRule.MIN_ROWS, () -> DEFAULT.requireRows(39, 2)).doesNotContain("39");
+    assertRefused(PolicyRule.MIN_SITES, () -> DEFAULT.requireSites(2));
+    assertRefused(PolicyRule.SEAL, () -> DEFAULT.requireSealed(false));
   }
 
   @Test
@@ -127,23 +127,24 @@ class RunCheckTest {
     RunCheck check = check("columns = [age, disease]");
 
     check.requireColumns("disease", List.of("age"));
-    assertRefused(Rule.COLUMNS, () -> check.requireColumns("disease", List.of("age", "100%\n")))
+    assertRefused(
+            PolicyRule.COLUMNS, () -> check.requireColumns("disease", List.of("age", "100%\n")))
         .contains("'100%?'");
-    assertRefused(Rule.TARGETS, () -> check.requireColumns("hiv", List.of("age")));
+    assertRefused(PolicyRule.TARGETS, () -> check.requireColumns("hiv", List.of("age")));
     check("columns = [age], targets = [disease]").requireColumns("disease", List.of("age"));
-    assertRefused(Rule.TARGETS, () -> check("targets = [a]").requireColumns("b", List.of()));
+    assertRefused(PolicyRule.TARGETS, () -> check("targets = [a]").requireColumns("b", List.of()));
   }
 
   @Test
   void shouldRequireADeclaredSchemaWhereStatisticsMayNotLeave() {
     DEFAULT.requireStatistics(false);
 
-    assertRefused(Rule.PRIVACY_SCHEMA, () -> DEFAULT.requireStatistics(true));
+    assertRefused(PolicyRule.PRIVACY_SCHEMA, () -> DEFAULT.requireStatistics(true));
     assertRefused(
-        Rule.PRIVACY_SCHEMA,
+        PolicyRule.PRIVACY_SCHEMA,
         () -> check("privacy { epsilon = 1, delta = 1e-5 }").requireStatistics(false));
     assertRefused(
-        Rule.RELEASE_STATISTICS,
+        PolicyRule.RELEASE_STATISTICS,
         () -> check("release.statistics = false").requireStatistics(false));
   }
 
@@ -154,8 +155,8 @@ class RunCheckTest {
     check.requirePrivacy(1, 1e-5);
     check.requirePrivacy(0, 0);
     DEFAULT.requirePrivacy(100, 0.1);
-    assertRefused(Rule.PRIVACY_BUDGET, () -> check.requirePrivacy(1.1, 1e-5));
-    assertRefused(Rule.PRIVACY_BUDGET, () -> check.requirePrivacy(1, 1e-4));
+    assertRefused(PolicyRule.PRIVACY_BUDGET, () -> check.requirePrivacy(1.1, 1e-5));
+    assertRefused(PolicyRule.PRIVACY_BUDGET, () -> check.requirePrivacy(1, 1e-4));
   }
 
   @ParameterizedTest
@@ -163,15 +164,15 @@ class RunCheckTest {
   void shouldRefuseARunIdThatIsNoPlainDirectoryName(String id) {
     RunCheck.requireRunId("20261120-071500-seed-7");
 
-    assertRefused(Rule.RUN_KEYS, () -> RunCheck.requireRunId(id));
+    assertRefused(PolicyRule.RUN_KEYS, () -> RunCheck.requireRunId(id));
   }
 
   @Test
   void shouldSayThatAChangedPolicyNeedsARestart() {
     String remedy = "in site.conf, and restart the site";
 
-    assertRefused(Rule.MODELS, () -> DEFAULT.requireModel("tabular")).endsWith(remedy);
-    assertRefused(Rule.RELEASE_EVALUATION, DEFAULT::requireEvaluation).endsWith(remedy);
+    assertRefused(PolicyRule.MODELS, () -> DEFAULT.requireModel("tabular")).endsWith(remedy);
+    assertRefused(PolicyRule.RELEASE_EVALUATION, DEFAULT::requireEvaluation).endsWith(remedy);
   }
 
   private static RunCheck check(String policy) {
@@ -182,7 +183,7 @@ class RunCheckTest {
     return RunConfig.load(Optional.empty(), List.of(overrides)).describe();
   }
 
-  private static AbstractStringAssert<?> assertRefused(Rule rule, Runnable check) {
+  private static AbstractStringAssert<?> assertRefused(PolicyRule rule, Runnable check) {
     RefusedException refusal =
         assertThatExceptionOfType(RefusedException.class).isThrownBy(check::run).actual();
     assertThat(refusal.rule()).isEqualTo(rule);

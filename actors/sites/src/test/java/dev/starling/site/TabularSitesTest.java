@@ -2,7 +2,7 @@ package dev.starling.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.federation.LearningCurve;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteRequest;
 import dev.starling.learning.message.FrameKind;
@@ -57,7 +57,7 @@ class TabularSitesTest {
     assertThat(submitter.submit()).isTrue();
   }
 
-  private LearningCurve curve() {
+  private PooledCurve curve() {
     return submitter.outcomes.get("b").curve().get(0);
   }
 

@@ -8,8 +8,8 @@ import dev.starling.cluster.tls.Subject;
 import dev.starling.cluster.tls.TlsIdentity;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.federation.SiteRequest;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
-import dev.starling.policy.Rule;
 import dev.starling.site.Caller;
 import dev.starling.site.SiteCodec;
 import dev.starling.site.SiteSignatures;
@@ -95,7 +95,7 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
     Optional<Subject> subject = identity().subject();
     if (subject.isEmpty() || subject.get().role() != Role.SITE) {
       throw new RefusedException(
-          Rule.PEERS,
+          PolicyRule.PEERS,
           "%s %s, and a site needs a certificate with the role site: %s"
               .formatted(
                   settings.orElseThrow().certificate(),
@@ -245,7 +245,7 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
             .orElseThrow(
                 () ->
                     new RefusedException(
-                        Rule.SUBMITTERS,
+                        PolicyRule.SUBMITTERS,
                         "the request is not signed with a submitter's certificate"));
     return new Verified(submitter.name(), fields[1]);
   }
@@ -285,7 +285,7 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
   }
 
   private static RefusedException refused(String reason) {
-    return new RefusedException(Rule.SIGNATURE, reason);
+    return new RefusedException(PolicyRule.SIGNATURE, reason);
   }
 
   private static Instant now() {

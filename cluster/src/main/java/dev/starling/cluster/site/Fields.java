@@ -1,7 +1,7 @@
 package dev.starling.cluster.site;
 
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
-import dev.starling.policy.Rule;
 import java.nio.ByteBuffer;
 import java.util.stream.Stream;
 
@@ -41,6 +41,6 @@ final class Fields {
   }
 
   static RefusedException malformed() {
-    return new RefusedException(Rule.SIGNATURE, "the message is malformed");
+    return new RefusedException(PolicyRule.SIGNATURE, "the message is malformed");
   }
 }

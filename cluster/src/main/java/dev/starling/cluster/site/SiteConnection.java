@@ -6,8 +6,8 @@ import dev.starling.cluster.joining.JoinProbe;
 import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.federation.SiteFault;
 import dev.starling.platform.Daemons;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
-import dev.starling.policy.Rule;
 import dev.starling.site.Answer;
 import dev.starling.site.Caller;
 import dev.starling.site.LinkMessage;
@@ -85,7 +85,7 @@ final class SiteConnection implements AutoCloseable {
     if (!isClient) {
       send(
           isExcluded
-              ? new Answer.Failure(new SiteFault(SiteFault.REFUSED, Rule.PEERS.key()))
+              ? new Answer.Failure(new SiteFault(SiteFault.REFUSED, PolicyRule.PEERS.key()))
               : self.hello());
     }
     if (isExcluded) {

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.SiteCertificates;
 import dev.starling.federation.SiteRequest;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
-import dev.starling.policy.Rule;
 import dev.starling.site.Caller;
 import dev.starling.site.SiteCodec;
 import dev.starling.site.TicketVerifier;
@@ -79,9 +79,9 @@ class CredentialsTest {
 
   @Test
   void shouldRefuseATicketThatIsUnsignedForeignOrSignedByASite() {
-    assertRefused(Rule.SIGNATURE, () -> north.verify(NONE.sign(REQUEST)));
-    assertRefused(Rule.SIGNATURE, () -> north.verify(aliceOfOtherAuthority.sign(REQUEST)));
-    assertRefused(Rule.SUBMITTERS, () -> north.verify(north.sign(REQUEST)));
+    assertRefused(PolicyRule.SIGNATURE, () -> north.verify(NONE.sign(REQUEST)));
+    assertRefused(PolicyRule.SIGNATURE, () -> north.verify(aliceOfOtherAuthority.sign(REQUEST)));
+    assertRefused(PolicyRule.SUBMITTERS, () -> north.verify(north.sign(REQUEST)));
   }
 
   @Test
@@ -91,8 +91,8 @@ class CredentialsTest {
       byte[] altered = ticket.clone();
       altered[at] ^= (byte) (1 << at % 8);
       byte[] truncated = Arrays.copyOf(ticket, at);
-      assertRefused(Rule.SIGNATURE, () -> north.verify(altered));
-      assertRefused(Rule.SIGNATURE, () -> north.verify(truncated));
+      assertRefused(PolicyRule.SIGNATURE, () -> north.verify(altered));
+      assertRefused(PolicyRule.SIGNATURE, () -> north.verify(truncated));
     }
   }
 
@@ -104,7 +104,7 @@ class CredentialsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> NONE.requireOfSite("127.0.0.1", "0.0.0.0"))
         .withMessageStartingWith("a site at 0.0.0.0 needs a certificate");
-    assertRefused(Rule.PEERS, () -> alice.requireOfSite("127.0.0.1"));
+    assertRefused(PolicyRule.PEERS, () -> alice.requireOfSite("127.0.0.1"));
   }
 
   @Test
@@ -113,7 +113,7 @@ class CredentialsTest {
     assertThat(NONE.verify(alice.sign(REQUEST)).submitter()).isEqualTo(Caller.LOCAL_NAME);
   }
 
-  private static void assertRefused(Rule rule, Runnable check) {
+  private static void assertRefused(PolicyRule rule, Runnable check) {
     assertThatExceptionOfType(RefusedException.class)
         .isThrownBy(check::run)
         .withMessageStartingWith("refused by rule " + rule.key() + ": ");

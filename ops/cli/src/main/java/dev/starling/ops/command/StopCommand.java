@@ -9,8 +9,8 @@ import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.terminal.Console;
+import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
-import dev.starling.policy.Rule;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.Callable;
@@ -92,7 +92,7 @@ public final class StopCommand implements Callable<Integer> {
   private void stopAmongSites() {
     if (what.allNodes) {
       throw new RefusedException(
-          Rule.STOP, "each site is stopped with its own certificate: use --node NAME");
+          PolicyRule.STOP, "each site is stopped with its own certificate: use --node NAME");
     }
     try (KnownSites sites = cluster.sites()) {
       if (what.node.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.starling.ops.report;
 
 import dev.starling.data.Target;
-import dev.starling.federation.LearningCurve;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.TestScore;
 import dev.starling.measure.ValidationPoint;
 import dev.starling.ops.results.LearningCurve.Point;
@@ -31,7 +31,7 @@ final class SitePageParts {
    *
    * @param hasMean whether the run has ended with an agreed mean
    */
-  static dev.starling.ops.results.LearningCurve curve(LearningCurve curve, boolean hasMean) {
+  static dev.starling.ops.results.LearningCurve curve(PooledCurve curve, boolean hasMean) {
     List<Point> points =
         curve.points().stream()
             .filter(ValidationPoint::isPresent)
@@ -57,7 +57,7 @@ final class SitePageParts {
   }
 
   /** Adds the section of the learning curve, if there is one. */
-  static void curveSection(HtmlPage page, Optional<LearningCurve> curve, boolean hasMean) {
+  static void curveSection(HtmlPage page, Optional<PooledCurve> curve, boolean hasMean) {
     curve
         .flatMap(losses -> ModelPlots.learningCurve(curve(losses, hasMean)))
         .ifPresent(plot -> ModelSections.addLearningCurve(page, plot));

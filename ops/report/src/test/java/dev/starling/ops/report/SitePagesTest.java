@@ -7,7 +7,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
 import dev.starling.federation.Benefit;
-import dev.starling.federation.LearningCurve;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.PrivacySpent;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteReport;
@@ -53,8 +53,8 @@ class SitePagesTest {
                   .withVerdict(new Verdict(4, true, -1, 0.5))
                   .withChoice("local-only")
                   .withPersonal(REPORT.alone())));
-  private static final LearningCurve CURVE =
-      new LearningCurve(
+  private static final PooledCurve CURVE =
+      new PooledCurve(
           List.of(new ValidationPoint(10, 0.7), new ValidationPoint(20, 0.5)), 20, Anneal.NONE);
 
   private static String sitePage(boolean isAgreed, SiteReport report, Optional<DataSet> test) {
@@ -75,7 +75,7 @@ class SitePagesTest {
   }
 
   private static String submitterPage(
-      List<String> mixed, Optional<LearningCurve> curve, Entry... sites) {
+      List<String> mixed, Optional<PooledCurve> curve, Entry... sites) {
     return new RunReport()
         .submitterPage(
             new ReleasedResults(

@@ -1,7 +1,7 @@
 package dev.starling.ops.results;
 
 import dev.starling.data.Target;
-import dev.starling.federation.LearningCurve;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.SiteReportJson;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +20,6 @@ public record ReleasedResults(
     Target target,
     List<String> mixed,
     List<SiteReportJson.Entry> sites,
-    Optional<LearningCurve> curve,
+    Optional<PooledCurve> curve,
     List<String> warnings,
     List<String> unverified) {}

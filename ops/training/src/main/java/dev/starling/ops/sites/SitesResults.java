@@ -2,8 +2,8 @@ package dev.starling.ops.sites;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.schema.SchemaJson;
-import dev.starling.federation.LearningCurve;
 import dev.starling.federation.Participation;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteReportJson;
@@ -177,7 +177,7 @@ final class SitesResults {
     }
   }
 
-  private Optional<LearningCurve> curve() {
+  private Optional<PooledCurve> curve() {
     return choice.holders().stream()
         .flatMap(site -> outcomes.get(site).curve().stream())
         .findFirst();

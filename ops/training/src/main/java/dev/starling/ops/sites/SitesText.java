@@ -2,8 +2,8 @@ package dev.starling.ops.sites;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.data.HeapFullException;
-import dev.starling.federation.LearningCurve;
 import dev.starling.federation.Participation;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.ops.process.ExitCode;
@@ -68,7 +68,7 @@ final class SitesText {
   }
 
   /** Returns the line about the plateau and the best model. */
-  static String ending(LearningCurve curve) {
+  static String ending(PooledCurve curve) {
     String plateau =
         curve.anneal().isPresent()
             ? String.format(

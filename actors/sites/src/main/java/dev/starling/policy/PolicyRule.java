@@ -1,7 +1,7 @@
 package dev.starling.policy;
 
 /** The rules by which a site refuses a request. Most are named after their key in site.conf. */
-public enum Rule {
+public enum PolicyRule {
   SUBMITTERS("submitters"),
   PEERS("peers"),
   COLUMNS("columns"),
@@ -33,7 +33,7 @@ public enum Rule {
 
   private final String key;
 
-  Rule(String key) {
+  PolicyRule(String key) {
     this.key = key;
   }
 

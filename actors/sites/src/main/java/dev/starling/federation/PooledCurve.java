@@ -11,8 +11,8 @@ import java.util.List;
  * @param bestUpdates the mean updates of the models in the final mean; 0 if those are the last
  * @param anneal {@link Anneal#NONE} if the run has reached no plateau
  */
-public record LearningCurve(List<ValidationPoint> points, long bestUpdates, Anneal anneal) {
-  public LearningCurve {
+public record PooledCurve(List<ValidationPoint> points, long bestUpdates, Anneal anneal) {
+  public PooledCurve {
     points = List.copyOf(points);
   }
 }
