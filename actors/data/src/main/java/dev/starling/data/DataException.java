@@ -17,4 +17,18 @@ public class DataException extends IllegalArgumentException {
   public DataException(String message, Throwable cause) {
     super(message, cause);
   }
+
+  /**
+   * Attaches the text for other machines, and returns this error; see {@link ShareableText#attach}.
+   */
+  public DataException sharing(String format, long... numbers) {
+    return ShareableText.attach(this, format, numbers);
+  }
+
+  /**
+   * Returns the error "input: reason", and shares the reason, which must be a constant without %.
+   */
+  public static DataException shared(String input, String reason) {
+    return new DataException(input + ": " + reason).sharing(reason);
+  }
 }

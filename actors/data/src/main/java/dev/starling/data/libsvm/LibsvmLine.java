@@ -1,7 +1,6 @@
 package dev.starling.data.libsvm;
 
 import dev.starling.data.DataException;
-import dev.starling.data.ShareableText;
 import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
@@ -106,12 +105,10 @@ final class LibsvmLine {
     int colon = content.indexOf(':', start);
     int index = colon <= start || colon >= end ? -1 : index(content, start, colon);
     if (index < 0) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s: row %d contains '%s'; expected index:value"
-                  .formatted(file, line, content.substring(start, end))),
-          "row %d has an entry that is not index:value",
-          line);
+                  .formatted(file, line, content.substring(start, end)))
+          .sharing("row %d has an entry that is not index:value", line);
     }
     if (size > 0 && index <= indices[size - 1]) {
       throw new DataException(
@@ -120,12 +117,10 @@ final class LibsvmLine {
     }
     double value = numbers.of(chars, colon + 1, end);
     if (Double.isNaN(value)) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s: row %d, feature %d contains '%s'; expected a finite number"
-                  .formatted(file, line, index, content.substring(colon + 1, end))),
-          "row %d has a value that is not a finite number",
-          line);
+                  .formatted(file, line, index, content.substring(colon + 1, end)))
+          .sharing("row %d has a value that is not a finite number", line);
     }
     if (size == indices.length) {
       indices = Arrays.copyOf(indices, 2 * size);

@@ -196,16 +196,14 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
     int width = last - first + 1;
     List<double[]> rows = new ArrayList<>();
     int[] sample = {0};
-    forEachLine(
-        (line, number) -> {
+    forEachSparse(
+        (features, values, count, target) -> {
           if (isWanted.test(sample[0]++)) {
             double[] row = new double[width + 1];
-            for (int i = 0; i < line.size(); i++) {
-              if (isKept(line, i, first, last)) {
-                row[line.index(i) - first] = line.value(i);
-              }
+            for (int i = 0; i < count; i++) {
+              row[features[i]] = values[i];
             }
-            row[width] = target(line, number);
+            row[width] = target;
             rows.add(row);
           }
           if (rows.size() == ColumnBlock.maxRows(width) || sample[0] == size) {
@@ -228,14 +226,10 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
         column.apply(width), index -> new SampleBlock.Values(codes, column.apply(index)));
   }
 
-  private double target(LibsvmLine line, long number) {
-    return labels.of(line.label(), number);
-  }
-
   @Override
   public double[] targets() {
     DoubleStream.Builder targets = DoubleStream.builder();
-    forEachLine((line, number) -> targets.add(target(line, number)));
+    forEachLine((line, number) -> targets.add(labels.of(line.label(), number)));
     return targets.build().toArray();
   }
 
@@ -262,7 +256,7 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
               values[count++] = line.value(i);
             }
           }
-          sink.accept(features, values, count, target(line, number));
+          sink.accept(features, values, count, labels.of(line.label(), number));
         });
   }
 

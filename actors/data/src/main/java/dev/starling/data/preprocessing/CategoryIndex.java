@@ -1,9 +1,9 @@
 package dev.starling.data.preprocessing;
 
-import dev.starling.data.BinaryText;
-import java.io.DataInputStream;
+import dev.starling.data.Bytes;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -184,6 +184,11 @@ public final class CategoryIndex {
     return categories;
   }
 
+  /** Returns the number of occurrences of all categories. */
+  public long total() {
+    return total;
+  }
+
   /** Returns the number of occurrences of a category. */
   public long count(int index) {
     return counts[index];
@@ -245,7 +250,7 @@ public final class CategoryIndex {
     out.writeBoolean(overflowed);
     out.writeInt(size());
     for (int index = 0; index < size(); index++) {
-      BinaryText.write(out, category(index));
+      Bytes.writeText(out, category(index));
       out.writeLong(lines[index]);
       out.writeLong(counts[index]);
       out.writeLong(trainingCounts[index]);
@@ -253,10 +258,10 @@ public final class CategoryIndex {
   }
 
   /** Adds the statistics of later rows, as {@link #write} has written them. */
-  public void merge(DataInputStream in) throws IOException {
-    overflowed |= in.readBoolean();
-    for (int left = in.readInt(); left > 0; left--) {
-      increase(intern(BinaryText.read(in), in.readLong()), in.readLong(), in.readLong());
+  public void merge(ByteBuffer in) {
+    overflowed |= in.get() != 0;
+    for (int left = in.getInt(); left > 0; left--) {
+      increase(intern(Bytes.readText(in), in.getLong()), in.getLong(), in.getLong());
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.starling.data.preprocessing;
 
 import dev.starling.data.Scale;
-import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * Online mean and standard deviation (Welford, "Note on a method for calculating corrected sums of
@@ -93,7 +93,7 @@ public final class Moments {
   }
 
   /** Adds the statistics of later rows, as {@link #write} has written them. */
-  public void merge(DataInputStream in) throws IOException {
-    add(new Moments(in.readLong(), in.readDouble(), in.readDouble()));
+  public void merge(ByteBuffer in) {
+    add(new Moments(in.getLong(), in.getDouble(), in.getDouble()));
   }
 }

@@ -5,7 +5,6 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.RowLayout;
-import dev.starling.data.ShareableText;
 import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.preprocessing.MedianImputer;
 import java.util.Arrays;
@@ -39,8 +38,8 @@ public final class DataSetBuilder implements CompactRows.Sink {
 
   private void reserve(long rows) {
     if (rows * layout.values() > Integer.MAX_VALUE - 8) {
-      String reason = "one set of rows would exceed 2^31 values; use more learners or fewer rows";
-      throw ShareableText.attach(new DataException(name + ": " + reason), reason);
+      throw DataException.shared(
+          name, "one set of rows would exceed 2^31 values; use more learners or fewer rows");
     }
     try {
       stored = Arrays.copyOf(stored, (int) rows * layout.values());

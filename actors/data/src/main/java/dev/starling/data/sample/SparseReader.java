@@ -7,7 +7,6 @@ import dev.starling.data.NumberedColumns;
 import dev.starling.data.Scale;
 import dev.starling.data.SparseRows;
 import dev.starling.data.Target;
-import dev.starling.data.preprocessing.MaxAbsScaling;
 import dev.starling.data.preprocessing.Moments;
 import java.util.Arrays;
 import java.util.List;
@@ -21,29 +20,37 @@ import java.util.function.IntPredicate;
  */
 record SparseReader(String name, SparseSamples samples, byte[] partOf) {
   private static final int MAX_ENTRIES = Integer.MAX_VALUE - 8;
+  private static final double SMALLEST_KEPT = 1e-3;
 
   /**
-   * Returns {@code plain} with {@link MaxAbsScaling} and a standardized regression target.
+   * Returns {@code plain} with a standardized regression target, and with a scaling that keeps
+   * zeros: a feature is divided by its largest magnitude, as by scikit-learn's {@code
+   * MaxAbsScaler}. Unlike there, a feature whose largest magnitude is between {@value
+   * #SMALLEST_KEPT} and 1 is left as it is, because dividing would undo TF-IDF weights and row
+   * normalization. So is a feature that never occurs, since it may occur in another node's data.
    *
    * @param plain a schema of {@link NumberedColumns}
    * @param isFitted selects the splits on which the scales are fitted
    */
   DataSchema measured(DataSchema plain, IntPredicate isFitted) {
-    MaxAbsScaling scaling = new MaxAbsScaling(plain.features());
+    double[] largest = new double[plain.features()];
     Moments ofTargets = new Moments();
     int[] row = {0};
     samples.forEachSparse(
         (features, values, count, target) -> {
           if (isFitted.test(partOf[row[0]++])) {
             for (int i = 0; i < count; i++) {
-              scaling.add(features[i], values[i]);
+              largest[features[i]] = Math.max(largest[features[i]], Math.abs(values[i]));
             }
             ofTargets.add(target);
           }
         });
+    Arrays.setAll(
+        largest,
+        i -> largest[i] == 0 || (largest[i] >= SMALLEST_KEPT && largest[i] <= 1) ? 1 : largest[i]);
     Target target = plain.target();
     return new DataSchema(
-        ((NumberedColumns) plain.columns()).dividedBy(scaling.divisors()),
+        ((NumberedColumns) plain.columns()).dividedBy(largest),
         target.isNumber() ? Target.ofNumber(target.name(), ofTargets.scale()) : target);
   }
 

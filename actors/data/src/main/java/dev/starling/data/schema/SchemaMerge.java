@@ -5,7 +5,6 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DateOrder;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
-import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import dev.starling.data.TimeFeatures;
 import dev.starling.data.preprocessing.CategoryIndex;
@@ -314,6 +313,6 @@ public final class SchemaMerge {
   }
 
   private static DataException refusal(String reason) {
-    return ShareableText.attach(new DataException(reason), reason);
+    return new DataException(reason).sharing(reason);
   }
 }

@@ -2,7 +2,6 @@ package dev.starling.data.schema;
 
 import dev.starling.data.DataException;
 import dev.starling.data.NearestName;
-import dev.starling.data.ShareableText;
 import dev.starling.data.table.ColumnMapping;
 import dev.starling.data.text.NormalCell;
 import java.util.Collections;
@@ -121,8 +120,7 @@ public record SiteMapping(Map<String, ColumnMapping> columns) {
   }
 
   private static DataException invalid(String key, String reason) {
-    return ShareableText.attach(
-        new DataException("site.conf: mapping.%s %s".formatted(key, reason)),
-        "the mapping in site.conf is invalid");
+    return new DataException("site.conf: mapping.%s %s".formatted(key, reason))
+        .sharing("the mapping in site.conf is invalid");
   }
 }

@@ -2,7 +2,6 @@ package dev.starling.data.schema;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.starling.data.DataException;
-import dev.starling.data.ShareableText;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -58,9 +57,8 @@ public record SiteStatistics(
       return SchemaEntries.present(
           "statistics", SchemaJson.MAPPER.readValue(json, SiteStatistics.class));
     } catch (JsonProcessingException | IllegalArgumentException error) {
-      throw ShareableText.attach(
-          new DataException("a site's statistics are invalid", error),
-          "a site's statistics are invalid");
+      throw new DataException("a site's statistics are invalid", error)
+          .sharing("a site's statistics are invalid");
     }
   }
 }

@@ -146,11 +146,11 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
     MappedTable table =
         new MappedTable(file, mapping.columns(), "yes", used::contains, withTarget(schema.data()));
     if (Collections.disjoint(table.names(), schema.columnNames())) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s has none of the schema's feature columns, such as '%s'; name them in the first row, or map them in site.conf"
-                  .formatted(file, schema.columnNames().get(0))),
-          "the table has none of the schema's feature columns; names must match exactly, or be mapped");
+                  .formatted(file, schema.columnNames().get(0)))
+          .sharing(
+              "the table has none of the schema's feature columns; names must match exactly, or be mapped");
     }
     return table;
   }
@@ -158,9 +158,9 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
   private DataSet samples(
       MappedTable table, AgreedSchema schema, ColumnValues labels, int minRows) {
     if (SchemaCheck.hasOtherCase(labels, minRows)) {
-      String reason =
-          "labels differ from the schema's classes in upper and lower case; map them in site.conf";
-      throw ShareableText.attach(new DataException(trainFile + ": " + reason), reason);
+      throw DataException.shared(
+          trainFile.toString(),
+          "labels differ from the schema's classes in upper and lower case; map them in site.conf");
     }
     return SampleReader.all(table.samples(schema.data()), schema.data());
   }

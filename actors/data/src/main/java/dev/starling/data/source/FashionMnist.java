@@ -3,7 +3,6 @@ package dev.starling.data.source;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
-import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,11 +54,11 @@ final class FashionMnist {
         return named(IdxFolder.read(FOLDER, place, CLASSES, seed));
       }
     }
-    throw ShareableText.attach(
-        new DataException(
+    throw new DataException(
             "Fashion-MNIST is not installed: run 'apt-get install dataset-fashion-mnist', or name the folder of its four files with idx:DIR (looked in %s)"
-                .formatted(places.stream().map(Path::toString).collect(Collectors.joining(", ")))),
-        "Fashion-MNIST is not installed on this node: run 'apt-get install dataset-fashion-mnist' there");
+                .formatted(places.stream().map(Path::toString).collect(Collectors.joining(", "))))
+        .sharing(
+            "Fashion-MNIST is not installed on this node: run 'apt-get install dataset-fashion-mnist' there");
   }
 
   /** Adds the class names to Fashion-MNIST images or a subset of them. */

@@ -1,7 +1,6 @@
 package dev.starling.data.source;
 
 import dev.starling.data.DataException;
-import dev.starling.data.ShareableText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -71,8 +70,8 @@ final class OtherFormats {
     String text = new String(start, StandardCharsets.ISO_8859_1);
     for (Format format : FORMATS) {
       if (format.start().matcher(text).lookingAt()) {
-        throw ShareableText.attach(
-            new DataException(name + " is " + format.advice()), "the file is " + format.advice());
+        throw new DataException(name + " is " + format.advice())
+            .sharing("the file is " + format.advice());
       }
     }
   }

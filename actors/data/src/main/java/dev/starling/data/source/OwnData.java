@@ -4,7 +4,6 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
-import dev.starling.data.ShareableText;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.frozen.ReadingRule;
@@ -77,9 +76,8 @@ public final class OwnData {
 
   private static Path find(Path folder, HeldOutData run) {
     if (!Files.isDirectory(folder)) {
-      throw ShareableText.attach(
-          new DataException(folder + " is not a folder; it must contain " + WANTED),
-          "there is no such folder; it must contain " + WANTED);
+      throw new DataException(folder + " is not a folder; it must contain " + WANTED)
+          .sharing("there is no such folder; it must contain " + WANTED);
     }
     List<Path> sets = new ArrayList<>();
     if (IdxFolder.isPresent(folder)) {
@@ -101,22 +99,19 @@ public final class OwnData {
           .forEach(sets::add);
     }
     if (sets.isEmpty()) {
-      throw ShareableText.attach(
-          new DataException(folder + " contains no data; it must contain " + WANTED),
-          "the folder contains no data; it must contain " + WANTED);
+      throw new DataException(folder + " contains no data; it must contain " + WANTED)
+          .sharing("the folder contains no data; it must contain " + WANTED);
     }
     if (sets.size() > 1) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s contains more than one data set (%s); it must contain %s"
                   .formatted(
                       folder,
                       sets.stream()
                           .map(set -> nameOf(set, folder))
                           .collect(Collectors.joining(", ")),
-                      WANTED)),
-          "the folder contains %d data sets; it must contain " + WANTED,
-          sets.size());
+                      WANTED))
+          .sharing("the folder contains %d data sets; it must contain " + WANTED, sets.size());
     }
     return sets.get(0);
   }
@@ -179,11 +174,10 @@ public final class OwnData {
 
   private static void requireClasses(Path set, HeldOutData run) {
     if (run.sets().test().classes() == 0) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s contains images with class labels, but the run's data (%s) have a regression target"
-                  .formatted(set, run.source())),
-          "the data are images with class labels, but the run is a regression");
+                  .formatted(set, run.source()))
+          .sharing("the data are images with class labels, but the run is a regression");
     }
   }
 
@@ -196,14 +190,13 @@ public final class OwnData {
 
   private static DataSet requireAlike(DataSet own, HeldOutData run) {
     if (own.features() != run.sets().test().features()) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s has %s features, but the run's data (%s) have %s"
                   .formatted(
-                      own.name(), own.features(), run.source(), run.sets().test().features())),
-          "the data have %d features, but the run needs %d",
-          own.features(),
-          run.sets().test().features());
+                      own.name(), own.features(), run.source(), run.sets().test().features()))
+          .sharing(
+              "the data have %d features, but the run needs %d",
+              own.features(), run.sets().test().features());
     }
     return own;
   }

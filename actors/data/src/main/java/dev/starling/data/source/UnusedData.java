@@ -6,7 +6,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.RowLayout;
+import dev.starling.data.Listing;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.HoldOutColumn;
@@ -17,7 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,7 +41,8 @@ public final class UnusedData {
     List<String> notes = new ArrayList<>();
     List<String> columns = unusedColumns(source, data.schema());
     if (!columns.isEmpty()) {
-      notes.add(CANNOT_USE + "columns that it was not trained with: " + listed(columns));
+      notes.add(
+          CANNOT_USE + "columns that it was not trained with: " + Listing.of(columns, MAX_LISTED));
     }
     List<String> pooled = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
@@ -65,7 +66,7 @@ public final class UnusedData {
           CANNOT_USE
               + "new categories, or missing values where it had none"
               + affected
-              + listed(unknown));
+              + Listing.of(unknown, MAX_LISTED));
     } else if (!unknown.isEmpty()) {
       // The rows have lost the names of these categories, so the table is read again.
       DataSources.unknownCategories(source, data.schema())
@@ -75,21 +76,18 @@ public final class UnusedData {
       notes.add(
           "the continued model pools new categories with its rare ones"
               + affected
-              + listed(pooled));
+              + Listing.of(pooled, MAX_LISTED));
     }
     return notes;
   }
 
   /** Counts the rows in which none of the features from {@code first} on is 1. */
   private static long rowsWithoutCategory(DataSet rows, int first, int categories) {
-    RowLayout layout = rows.layout();
-    int value = layout.valueOf(first);
+    IntToDoubleFunction stored = rows.storedValues(first);
     IntPredicate hasNone =
-        layout.isOneHot(value)
-            ? row -> {
-              float feature = rows.storedRows()[row * layout.values() + value];
-              return feature < 0 || feature >= first + categories;
-            }
+        rows.layout().isOneHot(rows.layout().valueOf(first))
+            ? row ->
+                stored.applyAsDouble(row) < 0 || stored.applyAsDouble(row) >= first + categories
             : row ->
                 IntStream.range(first, first + categories)
                     .allMatch(feature -> rows.feature(row, feature) <= 0);
@@ -136,10 +134,5 @@ public final class UnusedData {
 
   private static String quoted(String name) {
     return "'" + TextCell.cut(name, NAME_COLUMNS_MAX) + "'";
-  }
-
-  private static String listed(List<String> items) {
-    return items.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
-        + (items.size() > MAX_LISTED ? " and %,d more".formatted(items.size() - MAX_LISTED) : "");
   }
 }

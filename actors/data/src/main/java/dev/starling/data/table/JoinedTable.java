@@ -30,16 +30,12 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -54,8 +50,6 @@ public final class JoinedTable extends TableInput {
   /** The value of {@link #setColumn} in a test row. */
   public static final String TEST = "test";
 
-  private static final Pattern ROW = Pattern.compile("\\brow (\\d{1,9})\\b");
-
   private static final int MAX_NOTES = 5;
 
   private final String name;
@@ -65,11 +59,6 @@ public final class JoinedTable extends TableInput {
   private final List<BiConsumer<Selection, Consumer<ColumnBlock>>> readers = new ArrayList<>();
 
   private final NumberText pointNumbers = new NumberText(false);
-
-  /**
-   * The origin of each row, by its line in the joined table, unless it follows the previous row.
-   */
-  private final NavigableMap<Long, Origin> origins = new TreeMap<>();
 
   private final Set<Note> notes = new LinkedHashSet<>();
 
@@ -86,8 +75,6 @@ public final class JoinedTable extends TableInput {
 
   /** The last line passed on; line 1 is the header. */
   private long line;
-
-  private record Origin(Path file, long row) {}
 
   /**
    * @param places where the file has each of the joined columns
@@ -297,7 +284,7 @@ public final class JoinedTable extends TableInput {
     for (int i = 0; i < rows.length; i++) {
       lines[i] = ++line;
       if (i == 0 || rows[i] != rows[i - 1] + 1) {
-        origins.put(line, new Origin(file, rows[i]));
+        addOrigin(line, file, rows[i]);
       }
     }
     Column set = Column.repeating(isTest ? TEST : "train", rows.length, pointNumbers);
@@ -341,14 +328,6 @@ public final class JoinedTable extends TableInput {
             .formatted(lacking, column, having));
   }
 
-  private Origin originOf(long joinedLine) {
-    Map.Entry<Long, Origin> before = origins.floorEntry(joinedLine);
-    return before == null
-        ? null
-        : new Origin(
-            before.getValue().file(), before.getValue().row() + joinedLine - before.getKey());
-  }
-
   /**
    * Returns the name of the column of clients: {@code site}, unless the files have such a column.
    */
@@ -384,16 +363,5 @@ public final class JoinedTable extends TableInput {
         .with("decimal", "point")
         .excluding(clientColumn())
         .excluding(setColumn());
-  }
-
-  @Override
-  public String withOwnRows(String message) {
-    return ROW.matcher(message)
-        .replaceAll(
-            match -> {
-              Origin origin = originOf(Long.parseLong(match.group(1)));
-              return Matcher.quoteReplacement(
-                  origin == null ? match.group() : "row " + origin.row() + " of " + origin.file());
-            });
   }
 }

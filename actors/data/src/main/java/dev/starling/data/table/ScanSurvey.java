@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import dev.starling.data.Bytes;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
@@ -23,12 +24,9 @@ import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.ColumnSurvey;
 import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.table.survey.TotalRows;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import java.io.DataOutput;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -210,46 +208,34 @@ public final class ScanSurvey {
   }
 
   public byte[] toBytes() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      if (cells != null) {
-        cells.requireWholeRows().write(out);
-      }
+    return Bytes.of(this::write);
+  }
 
-      trainingWeights.write(out);
-      for (long[] counter : counters()) {
-        for (long rows : counter) {
-          out.writeLong(rows);
-        }
-      }
-      for (byte[] block : sample) {
-        out.writeInt(block.length);
-        out.write(block);
-      }
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
+  private void write(DataOutput out) throws IOException {
+    if (cells != null) {
+      cells.requireWholeRows().write(out);
     }
-    return bytes.toByteArray();
+    trainingWeights.write(out);
+    for (long[] counter : counters()) {
+      for (long rows : counter) {
+        out.writeLong(rows);
+      }
+    }
+    for (byte[] block : sample) {
+      Bytes.writeArray(out, block);
+    }
   }
 
   /** Adds the {@link #toBytes} of the next chunk. */
   public void merge(byte[] chunk) {
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(chunk))) {
-      if (cells != null) {
-        cells.merge(in);
-      }
-
-      trainingWeights.merge(in);
-      for (long[] counter : counters()) {
-        for (int i = 0; i < counter.length; i++) {
-          counter[i] += in.readLong();
-        }
-      }
-      while (in.available() > 0) {
-        sample.add(in.readNBytes(in.readInt()));
-      }
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
+    ByteBuffer in = ByteBuffer.wrap(chunk);
+    if (cells != null) {
+      cells.merge(in);
+    }
+    trainingWeights.merge(in);
+    counters().forEach(counter -> Arrays.setAll(counter, i -> counter[i] + in.getLong()));
+    while (in.hasRemaining()) {
+      sample.add(Bytes.readArray(in));
     }
   }
 

@@ -3,7 +3,6 @@ package dev.starling.data.table;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Parallel;
-import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
@@ -272,11 +271,9 @@ record TableSamples(
   }
 
   private static DataException missingValue(String file, long line, String column) {
-    return ShareableText.attach(
-        new DataException(
+    return new DataException(
             "%s: row %d, %s has a missing value (use --missing fill to impute it, or --missing drop to skip the row)"
-                .formatted(file, line, column)),
-        "row %d has a missing value; use --missing fill or drop",
-        line);
+                .formatted(file, line, column))
+        .sharing("row %d has a missing value; use --missing fill or drop", line);
   }
 }

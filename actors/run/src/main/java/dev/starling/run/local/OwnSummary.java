@@ -1,5 +1,6 @@
 package dev.starling.run.local;
 
+import dev.starling.data.Bytes;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.preprocessing.CategoryIndex;
@@ -7,19 +8,17 @@ import dev.starling.data.preprocessing.FeatureHistogram;
 import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.OwnData;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutput;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 
 /** The summaries that a node computes of its own table, and their encoding as bytes. */
 public enum OwnSummary {
@@ -34,40 +33,31 @@ public enum OwnSummary {
 
   /** Summarizes the table in a node's data directory, under the schema of {@code run}; blocks. */
   public byte[] of(Path folder, HeldOutData run) {
+    return Bytes.of(out -> write(out, folder, run));
+  }
+
+  private void write(DataOutput out, Path folder, HeldOutData run) throws IOException {
     DataSchema schema = run.sets().schema();
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      if (this == HISTOGRAMS) {
-        write(
-            out,
-            TableHistograms.of(schema, OwnData.read(folder, run), OwnSummary::binnedWithExtremes));
-        return bytes.toByteArray();
-      }
-      List<CategoryIndex> counted = OwnData.countCategories(folder, run);
-      List<FeatureColumn> columns = schema.categoricalColumns();
-      for (int i = 0; i < columns.size(); i++) {
-        if (this == CATEGORIES) {
-          counted.get(i).write(out);
-        } else {
-          out.writeLong(unknownRows(columns.get(i), counted.get(i)));
-        }
-      }
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
+    if (this == HISTOGRAMS) {
+      write(
+          out,
+          TableHistograms.of(schema, OwnData.read(folder, run), OwnSummary::binnedWithExtremes));
+      return;
     }
-    return bytes.toByteArray();
+    Iterator<CategoryIndex> counted = OwnData.countCategories(folder, run).iterator();
+    for (FeatureColumn column : schema.categoricalColumns()) {
+      if (this == CATEGORIES) {
+        counted.next().write(out);
+      } else {
+        out.writeLong(unknownRows(column, counted.next()));
+      }
+    }
   }
 
   private static long unknownRows(FeatureColumn column, CategoryIndex counted) {
-    CategoryIndex known = CategoryIndex.of(column.categories());
-    long rows = 0;
-    for (int i = 0; i < counted.size(); i++) {
-      String category = counted.category(i);
-      if (known.find(category) < 0 && !category.equals(FeatureColumn.MISSING)) {
-        rows += counted.count(i);
-      }
-    }
-    return rows;
+    Set<String> known = new HashSet<>(column.categories());
+    known.add(FeatureColumn.MISSING);
+    return counted.total() - counted.count(List.copyOf(known));
   }
 
   /** Keeps the least and the greatest number, because an embedding is constant beyond its knots. */
@@ -111,15 +101,7 @@ public enum OwnSummary {
         schema.categoricalColumns().stream()
             .map(column -> new CategoryIndex(Integer.MAX_VALUE))
             .toList();
-    for (byte[] summary : nodes) {
-      try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(summary))) {
-        for (CategoryIndex column : merged) {
-          column.merge(in);
-        }
-      } catch (IOException error) {
-        throw new UncheckedIOException(error);
-      }
-    }
+    nodes.stream().map(ByteBuffer::wrap).forEach(in -> merged.forEach(column -> column.merge(in)));
     return merged;
   }
 

@@ -3,7 +3,6 @@ package dev.starling.data.table.encoding;
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
-import dev.starling.data.ShareableText;
 import dev.starling.data.TimeFeatures;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
@@ -182,14 +181,14 @@ public record ColumnEncoder(
 
   private DataException invalid(String file, long line, String cell) {
     String expected = time == null ? "a finite number" : "a date such as 2024-01-31";
-    return ShareableText.attach(
-        new DataException(
+    return new DataException(
             "%s: row %d, %s contains '%s'; expected %s%s"
                 .formatted(
-                    file, line, name, cell, expected, time == null ? "" : " or 2024-01-31T17:30")),
-        "row %d, column %d is not " + expected + "; correct it or leave it empty",
-        line,
-        column + 1L);
+                    file, line, name, cell, expected, time == null ? "" : " or 2024-01-31T17:30"))
+        .sharing(
+            "row %d, column %d is not " + expected + "; correct it or leave it empty",
+            line,
+            column + 1L);
   }
 
   /** Returns for each row the first column that has a missing value; null for a complete row. */

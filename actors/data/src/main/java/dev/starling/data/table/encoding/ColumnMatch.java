@@ -3,7 +3,6 @@ package dev.starling.data.table.encoding;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.ShareableText;
 import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableOptions;
@@ -53,12 +52,11 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
   /** Returns the target column of a table that must have one. */
   public int requireTarget(String file, TableFormat format, DataSchema schema) {
     if (target < 0) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s lacks the target column '%s'; specify it with --target; %s"
                   .formatted(
-                      file, schema.target().name(), format.namesNear(schema.target().name()))),
-          "the table lacks the run's target column; its name must match exactly");
+                      file, schema.target().name(), format.namesNear(schema.target().name())))
+          .sharing("the table lacks the run's target column; its name must match exactly");
     }
     return target;
   }
@@ -87,12 +85,9 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
 
   private static void requireAsMany(String file, int there, int wanted) {
     if (there != wanted) {
-      throw ShareableText.attach(
-          new DataException(
-              "%s has %d feature columns, but %d are needed".formatted(file, there, wanted)),
-          "the table has %d feature columns, but the run needs %d",
-          there,
-          wanted);
+      throw new DataException(
+              "%s has %d feature columns, but %d are needed".formatted(file, there, wanted))
+          .sharing("the table has %d feature columns, but the run needs %d", there, wanted);
     }
   }
 
@@ -104,8 +99,7 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
             .mapToObj(wanted::get)
             .toList();
     if (!lacking.isEmpty() || places.size() > wanted.size()) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s has %s, but the model needs %s"
                   .formatted(
                       file,
@@ -117,10 +111,10 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
                           : ColumnNames.listed(
                                   lacking.stream().map(name -> "'" + name + "'").toList())
                               + "; "
-                              + format.namesNear(lacking.get(0)))),
-          "the table lacks %d of the run's %d feature columns; names must match exactly",
-          lacking.size(),
-          wanted.size());
+                              + format.namesNear(lacking.get(0))))
+          .sharing(
+              "the table lacks %d of the run's %d feature columns; names must match exactly",
+              lacking.size(), wanted.size());
     }
   }
 

@@ -8,12 +8,11 @@ import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -77,9 +76,9 @@ public final class FrequentCategories {
    * learnt, which takes three rows. A text column of many values is otherwise dropped.
    */
   static boolean repeat(CategoryIndex counted) {
-    long[] counts = IntStream.range(0, counted.size()).mapToLong(counted::count).toArray();
-    return 4 * Arrays.stream(counts).filter(rows -> rows >= TableOptions.MIN_CATEGORY_ROWS).sum()
-        >= Arrays.stream(counts).sum();
+    LongStream counts = IntStream.range(0, counted.size()).mapToLong(counted::count);
+    return 4 * counts.filter(rows -> rows >= TableOptions.MIN_CATEGORY_ROWS).sum()
+        >= counted.total();
   }
 
   /**
@@ -94,14 +93,10 @@ public final class FrequentCategories {
     }
     ColumnEncoder encoder =
         ColumnEncoder.of(-1, inferred, options.numbers(false), options.reading());
-    Map<String, Long> rows = new HashMap<>();
-    for (int index = 0; index < counted.size(); index++) {
-      rows.put(counted.category(index), counted.count(index));
-    }
+    Map<String, Long> rows = counted.counts();
     long missing = Objects.requireNonNullElse(rows.remove(FeatureColumn.MISSING), 0L);
-    long present = rows.values().stream().mapToLong(Long::longValue).sum();
     ColumnSummary training = beforeTrainingRows(encoder);
-    training.add(new ColumnSummary(present, missing, new Moments(), rows));
+    training.add(new ColumnSummary(counted.total() - missing, missing, new Moments(), rows));
     boolean isPooled =
         counted.hasOverflowed()
             || of(training.categories(), options).size() < training.categories().size();

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * Infers from a file's targets whether the task is classification or regression.
@@ -92,7 +91,7 @@ public final class LabelGuess {
     }
     if (!classification
         && texts.categories().stream().allMatch(TimeText::resemblesTime)
-        && (texts.hasOverflowed() || 2L * values.length > total(texts))) {
+        && (texts.hasOverflowed() || 2L * values.length > texts.total())) {
       throw new DataException(
           "%s: %s holds dates, which cannot be the target; choose another column with --target"
               .formatted(file, column));
@@ -114,9 +113,8 @@ public final class LabelGuess {
    */
   private boolean hasTextLabels(CategoryIndex texts, double[] values) {
     long textCells = 0;
-    long all = 0;
     int firstText = -1;
-    boolean repeat = 2L * values.length <= total(texts);
+    boolean repeat = 2L * values.length <= texts.total();
     for (int i = 0; i < values.length; i++) {
       boolean isText =
           isCode(texts.category(i), values[i])
@@ -124,19 +122,17 @@ public final class LabelGuess {
               || (Double.isNaN(values[i]) && !isMissing(texts.category(i)));
       firstText = isText && firstText < 0 ? i : firstText;
       textCells += isText ? texts.count(i) : 0;
-      all += texts.count(i);
     }
-    if (textCells > 0 && !classification && isStray(textCells, all) && values.length > 2) {
+    if (textCells > 0
+        && !classification
+        && isStray(textCells, texts.total())
+        && values.length > 2) {
       throw new DataException(
           ("%s: row %d has the target '%s' where nearly all others are numbers; correct it, "
                   + "or use --task classification if it is a class")
               .formatted(file, texts.line(firstText), texts.category(firstText)));
     }
     return textCells > 0;
-  }
-
-  private static long total(CategoryIndex texts) {
-    return IntStream.range(0, texts.size()).mapToLong(texts::count).sum();
   }
 
   /** Returns whether the cell is a missing value in a numeric column. */
@@ -164,10 +160,8 @@ public final class LabelGuess {
     }
     Set<Double> whole = new TreeSet<>();
     long stray = 0;
-    long all = 0;
     int firstStray = -1;
     for (int i = 0; i < values.length; i++) {
-      all += texts.count(i);
       if (values[i] == Math.rint(values[i])) {
         whole.add(values[i]);
       } else if (!isMissing(texts.category(i))) {
@@ -176,6 +170,7 @@ public final class LabelGuess {
       }
     }
     int count = whole.size();
+    long all = texts.total();
     if (count < 2 || count > TableSurvey.GUESSED_CLASSES_MAX || 2L * count > all - stray) {
       return false;
     }

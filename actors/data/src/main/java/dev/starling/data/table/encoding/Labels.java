@@ -1,7 +1,6 @@
 package dev.starling.data.table.encoding;
 
 import dev.starling.data.DataException;
-import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.table.block.Column;
@@ -88,12 +87,10 @@ public record Labels(
     double value = numbers.of(text);
     value = Double.isNaN(value) ? NumberText.parseBoolean(text) : value;
     if (Double.isNaN(value)) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s: row %d, %s contains '%s'; expected a numeric regression target"
-                  .formatted(file, line, column, text)),
-          "the target in row %d is not a number, which regression needs",
-          line);
+                  .formatted(file, line, column, text))
+          .sharing("the target in row %d is not a number, which regression needs", line);
     }
     return value;
   }
@@ -107,13 +104,11 @@ public record Labels(
             ? Spelling.indicesOf(classes).getOrDefault(Spelling.of(text, value, false), -1)
             : index;
     if (index < 0) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s: row %d has the label '%s'; the classes are %s"
-                  .formatted(file, line, text, ColumnNames.listed(classes))),
-          "the label in row %d is not one of the %d classes of the run",
-          line,
-          classes.size());
+                  .formatted(file, line, text, ColumnNames.listed(classes)))
+          .sharing(
+              "the label in row %d is not one of the %d classes of the run", line, classes.size());
     }
     return index;
   }

@@ -1,12 +1,11 @@
 package dev.starling.data.table.encoding;
 
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -18,8 +17,10 @@ public final class UnknownCategories {
   private static final int MAX_LISTED = 3;
 
   private final ColumnEncoder column;
-  private final Set<String> named = new LinkedHashSet<>();
-  private boolean hasMore;
+
+  /** One more than are listed, which shows that there are others. */
+  private final CategoryIndex named = new CategoryIndex(MAX_LISTED + 1);
+
   private long rows;
 
   public UnknownCategories(ColumnEncoder column) {
@@ -35,16 +36,8 @@ public final class UnknownCategories {
     for (int entry = 0; entry < counts.length; entry++) {
       if (!column.isMissing(cells, entry) && column.value(cells, entry) < 0) {
         rows += counts[entry];
-        name(cells.text(entry));
+        named.addRows(cells.text(entry), counts[entry]);
       }
-    }
-  }
-
-  private void name(String category) {
-    if (named.size() < MAX_LISTED) {
-      named.add(category);
-    } else {
-      hasMore |= !named.contains(category);
     }
   }
 
@@ -53,28 +46,21 @@ public final class UnknownCategories {
     return rows == 0
         ? Optional.empty()
         : Optional.of(
-            ("column '%s': %s %s%s, not seen in training and treated as unknown; known "
-                    + "categories: %s")
+            "column '%s': %s %s, not seen in training and treated as unknown; known categories: %s"
                 .formatted(
                     column.name(),
                     rows == 1 ? "1 row contains" : "%,d rows contain".formatted(rows),
-                    quoted(List.copyOf(named)),
-                    hasMore ? " and others" : "",
-                    known()));
+                    listed(named),
+                    listed(column.categories())));
   }
 
-  private String known() {
-    List<String> categories =
-        column.categories().categories().stream()
-            .filter(category -> !category.equals(FeatureColumn.MISSING))
-            .toList();
-    return quoted(categories.subList(0, Math.min(MAX_LISTED, categories.size())))
-        + (categories.size() > MAX_LISTED ? " and others" : "");
-  }
-
-  private static String quoted(List<String> categories) {
-    return categories.stream()
-        .map(category -> "'" + category + "'")
-        .collect(Collectors.joining(", "));
+  private static String listed(CategoryIndex index) {
+    List<String> all =
+        index.categories().stream().filter(each -> !each.equals(FeatureColumn.MISSING)).toList();
+    return all.stream()
+            .limit(MAX_LISTED)
+            .map(each -> "'" + each + "'")
+            .collect(Collectors.joining(", "))
+        + (all.size() > MAX_LISTED ? " and others" : "");
   }
 }

@@ -1,7 +1,6 @@
 package dev.starling.data.table.format;
 
 import dev.starling.data.DataException;
-import dev.starling.data.ShareableText;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.io.LineNumberReader;
@@ -111,7 +110,7 @@ final class Arff implements RowSyntax {
       }
     }
     String cause = " is an ARFF file without a line @data";
-    throw ShareableText.attach(new DataException(name + cause), "the file" + cause);
+    throw new DataException(name + cause).sharing("the file" + cause);
   }
 
   private static Attribute attribute(ArffTokens tokens) {

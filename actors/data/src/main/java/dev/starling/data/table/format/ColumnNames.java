@@ -1,5 +1,6 @@
 package dev.starling.data.table.format;
 
+import dev.starling.data.Listing;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Makes column names unique, so that a model finds each of its columns again. */
 public final class ColumnNames {
@@ -27,8 +27,7 @@ public final class ColumnNames {
 
   /** Lists the first names for a message. */
   public static String listed(List<String> names) {
-    return names.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
-        + (names.size() > MAX_LISTED ? " and so on" : "");
+    return Listing.of(names, MAX_LISTED);
   }
 
   /** Renames repetitions as pandas does: value, value.1, value.2. Empty names stay empty. */

@@ -5,13 +5,14 @@ import static dev.starling.data.table.format.PartFolder.nameOf;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.data.DataException;
-import dev.starling.data.ShareableText;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -67,10 +69,6 @@ public final class DeadFiles {
     DEAD
   }
 
-  private interface Log {
-    Evidence read(Path root, List<Path> files) throws IOException;
-  }
-
   private DeadFiles() {}
 
   /** Names the table format whose root a folder is. */
@@ -100,67 +98,57 @@ public final class DeadFiles {
       }
     }
     Map<Evidence, String> found = new EnumMap<>(Evidence.class);
-    below.forEach(
-        (root, own) -> {
-          formatOf(root)
-              .ifPresent(
-                  format ->
-                      found.put(
-                          read(
-                              switch (format) {
-                                case DELTA -> DeadFiles::delta;
-                                case HUDI -> (any, all) -> hudi(all);
-                                default -> DeadFiles::iceberg;
-                              },
-                              root,
-                              own),
-                          format));
-          if (Files.isDirectory(root.resolve("_spark_metadata"))) {
-            found.put(read(DeadFiles::stream, root, own), "a Spark stream (_spark_metadata)");
-          }
-          List<Path> direct = own.stream().filter(file -> root.equals(file.getParent())).toList();
-          if (!direct.isEmpty() && !list(root, "_(committed|started)_.*").isEmpty()) {
-            found.put(read(DeadFiles::commits, root, direct), "Databricks' commits (_committed_*)");
-          }
-          if (direct.stream().map(PartFolder::nameOf).anyMatch(DUCKLAKE_FILE.asPredicate())) {
-            found.put(duckLake(root, reading), "a DuckLake table");
-          }
-        });
+    below.forEach((root, own) -> collect(root, own, reading, found));
     boolean isDead = found.containsKey(Evidence.DEAD);
-    Optional<String> reason =
-        Optional.ofNullable(found.get(isDead ? Evidence.DEAD : Evidence.UNKNOWN))
-            .map(
-                format ->
-                    " has files of %s that %s deleted, replaced or uncommitted rows; %s"
-                        .formatted(format, isDead ? "hold" : "may hold", ADVICE));
+    String format = found.get(isDead ? Evidence.DEAD : Evidence.UNKNOWN);
+    String reason =
+        " has files of %s that %s deleted, replaced or uncommitted rows; %s"
+            .formatted(format, isDead ? "hold" : "may hold", ADVICE);
     if (isDead && reading.has(ReadingRule.DEAD_FILES)) {
-      throw ShareableText.attach(
-          new DataException(source + reason.orElseThrow()), "the folder" + reason.orElseThrow());
+      throw new DataException(source + reason).sharing("the folder" + reason);
     }
-    return reason.map(text -> Note.warning(source + text));
+    return format == null ? Optional.empty() : Optional.of(Note.warning(source + reason));
   }
 
-  private static Evidence read(Log log, Path root, List<Path> files) {
+  /** Adds the evidence of each log in {@code root}, with the phrase that names its table. */
+  private static void collect(
+      Path root, List<Path> files, ReadingVersion reading, Map<Evidence, String> found) {
+    switch (formatOf(root).orElse("")) {
+      case DELTA -> found.put(read(() -> delta(root, files)), DELTA);
+      case HUDI -> found.put(hudi(files), HUDI);
+      case ICEBERG -> found.put(read(() -> iceberg(root, files)), ICEBERG);
+      default -> {}
+    }
+    if (Files.isDirectory(root.resolve("_spark_metadata"))) {
+      found.put(read(() -> stream(root, files)), "a Spark stream (_spark_metadata)");
+    }
+    List<Path> direct = files.stream().filter(file -> root.equals(file.getParent())).toList();
+    if (!direct.isEmpty() && !list(root, "_(committed|started)_.*").isEmpty()) {
+      found.put(read(() -> commits(root, direct)), "Databricks' commits (_committed_*)");
+    }
+    if (direct.stream().map(PartFolder::nameOf).anyMatch(DUCKLAKE_FILE.asPredicate())) {
+      found.put(duckLake(root, reading), "a DuckLake table");
+    }
+  }
+
+  private static Evidence read(Supplier<Evidence> log) {
     try {
-      return log.read(root, files);
-    } catch (IOException | IllegalArgumentException unreadable) {
+      return log.get();
+    } catch (UncheckedIOException | IllegalArgumentException unreadable) {
       return Evidence.UNKNOWN;
     }
   }
 
   /** Replays the commits. A file that only a checkpoint lists stays unknown. */
-  private static Evidence delta(Path root, List<Path> files) throws IOException {
+  private static Evidence delta(Path root, List<Path> files) {
     Map<String, Evidence> states = new HashMap<>();
     for (Path commit : list(root.resolve("_delta_log"), "\\d+\\.json")) {
-      List<JsonNode> actions = lines(commit);
+      List<JsonNode> actions = entries(commit);
       actions.forEach(action -> states.put(pathOf(action.path("remove")), Evidence.DEAD));
-      actions.stream()
-          .map(action -> action.path("add"))
-          .forEach(
-              add ->
-                  states.put(
-                      pathOf(add),
-                      add.hasNonNull("deletionVector") ? Evidence.DEAD : Evidence.ALIVE));
+      for (JsonNode action : actions) {
+        boolean hasDeletes = action.path("add").hasNonNull("deletionVector");
+        states.put(pathOf(action.path("add")), hasDeletes ? Evidence.DEAD : Evidence.ALIVE);
+      }
     }
     return worst(
         files,
@@ -179,25 +167,20 @@ public final class DeadFiles {
 
   /** Looks for two versions of a file group, which are named GROUP_TOKEN_INSTANT. */
   private static Evidence hudi(List<Path> files) {
-    return files.stream()
-                .map(file -> file.toString().replaceFirst("_[-\\d]+_\\d+\\.parquet$", ""))
-                .distinct()
-                .count()
-            < files.size()
-        ? Evidence.DEAD
-        : Evidence.UNKNOWN;
+    Stream<String> groups =
+        files.stream().map(file -> file.toString().replaceFirst("_[-\\d]+_\\d+\\.parquet$", ""));
+    return groups.distinct().count() < files.size() ? Evidence.DEAD : Evidence.UNKNOWN;
   }
 
   /** Compares the number of files with that of the current snapshot; the manifests are in Avro. */
-  private static Evidence iceberg(Path root, List<Path> files) throws IOException {
+  private static Evidence iceberg(Path root, List<Path> files) {
     Path newest =
         Collections.max(
             icebergVersions(root),
             Comparator.comparing(
                 file -> new BigInteger(nameOf(file).replaceFirst("\\D*(\\d*).*", "0$1"))));
     long data = files.stream().filter(file -> file.startsWith(root.resolve("data"))).count();
-    try (InputStream in = DataFile.open(newest)) {
-      JsonNode table = JSON.readTree(in);
+    for (JsonNode table : entries(newest)) {
       for (JsonNode snapshot : table.path("snapshots")) {
         if (snapshot.path("snapshot-id").equals(table.path("current-snapshot-id"))
             && data > snapshot.path("summary").path("total-data-files").asLong(data)) {
@@ -215,10 +198,10 @@ public final class DeadFiles {
   /**
    * A streaming sink lists every valid file. Its paths are absolute, so a copy has only the names.
    */
-  private static Evidence stream(Path root, List<Path> files) throws IOException {
+  private static Evidence stream(Path root, List<Path> files) {
     Set<String> valid = new HashSet<>();
     for (Path batch : list(root.resolve("_spark_metadata"), "\\d+(\\.compact)?")) {
-      lines(batch).forEach(entry -> valid.add(pathOf(entry).replaceFirst(".*/", "")));
+      entries(batch).forEach(entry -> valid.add(pathOf(entry).replaceFirst(".*/", "")));
     }
     // A subfolder that is no partition holds another table.
     return worst(
@@ -232,12 +215,13 @@ public final class DeadFiles {
   }
 
   /** A file is dead if a commit has removed it, or if its transaction has not added it. */
-  private static Evidence commits(Path root, List<Path> files) throws IOException {
+  private static Evidence commits(Path root, List<Path> files) {
     Map<String, Evidence> states = new HashMap<>();
     for (Path marker : list(root, "_committed_.*")) {
-      JsonNode commit = JSON.readTree(marker.toFile());
-      commit.path("added").forEach(name -> states.putIfAbsent(name.asText(), Evidence.ALIVE));
-      commit.path("removed").forEach(name -> states.put(name.asText(), Evidence.DEAD));
+      for (JsonNode commit : entries(marker)) {
+        commit.path("added").forEach(name -> states.putIfAbsent(name.asText(), Evidence.ALIVE));
+        commit.path("removed").forEach(name -> states.put(name.asText(), Evidence.DEAD));
+      }
     }
     return worst(
         files,
@@ -255,14 +239,15 @@ public final class DeadFiles {
     return Collections.max(files.stream().map(state).toList());
   }
 
-  private static List<JsonNode> lines(Path log) throws IOException {
-    List<JsonNode> entries = new ArrayList<>();
-    for (String line : Files.readAllLines(log)) {
-      if (line.startsWith("{")) {
-        entries.add(JSON.readTree(line));
-      }
+  /** Returns the JSON objects of a log, without the version line that a stream puts first. */
+  private static List<JsonNode> entries(Path log) {
+    try (InputStream in = DataFile.open(log)) {
+      String text =
+          new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceFirst("^v\\d+", "");
+      return JSON.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll();
+    } catch (IOException error) {
+      throw new UncheckedIOException(error);
     }
-    return entries;
   }
 
   private static String pathOf(JsonNode entry) {

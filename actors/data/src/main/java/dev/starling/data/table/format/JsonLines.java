@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.starling.data.DataException;
-import dev.starling.data.ShareableText;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
@@ -74,7 +73,7 @@ record JsonLines(List<String> names, String nanCell) implements RowSyntax {
       String cause =
           " is a JSON document without one object per sample: write JSON lines, as pandas'"
               + " to_json(orient='records', lines=True) does";
-      throw ShareableText.attach(new DataException(file.name() + cause), "the file" + cause);
+      throw new DataException(file.name() + cause).sharing("the file" + cause);
     }
     List<String> names = new ArrayList<>(keys);
     names.add(names.remove(firstKeys[0] - 1));

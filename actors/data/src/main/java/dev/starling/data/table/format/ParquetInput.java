@@ -4,7 +4,6 @@ import dev.starling.data.ColumnList;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.ShareableText;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.parquet.ParquetType;
@@ -178,9 +177,8 @@ final class ParquetInput extends TableInput {
     if (names.isEmpty() || file.repeated().stream().anyMatch(options.keep()::contains)) {
       String reason =
           " has lists or maps that cannot be features; only lists of numbers of one length can";
-      throw ShareableText.attach(
-          new DataException(name() + reason + ": " + ColumnNames.listed(file.repeated())),
-          "the file" + reason);
+      throw new DataException(name() + reason + ": " + ColumnNames.listed(file.repeated()))
+          .sharing("the file" + reason);
     }
     TableLimits.requireColumns(name(), 1, names.size());
     boolean hasTypes = options.reading().has(ReadingRule.STORED_TYPES);

@@ -270,14 +270,13 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
   }
 
   private DataException refused(String reason) {
-    return ShareableText.attach(new DataException(path + " " + reason), "the folder " + reason);
+    return new DataException(path + " " + reason).sharing("the folder " + reason);
   }
 
   /** Returns the error for a part; {@code reason} must be a constant. */
   DataException refused(Part part, String reason) {
     return numbered(
-        part,
-        ShareableText.attach(new DataException(part.path() + " " + reason), "the file " + reason));
+        part, new DataException(part.path() + " " + reason).sharing("the file " + reason));
   }
 
   /** Runs a step that reads {@code part}, and adds the part's number to a shareable error. */

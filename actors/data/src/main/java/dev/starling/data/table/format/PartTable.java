@@ -2,7 +2,6 @@ package dev.starling.data.table.format;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.ShareableText;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.parquet.ParquetType;
@@ -23,17 +22,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,8 +40,6 @@ import java.util.stream.Stream;
  * translates the numbers back. Used by one thread.
  */
 public final class PartTable extends TableInput {
-  private static final Pattern ROW = Pattern.compile("\\b(row|line) (\\d{1,18})\\b(?! of )");
-
   /** The lines of a part that is read on its own start at a multiple of this. */
   private static final long LINES_PER_PART = 1L << 36;
 
@@ -56,9 +49,6 @@ public final class PartTable extends TableInput {
   private final List<Note> notes = new ArrayList<>();
   private final Map<PartFolder.Part, TableInput> inputs = new LinkedHashMap<>();
   private final Map<PartFolder.Part, TableFormat> formats = new HashMap<>();
-
-  /** The parts that have been read, by the number of lines before them. */
-  private final NavigableMap<Long, Path> starts = new TreeMap<>();
 
   private final PartFolder.Part largest;
   private boolean isNumberedApart;
@@ -107,9 +97,7 @@ public final class PartTable extends TableInput {
   @Override
   public TableFormat format(TableOptions options, DataSchema known) {
     List<Note> allNotes = new ArrayList<>(notes);
-    DeadFiles.check(
-            folder.path(), parts.stream().map(PartFolder.Part::path).toList(), options.reading())
-        .ifPresent(allNotes::add);
+    DeadFiles.check(folder.path(), paths(), options.reading()).ifPresent(allNotes::add);
     TableFormat text =
         inputs.get(largest) instanceof ParquetInput
             ? null
@@ -248,7 +236,7 @@ public final class PartTable extends TableInput {
       if (isNumberedApart) {
         lines = slice * LINES_PER_PART;
       } else {
-        starts.put(lines, parts.get(slice).path());
+        markStart(parts.get(slice), lines);
       }
       lines += submitPart(parts.get(slice), lines, selection, tasks);
     }
@@ -259,7 +247,7 @@ public final class PartTable extends TableInput {
   public void numberSlicesApart() {
     isNumberedApart = true;
     for (int slice = 0; slice < parts.size(); slice++) {
-      starts.put(slice * LINES_PER_PART, parts.get(slice).path());
+      markStart(parts.get(slice), slice * LINES_PER_PART);
     }
   }
 
@@ -387,11 +375,10 @@ public final class PartTable extends TableInput {
             name -> {
               throw folder.numbered(
                   part,
-                  ShareableText.attach(
-                      new DataException(
+                  new DataException(
                           "%s has a column '%s', unlike %s%s"
-                              .formatted(part.path(), name, other.path(), rule)),
-                      "the file differs in its columns from another part" + rule));
+                              .formatted(part.path(), name, other.path(), rule))
+                      .sharing("the file differs in its columns from another part" + rule));
             });
   }
 
@@ -401,19 +388,17 @@ public final class PartTable extends TableInput {
    * @param allNotes receives notes on how the folder is read
    */
   public TextFile lines(List<Note> allNotes, ReadingVersion reading) {
-    DeadFiles.check(folder.path(), parts.stream().map(PartFolder.Part::path).toList(), reading)
-        .ifPresent(allNotes::add);
+    DeadFiles.check(folder.path(), paths(), reading).ifPresent(allNotes::add);
     allNotes.addAll(notes);
     if (!largest.partition().isEmpty()) {
       allNotes.add(Note.of("key=value folders give no feature in LIBSVM format"));
     }
     long lines = 0;
     for (PartFolder.Part part : inputs.keySet()) {
-      starts.put(lines, part.path());
+      markStart(part, lines);
       lines += folder.reading(part, () -> countLines(part.path()));
     }
-    List<Path> files = List.copyOf(starts.values());
-    return asText.apply(largest.path()).from(name(), () -> new JoinedLines(files));
+    return asText.apply(largest.path()).from(name(), () -> new JoinedLines(paths()));
   }
 
   private long countLines(Path file) {
@@ -429,21 +414,11 @@ public final class PartTable extends TableInput {
     }
   }
 
-  @Override
-  public String withOwnRows(String message) {
-    return ROW.matcher(message)
-        .replaceAll(
-            match -> {
-              long line = Long.parseLong(match.group(2));
-              Map.Entry<Long, Path> start = starts.lowerEntry(line);
-              return Matcher.quoteReplacement(
-                  start == null
-                      ? match.group()
-                      : "%s %d of %s"
-                          .formatted(
-                              match.group(1),
-                              line - start.getKey(),
-                              folder.path().relativize(start.getValue())));
-            });
+  private void markStart(PartFolder.Part part, long linesBefore) {
+    addOrigin(linesBefore + 1, folder.path().relativize(part.path()), 1);
+  }
+
+  private List<Path> paths() {
+    return parts.stream().map(PartFolder.Part::path).toList();
   }
 }

@@ -1,7 +1,6 @@
 package dev.starling.data.table.format;
 
 import dev.starling.data.DataException;
-import dev.starling.data.ShareableText;
 import java.io.IOException;
 import java.io.Reader;
 
@@ -40,12 +39,8 @@ final class QuoteLimit extends Reader {
     } else if (hasLineBreak && charsInCell > MAX_CHARS) {
       String reason =
           "row %d, column %d opens a quote that is not closed within %,d characters, the limit for a cell with line breaks; close the quote, or remove the cell's line breaks";
-      throw ShareableText.attach(
-          new DataException(name + ": " + reason.formatted(line, cells + 1, MAX_CHARS)),
-          reason,
-          line,
-          cells + 1L,
-          MAX_CHARS);
+      throw new DataException(name + ": " + reason.formatted(line, cells + 1, MAX_CHARS))
+          .sharing(reason, line, cells + 1L, MAX_CHARS);
     }
     int count = text.read(buffer, offset, length);
     for (int i = offset; i < offset + count && !hasLineBreak; i++) {

@@ -1,11 +1,12 @@
 package dev.starling.data.table.format;
 
 import dev.starling.data.DataException;
-import dev.starling.data.ShareableText;
 import dev.starling.data.text.TextCell;
 
 /** Creates the errors of row parsers, whose details stay on the node that read the file. */
 public final class RowErrors {
+  private static final int MAX_DETAIL_COLUMNS = 160;
+
   private RowErrors() {}
 
   /**
@@ -14,31 +15,26 @@ public final class RowErrors {
    */
   static DataException of(String file, long line, String cause, String detail) {
     String local = "%s: row %d %s".formatted(file, line, cause);
-    return ShareableText.attach(
-        new DataException(detail.isEmpty() ? local : local + " (" + shortened(detail) + ")"),
-        "row %d " + cause,
-        line);
+    return new DataException(
+            detail.isEmpty()
+                ? local
+                : local + " (" + TextCell.cut(detail, MAX_DETAIL_COLUMNS) + ")")
+        .sharing("row %d " + cause, line);
   }
 
   /** Returns the error for a row with another number of cells than the table has columns. */
   public static DataException misfit(
       String file, long line, int cells, int columns, boolean mayLackQuote) {
-    return ShareableText.attach(
-        new DataException(
+    return new DataException(
             "%s: row %d has %d columns where most have %d%s"
                 .formatted(
                     file,
                     line,
                     cells,
                     columns,
-                    mayLackQuote ? "; is a quote or a separator missing there?" : "")),
-        "row %d has %d columns, and most rows have %d; check its quotes and separators",
-        line,
-        cells,
-        columns);
-  }
-
-  private static String shortened(String detail) {
-    return TextCell.cut(detail, 160);
+                    mayLackQuote ? "; is a quote or a separator missing there?" : ""))
+        .sharing(
+            "row %d has %d columns, and most rows have %d; check its quotes and separators",
+            line, cells, columns);
   }
 }

@@ -13,15 +13,27 @@ import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The stored rows of a table, as text or in another form. Used by one thread. */
 public abstract class TableInput {
+  private static final Pattern ROW = Pattern.compile("\\b(row|line) (\\d{1,18})\\b(?! of )");
+
+  /** The origin of each line that does not follow the line before it. Empty for a single file. */
+  private final NavigableMap<Long, Origin> origins = new TreeMap<>();
+
+  private record Origin(Path file, long row) {}
+
   public TableInput() {}
 
   public static TableInput of(TextFile file) {
@@ -55,9 +67,24 @@ public abstract class TableInput {
     return ParquetFile.isParquet(path) ? of(ParquetFile.of(path)) : of(asText.apply(path));
   }
 
+  /** Records that the table's lines from {@code line} on are a file's rows from {@code row} on. */
+  protected void addOrigin(long line, Path file, long row) {
+    origins.put(line, new Origin(file, row));
+  }
+
   /** Replaces the table's row numbers in a message by the rows of the files that hold them. */
   public String withOwnRows(String message) {
-    return message;
+    return ROW.matcher(message).replaceAll(match -> Matcher.quoteReplacement(ownRow(match)));
+  }
+
+  private String ownRow(MatchResult match) {
+    long line = Long.parseLong(match.group(2));
+    Map.Entry<Long, Origin> start = origins.floorEntry(line);
+    if (start == null) {
+      return match.group();
+    }
+    long row = start.getValue().row() + line - start.getKey();
+    return "%s %d of %s".formatted(match.group(1), row, start.getValue().file());
   }
 
   /** Returns an error about this table with the rows of its files, and any other unchanged. */

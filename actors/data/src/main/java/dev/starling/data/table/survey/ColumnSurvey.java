@@ -1,6 +1,6 @@
 package dev.starling.data.table.survey;
 
-import dev.starling.data.BinaryText;
+import dev.starling.data.Bytes;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.CategoryIndex;
@@ -9,9 +9,10 @@ import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.text.NumberText;
-import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -39,16 +40,16 @@ public final class ColumnSurvey {
   private final int maxFew;
   private final Moments trainingMoments = new Moments();
   private boolean countsAll;
+
+  /** The cells of each {@link Kind}. */
+  private final long[] cells = new long[Kind.values().length];
+
   private long rows;
-  private long missingValues;
   private long valuesInTraining;
   private long missingInTraining;
-  private long missingNumbers;
-  private long wordsForMissing;
-  private long numeric;
   private long distinctNumbers;
   private boolean hasLeadingZeros;
-  private long booleans;
+
   private long firstTextLine;
   private String firstText = "";
   private boolean whole = true;
@@ -146,7 +147,6 @@ public final class ColumnSurvey {
       counting = counting && kind == Kind.NUMBER && (rows == 1 || numbers[entry] == previous + 1);
       previous = numbers[entry];
       if (kind == Kind.MISSING) {
-
         continue;
       }
       if (!times.isGivenUp() && kind != Kind.MISSING_NUMBER && kind != Kind.WORD_FOR_MISSING) {
@@ -199,19 +199,15 @@ public final class ColumnSurvey {
     return Double.isNaN(NumberText.parseBoolean(text)) ? Kind.TEXT : Kind.BOOLEAN;
   }
 
-  private void count(Kind kind, int cells, int inTraining) {
-    rows += cells;
+  private void count(Kind kind, int added, int inTraining) {
+    rows += added;
+    cells[kind.ordinal()] += added;
     valuesInTraining += kind == Kind.MISSING ? 0 : inTraining;
     missingInTraining += kind == Kind.MISSING ? inTraining : 0;
+  }
 
-    switch (kind) {
-      case MISSING -> missingValues += cells;
-      case MISSING_NUMBER -> missingNumbers += cells;
-      case WORD_FOR_MISSING -> wordsForMissing += cells;
-      case NUMBER -> numeric += cells;
-      case BOOLEAN -> booleans += cells;
-      case TEXT -> {}
-    }
+  private long cells(Kind kind) {
+    return cells[kind.ordinal()];
   }
 
   private int indexOf(String text, Kind kind, long line) {
@@ -285,32 +281,34 @@ public final class ColumnSurvey {
   }
 
   public boolean isEmpty() {
-    return missingValues == rows;
+    return emptyCells() == rows;
   }
 
   /** Returns the number of cells that are missing whatever the column's type. */
   public long emptyCells() {
-    return missingValues;
+    return cells(Kind.MISSING);
   }
 
   /** Returns the number of missing values, if the column is read as numbers or as times. */
   public long missingUnlessCategorical() {
-    return missingValues + missingNumbers + wordsForMissing;
+    return emptyCells() + cells(Kind.MISSING_NUMBER) + cells(Kind.WORD_FOR_MISSING);
   }
 
   /** Returns whether all non-missing cells are numbers or booleans. */
   public boolean holdsNumbers() {
+    long numbers = cells(Kind.NUMBER) + cells(Kind.BOOLEAN);
     // Among a few repeating values, a frequent "unknown" is a category like the others.
     return firstText.isEmpty()
-        && numeric + booleans > 0
-        && (distinctNumbers > FEW_NUMBERS || 10 * wordsForMissing <= numeric + booleans);
+        && numbers > 0
+        && (distinctNumbers > FEW_NUMBERS || 10 * cells(Kind.WORD_FOR_MISSING) <= numbers);
   }
 
   /**
    * Returns whether the column is mostly numeric, so that its few text cells are probably typos.
    */
   public boolean hasStrayText() {
-    long textCells = textCells();
+    long textCells = cells(Kind.TEXT);
+    long numeric = cells(Kind.NUMBER);
     boolean areRare =
         (textCells <= 2 && 50 * textCells <= numeric)
             || (distinctNumbers > FEW_NUMBERS && 10 * textCells <= numeric);
@@ -318,17 +316,13 @@ public final class ColumnSurvey {
       return true;
     }
     // A few repeating numbers may be categories, such as 0, 1, 2 and 3+.
-    boolean differ = hasManyValues() || 2L * texts.size() > rows - missingValues;
+    boolean differ = hasManyValues() || 2L * texts.size() > rows - emptyCells();
     return textCells > 0 && differ && (hasManyValues() ? 10 : 5) * textCells <= numeric;
-  }
-
-  private long textCells() {
-    return rows - missingUnlessCategorical() - booleans - numeric;
   }
 
   /** Returns whether the column has text, but more numbers. */
   public boolean isMostlyNumeric() {
-    return textCells() > 0 && numeric > textCells();
+    return cells(Kind.TEXT) > 0 && cells(Kind.NUMBER) > cells(Kind.TEXT);
   }
 
   /** Returns whether the column holds integers of which some, like 01234, start with a zero. */
@@ -337,7 +331,7 @@ public final class ColumnSurvey {
   }
 
   public boolean hasBooleans() {
-    return booleans > 0;
+    return cells(Kind.BOOLEAN) > 0;
   }
 
   public TimeColumnGuess times() {
@@ -351,7 +345,7 @@ public final class ColumnSurvey {
   }
 
   boolean holdsWholeNumbers() {
-    return whole && numeric == rows;
+    return whole && cells(Kind.NUMBER) == rows;
   }
 
   /**
@@ -380,16 +374,15 @@ public final class ColumnSurvey {
     out.writeDouble(previous);
     out.writeBoolean(counting);
     out.writeBoolean(whole);
-    out.writeLong(missingValues);
+    for (long ofKind : cells) {
+      out.writeLong(ofKind);
+    }
     out.writeLong(valuesInTraining);
     out.writeLong(missingInTraining);
-    out.writeLong(missingNumbers);
-    out.writeLong(wordsForMissing);
-    out.writeLong(numeric);
+
     out.writeBoolean(hasLeadingZeros);
-    out.writeLong(booleans);
     out.writeLong(distinctNumbers);
-    BinaryText.write(out, firstText);
+    Bytes.writeText(out, firstText);
     out.writeLong(firstTextLine);
     texts.write(out);
     times.write(out);
@@ -397,25 +390,22 @@ public final class ColumnSurvey {
   }
 
   /** Adds the statistics of later rows, as {@link #write} has written them. */
-  public void merge(DataInputStream in) throws IOException {
-    long added = in.readLong();
-    double last = in.readDouble();
-    counting &= in.readBoolean() && (rows == 0 || added == 0 || last == previous + added);
+  public void merge(ByteBuffer in) {
+    long added = in.getLong();
+    double last = in.getDouble();
+    counting &= in.get() != 0 && (rows == 0 || added == 0 || last == previous + added);
     previous = added == 0 ? previous : last;
     rows += added;
-    whole &= in.readBoolean();
-    missingValues += in.readLong();
-    valuesInTraining += in.readLong();
-    missingInTraining += in.readLong();
-    missingNumbers += in.readLong();
-    wordsForMissing += in.readLong();
-    numeric += in.readLong();
-    hasLeadingZeros |= in.readBoolean();
-    booleans += in.readLong();
+    whole &= in.get() != 0;
+    Arrays.setAll(cells, kind -> cells[kind] + in.getLong());
+    valuesInTraining += in.getLong();
+    missingInTraining += in.getLong();
+
+    hasLeadingZeros |= in.get() != 0;
     // A lower bound, because the other rows may have the same numbers.
-    distinctNumbers = Math.max(distinctNumbers, in.readLong());
-    String text = BinaryText.read(in);
-    long line = in.readLong();
+    distinctNumbers = Math.max(distinctNumbers, in.getLong());
+    String text = Bytes.readText(in);
+    long line = in.getLong();
     if (firstText.isEmpty()) {
       firstText = text;
       firstTextLine = line;

@@ -7,9 +7,9 @@ import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.RowErrors;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableOptions;
-import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -218,7 +218,7 @@ public final class TableSurvey {
   }
 
   /** Adds the statistics of later rows, as {@link #write} has written them. */
-  public void merge(DataInputStream in) throws IOException {
+  public void merge(ByteBuffer in) {
     for (ColumnSurvey column : columns) {
       column.merge(in);
     }

@@ -5,9 +5,9 @@ import dev.starling.data.DateOrder;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.table.block.Column;
-import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** Decides whether a column holds dates or timestamps, and in which {@link DateOrder}. */
@@ -99,9 +99,9 @@ public final class TimeColumnGuess {
   }
 
   /** Adds the statistics of later rows, as {@link #write} has written them. */
-  void merge(DataInputStream in) throws IOException {
-    cells += in.readLong();
-    isGivenUp |= in.readBoolean();
+  void merge(ByteBuffer in) {
+    cells += in.getLong();
+    isGivenUp |= in.get() != 0;
     unambiguous.merge(in);
     dayFirst.merge(in);
     monthFirst.merge(in);

@@ -1,13 +1,13 @@
 package dev.starling.data.table.survey;
 
-import dev.starling.data.BinaryText;
+import dev.starling.data.Bytes;
 import dev.starling.data.DateOrder;
 import dev.starling.data.TimeFeatures;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.table.block.Column;
-import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -142,18 +142,18 @@ public final class TimeSurvey {
     out.writeDouble(earliest);
     out.writeDouble(latest);
     out.writeLong(times);
-    BinaryText.write(out, firstOther);
+    Bytes.writeText(out, firstOther);
     out.writeLong(firstOtherLine);
   }
 
   /** Adds the statistics of later rows, as {@link #write} has written them. */
-  void merge(DataInputStream in) throws IOException {
+  void merge(ByteBuffer in) {
     for (BitSet phases : List.of(hours, weekdays, daysOfMonth, months)) {
-      phases.or(BitSet.valueOf(new long[] {in.readLong()}));
+      phases.or(BitSet.valueOf(new long[] {in.getLong()}));
     }
-    earliest = Math.min(earliest, in.readDouble());
-    latest = Math.max(latest, in.readDouble());
-    times += in.readLong();
-    addOther(BinaryText.read(in), in.readLong());
+    earliest = Math.min(earliest, in.getDouble());
+    latest = Math.max(latest, in.getDouble());
+    times += in.getLong();
+    addOther(Bytes.readText(in), in.getLong());
   }
 }
