@@ -1,10 +1,13 @@
 package dev.starling.ops.results;
 
+import static dev.starling.summary.NumberFormats.count;
+import static dev.starling.summary.NumberFormats.fixed;
+import static dev.starling.summary.NumberFormats.share;
+
 import dev.starling.measure.LearnerScore;
 import dev.starling.run.ChurnEvent;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NodeDeparture;
-import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunMeasurements;
 import java.util.Arrays;
@@ -56,53 +59,28 @@ public final class AbsenceDiagnosis {
         unrecovered.stream()
             .noneMatch(
                 gone -> gone.cause().equals("lost") && Double.isNaN(gone.lastHeardSeconds()));
-    String what =
-        names(absent, run.learners())
-            + absence(
-                starts,
-                isDated,
-                seconds,
-                absent.cardinality() == 1 ? "that partition" : "those partitions");
-    if (isScheduled) {
-      return Optional.of(
-          new Problem(
-              what,
-              "the run's churn kept them away, and the other partitions may lack data like theirs",
-              "churn in which they return well before the end"));
-    }
-    if (nodes.isEmpty()) {
-      return Optional.of(
-          new Problem(
-              what,
-              "the run ended while they were restarting or moving, or their node went before it had delivered their models",
-              "another run; the nodes' logs say what happened"));
-    }
+    String partitions = absent.cardinality() == 1 ? "that partition" : "those partitions";
     String gone = (nodes.size() == 1 ? "node " : "nodes ") + String.join(", ", nodes);
     return Optional.of(
-        run.data().placement().isLocal()
-            ? new Problem(
-                what,
+        new Diagnosis(names(absent, run.learners()) + absence(starts, isDated, seconds, partitions))
+            .when(isScheduled,
+              "the run's churn kept them away, and the other partitions may lack data like theirs",
+              "churn in which they return well before the end")
+            .when(nodes.isEmpty(),
+              "the run ended while they were restarting or moving, or their node went before it had delivered their models",
+              "another run; the nodes' logs say what happened")
+            .when(run.data().placement().isLocal(),
                 gone + " dropped out, and no other node has those data",
                 "another run once all nodes are back; during a run, restart a node under the same --name")
-            : new Problem(
-                what,
+            .otherwise(
                 gone + " dropped out, and the run ended before they had restarted elsewhere",
                 "another run that starts from this model: pass this run's directory to --from"));
   }
 
   private static String names(BitSet absent, int learners) {
-    boolean isOne = absent.cardinality() == 1;
-    return "%s %s%s (%s of %s) %s"
-        .formatted(
-            isOne ? "learner" : "learners",
-            absent.stream()
-                .limit(MAX_NAMED)
-                .mapToObj(Integer::toString)
-                .collect(Collectors.joining(", ")),
-            absent.cardinality() > MAX_NAMED ? " and more" : "",
-            NumberFormats.count(absent.cardinality()),
-            NumberFormats.count(learners),
-            isOne ? "was" : "were");
+    String ids = absent.stream().limit(MAX_NAMED).mapToObj(Integer::toString).collect(Collectors.joining(", ", "", absent.cardinality() > MAX_NAMED ? " and more" : ""));
+    String which = ids + " (" + count(absent.cardinality()) + " of " + count(learners) + ")";
+    return absent.cardinality() == 1 ? "learner " + which + " was" : "learners " + which + " were";
   }
 
   /**
@@ -127,13 +105,9 @@ public final class AbsenceDiagnosis {
       return " absent for the whole run, so the model lacks " + partitions;
     }
     double absentSeconds = seconds - Math.max(0, start.getMin());
-    return " absent for %sthe last %s s of %s s (%s %% of the run)%s"
-        .formatted(
-            !isDated ? "at least " : start.getMin() < start.getMax() ? "up to " : "",
-            NumberFormats.fixed(absentSeconds, 1),
-            NumberFormats.fixed(seconds, 1),
-            NumberFormats.percent(absentSeconds / seconds),
-            effect);
+    String bound = !isDated ? "at least " : start.getMin() < start.getMax() ? "up to " : "";
+    return " absent for %sthe last %s s of %s s (%s of the run)%s"
+        .formatted(bound, fixed(absentSeconds, 1), fixed(seconds, 1), share(absentSeconds / seconds), effect);
   }
 
   private static double startOfAbsence(NodeDeparture gone) {

@@ -1,5 +1,11 @@
 package dev.starling.ops.results;
 
+import static dev.starling.summary.NumberFormats.compact;
+import static dev.starling.summary.NumberFormats.count;
+import static dev.starling.summary.NumberFormats.fixed;
+import static dev.starling.summary.NumberFormats.precise;
+import static dev.starling.summary.NumberFormats.share;
+
 import dev.starling.data.text.TextCell;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -12,18 +18,21 @@ import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ClassesSummary;
 import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.ControlSummary;
+import dev.starling.summary.DivergenceSummary;
 import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
-import dev.starling.summary.ReturnedLearner;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
 import dev.starling.summary.ValidationSummary;
 import dev.starling.summary.WeightedScore;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
@@ -64,18 +73,23 @@ public final class ProblemDetector {
 
   private static final int FEW_SAMPLES = 30;
   private static final int NAME_COLUMNS_MAX = 40;
+  private static final int NAMED_MAX = 12;
+  private static final String CHECK_TARGET = ", and check the target column";
 
   private final RunSummary summary;
-  private final List<MetricsRow> rows;
+
+  /** The rows that have a validation loss. */
+  private final List<MetricsRow> scored;
+
   private final RunDescription run;
   private final EvaluationSet evaluationSet;
 
   private ProblemDetector(
       RunSummary summary, List<MetricsRow> rows, RunDescription run, EvaluationSet evaluationSet) {
     this.summary = summary;
-    this.rows = rows;
     this.run = run;
     this.evaluationSet = evaluationSet;
+    scored = rows.stream().filter(row -> row.loss() != null).toList();
   }
 
   /**
@@ -101,40 +115,44 @@ public final class ProblemDetector {
     if (summary.learnersDiverged() > 0) {
       problems.add(diverged());
     }
-    Optional<Problem> ofStragglers =
-        problems.isEmpty() && gossips() && !isIid(run) && !BestModel.isKeptIn(run)
-            ? StragglerDiagnosis.of(scoredRows(), run.limits(), run.privacy().isEnabled())
-            : Optional.empty();
-    if (!ofCluster.isEmpty()) {
-      // Any further diagnosis would blame the settings for what the cluster did.
-      problems.addAll(ofCluster);
-    } else if (ofStragglers.isPresent()) {
-      problems.add(ofStragglers.get());
-    } else if (evaluationSet.target().isNumber()
-        && evaluationSet.target().scale().deviation() == 0) {
-      problems.add(constantTarget());
-    } else if (summary.weighted() != null) {
-      underWeights().ifPresent(problems::add);
-    } else if (summary.accuracy() != null && summary.classes() != null) {
-      Spread accuracy = summary.accuracy().spread();
-      double guessed = summary.classes().largestShare();
-      if (accuracy.median() <= guessed
-          && ranksBetterThanChance()
-          && !isOverfitted()
-          && !(hasMixedLittle() && isPooledBetter())) {
-        problems.add(
-            new Problem(
-                guessing(accuracy, summary.classes()),
-                "one class is rare: the model ranks the samples (ROC AUC %s), but seldom finds that class the more probable"
-                    .formatted(NumberFormats.fixed(summary.metrics().rocAuc(), 3)),
-                "--class-weights balanced, or predict --threshold"));
-      } else if (accuracy.min() <= guessed && accuracy.min() < 1) {
-        problems.add(useless(guessing(accuracy, summary.classes()), accuracy.median() > guessed));
-      }
-    } else if (summary.r2() != null && summary.r2().min() <= 0) {
-      problems.add(useless(answeringTheMean(summary.r2()), summary.r2().median() > 0));
-    }
+    // Any further diagnosis would blame the settings for what the cluster did.
+    problems.addAll(ofCluster.isEmpty() ? ofStragglers().or(this::ofScores).stream().toList() : ofCluster);
     return problems;
+  }
+
+  private Optional<Problem> ofStragglers() {
+    return summary.learnersDiverged() == 0 && gossips() && !isIid(run) && !BestModel.isKeptIn(run)
+        ? StragglerDiagnosis.of(scored, run.limits(), run.privacy().isEnabled())
+        : Optional.empty();
+  }
+
+  private Optional<Problem> ofScores() {
+    if (evaluationSet.target().isNumber() && evaluationSet.target().scale().deviation() == 0) {
+      return Optional.of(constantTarget());
+    }
+    if (summary.weighted() != null) {
+      return underWeights();
+    }
+    if (summary.accuracy() != null && summary.classes() != null) {
+      return ofAccuracy(summary.accuracy().spread(), summary.classes());
+    }
+    return Optional.ofNullable(summary.r2())
+        .filter(r2 -> r2.min() <= 0)
+        .map(r2 -> useless(answeringTheMean(r2), r2.median() > 0));
+  }
+
+  private Optional<Problem> ofAccuracy(Spread accuracy, ClassesSummary classes) {
+    boolean isOnlyWorst = accuracy.median() > classes.largestShare();
+    String what = "no better than guessing: %s has a test accuracy of %s; always predicting '%s' gives %s%s"
+        .formatted(affectedLearners(isOnlyWorst), share(isOnlyWorst ? accuracy.min() : accuracy.median()),
+            TextCell.cut(classes.largest(), NAME_COLUMNS_MAX), share(classes.largestShare()), fewSamples());
+    if (!isOnlyWorst && ranksBetterThanChance() && !isOverfitted() && !isMixingToBlame()) {
+      String cause = "one class is rare: the model ranks the samples (ROC AUC %s), but seldom finds that class the more probable"
+          .formatted(fixed(summary.metrics().rocAuc(), 3));
+      return Optional.of(new Problem(what, cause, "--class-weights balanced, or predict --threshold"));
+    }
+    boolean hasFailed = accuracy.min() <= classes.largestShare() && accuracy.min() < 1;
+    return hasFailed ? Optional.of(useless(what, isOnlyWorst)) : Optional.empty();
   }
 
   /**
@@ -149,26 +167,15 @@ public final class ProblemDetector {
     }
     WeightedScore weighted = summary.weighted();
     if (scores.median() <= trivial && !weighted.isBetterThanConstant() && !hasSignificantAuc()) {
-      return Optional.of(
-          useless(
-              "no better than guessing: the model has a weighted loss of %s; the best constant prediction gives %s%s"
-                  .formatted(
-                      NumberFormats.compact(weighted.loss()),
-                      NumberFormats.compact(weighted.lossOfConstant()),
-                      fewSamples()),
-              false));
+      String what = "no better than guessing: the model has a weighted loss of %s; the best constant prediction gives %s"
+          .formatted(compact(weighted.loss()), compact(weighted.lossOfConstant()));
+      return Optional.of(useless(what + fewSamples(), false));
     }
-    Spread loss = summary.loss();
-    return loss != null
-            && loss.max() > OUTLIER_LOSS_FACTOR * loss.median()
-            && loss.max() > evaluationSet.lossOfNothing()
-        ? Optional.of(
-            useless(
-                "the worst learner has a test loss of %s, and the median learner of %s"
-                    .formatted(
-                        NumberFormats.compact(loss.max()), NumberFormats.compact(loss.median())),
-                true))
-        : Optional.empty();
+    String outlier = "the worst learner has a test loss of %s, and the median learner of %s";
+    return Optional.ofNullable(summary.loss())
+        .filter(loss -> loss.max() > OUTLIER_LOSS_FACTOR * loss.median())
+        .filter(loss -> loss.max() > evaluationSet.lossOfNothing())
+        .map(loss -> useless(outlier.formatted(compact(loss.max()), compact(loss.median())), true));
   }
 
   private boolean isOverfitted() {
@@ -182,14 +189,14 @@ public final class ProblemDetector {
     boolean hasSignal =
         hasSignificantAuc()
             || isPooledBetter()
-            || scoredRows().stream().anyMatch(this::isFarBetterThanTrivial);
-    return hasSignal
-        ? new Problem(what, cause, remedy)
-        : new Problem(
-            what,
-            "%s; perhaps %s cannot predict the target from these features"
-                .formatted(cause, run.model()),
-            remedy + ", and check the target column");
+            || scored.stream().anyMatch(this::isFarBetterThanTrivial);
+    return new Diagnosis(what)
+        .when(hasSignal, cause, remedy)
+        .otherwise(cause + "; perhaps " + cannotPredict(), remedy + CHECK_TARGET);
+  }
+
+  private String cannotPredict() {
+    return run.model() + " cannot predict the target from these features";
   }
 
   /**
@@ -226,14 +233,25 @@ public final class ProblemDetector {
   }
 
   private Problem diverged() {
-    String what =
-        "learners with diverged models: " + DivergedText.of(summary.divergence(), run.learners());
-    return isAttacked()
-        ? attack(what)
-        : new Problem(
-            what,
-            "the learning rate %s is too high for this data".formatted(stepSize()),
-            smallerSteps());
+    DivergenceSummary diverged = summary.divergence();
+    String which = diverged.which() == null || run.learners() == 1 ? "" : byNode(diverged);
+    String share = count(diverged.learners()) + " of " + count(run.learners());
+    return new Diagnosis("learners with diverged models: " + share + which)
+        .when(isAttacked(), ProblemDetector::attack)
+        .otherwise(rate() + " is too high for this data", smallerSteps());
+  }
+
+  /** Lists the first diverged learners: " (4, 7 on node a:1; 9 on node b:1)". */
+  private static String byNode(DivergenceSummary diverged) {
+    Map<String, StringJoiner> ids = new LinkedHashMap<>();
+    for (DivergenceSummary.Diverged each : diverged.which().stream().limit(NAMED_MAX).toList()) {
+      String node = each.node() == null ? "" : " on node " + each.node();
+      ids.computeIfAbsent(node, any -> new StringJoiner(", ", "", node)).add("" + each.learner());
+    }
+    int unnamed = diverged.learners() - Math.min(NAMED_MAX, diverged.which().size());
+    StringJoiner groups = new StringJoiner("; ", " (", ")");
+    ids.values().forEach(group -> groups.add(group.toString()));
+    return (unnamed > 0 ? groups.add("and " + count(unnamed) + " more") : groups).toString();
   }
 
   /** Returns whether Byzantine learners reach the others, in a run that may work without them. */
@@ -268,27 +286,11 @@ public final class ProblemDetector {
         "--data 'FILE?target=COLUMN'");
   }
 
-  private String guessing(Spread accuracy, ClassesSummary classes) {
-    return ("no better than guessing: %s has a test accuracy of %s; always predicting"
-            + " '%s' gives %s%s")
-        .formatted(
-            affectedLearners(accuracy.median() > classes.largestShare()),
-            NumberFormats.share(
-                accuracy.median() > classes.largestShare() ? accuracy.min() : accuracy.median()),
-            TextCell.cut(classes.largest(), NAME_COLUMNS_MAX),
-            NumberFormats.share(classes.largestShare()),
-            fewSamples());
-  }
-
   private String answeringTheMean(Spread r2) {
+    String target = name(evaluationSet.target().name());
+    boolean isOnlyWorst = r2.median() > 0;
     return "no better than always predicting the mean%s: R² of %s is %s%s"
-        .formatted(
-            evaluationSet.target().name().isEmpty()
-                ? ""
-                : " of" + name(evaluationSet.target().name()),
-            affectedLearners(r2.median() > 0),
-            NumberFormats.fixed(r2.median() > 0 ? r2.min() : r2.median(), 3),
-            fewSamples());
+        .formatted(target.isEmpty() ? "" : " of" + target, affectedLearners(isOnlyWorst), fixed(isOnlyWorst ? r2.min() : r2.median(), 3), fewSamples());
   }
 
   private String affectedLearners(boolean isOnlyWorst) {
@@ -302,10 +304,8 @@ public final class ProblemDetector {
   }
 
   private String fewSamples() {
-    return evaluationSet.size() >= FEW_SAMPLES
-        ? ""
-        : " (unreliable: only %d test %s)"
-            .formatted(evaluationSet.size(), evaluationSet.size() == 1 ? "sample" : "samples");
+    String samples = NumberFormats.counted(evaluationSet.size(), "test sample");
+    return evaluationSet.size() >= FEW_SAMPLES ? "" : " (unreliable: only " + samples + ")";
   }
 
   /**
@@ -315,120 +315,51 @@ public final class ProblemDetector {
    * @param isOnlyWorst whether the median learner does beat the trivial predictor
    */
   private Problem useless(String what, boolean isOnlyWorst) {
-    Optional<ReturnedLearner> untrained = lateRestartWithoutModel();
-    if (untrained.isPresent()) {
-      return new Problem(
-          what,
-          "learner %d lost its model on node %s after %s updates, and restarted untrained"
-              .formatted(
-                  untrained.get().learner(),
-                  untrained.get().from(),
-                  NumberFormats.count(untrained.get().updatesAfter())),
-          "another run, with checkpoint.dir on a shared file system");
-    }
-    if (summary.run().isInterrupted()) {
-      return new Problem(
-          what,
-          "the run was stopped after %s updates per learner"
-              .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
-          "let the run finish");
-    }
+    Optional<String> lostModel = lateRestartWithoutModel();
+    long updates = summary.run().updatesPerLearner();
+    String tooFew = count(updates) + " updates per learner were too few";
+    String lower = "lower " + rateOption();
     // Learners that all lie near the trivial score fall on either side of it by chance.
     boolean doModelsDiffer = isOnlyWorst && hasMedianLearnt();
-    if (hasSeveralModels()
-        && summary.gossip() == null
-        && (doModelsDiffer || isPooledBetter() || (!isIid(run) && !hasPooledBaseline()))) {
-      return new Problem(
-          what,
-          "gossip is off, so each learner trains only on its own partition",
-          "set --gossip-rate above 0, or omit it for an automatic rate");
-    }
-    boolean hasBegun = summary.run().updatesPerLearner() >= FEW_UPDATES;
-    if (hasBegun && isAttacked()) {
-      return attack(what);
-    }
-    if (hasBegun && !doModelsDiffer && isOverfitted() && !(hasMixedLittle() && isPooledBetter())) {
-      return overfitting(what);
-    }
-    // A randomly initialised model is itself worse than the trivial predictor.
-    if (hasBegun && hasLossRisen() && hasNotMoved()) {
-      return new Problem(
-          what,
-          "the learning rate %s is too low: the validation loss has not changed"
-              .formatted(stepSize()),
-          "a higher " + rateOption());
-    }
-    if (hasBegun && !isStillLearning() && isGuessedByAll() && !run.privacy().isEnabled()) {
-      return new Problem(
-          what,
-          ("%s cannot predict the target from these features, since the centralised and"
-                  + " local-only baselines fail too; or the learning rate %s is far too high")
-              .formatted(run.model(), stepSize()),
-          "check the target column and the features, try another --model, or lower "
-              + rateOption());
-    }
-    // Models that drift apart show the same symptoms as a learning rate that is too high.
-    if (hasBegun && hasMixedLittle() && (isPooledBetter() || !hasPooledBaseline())) {
-      return tooLittleMixing(what);
-    }
-    if (hasBegun && bestUpdates().equals(Optional.of(0L))) {
-      return new Problem(
-          what,
-          "training never beat the initial model: the learning rate %s is too high, or %s cannot predict the target from these features"
-              .formatted(stepSize(), run.model()),
-          "lower " + rateOption() + ", and check the target column");
-    }
-    if (hasBegun && hasLossRisen() && hasImprovedOnWarmStart()) {
-      return new Problem(
-          what,
-          "the model of --from is far from these data, and training has not yet made up for it",
-          longerRun() + ", or a run without --from");
-    }
-    if (hasBegun && hasLossRisen()) {
-      return new Problem(
-          what,
-          "the learning rate %s%s made the loss worse than that of an untrained model"
-              .formatted(stepSize(), run.from().isEmpty() ? "" : " or the model of --from"),
-          smallerSteps());
-    }
-    // The loss of a collapsed model still falls as the learning rate decays, so this comes first.
-    Optional<String> collapse = hasBegun && !doModelsDiffer ? collapse() : Optional.empty();
-    if (collapse.isPresent()) {
-      return new Problem(
-          what,
-          "the learning rate %s made the model collapse: %s".formatted(stepSize(), collapse.get()),
-          smallerSteps());
-    }
-    if (!hasBegun || isStillLearning()) {
-      return new Problem(
-          what,
-          "%s updates per learner were too few"
-              .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
-          longerRun());
-    }
-    if (run.privacy().isEnabled() && !doModelsDiffer) {
-      return new Problem(
-          what,
-          "the noise of DP-SGD hides the signal, or %s cannot predict the target from these features"
-              .formatted(run.model()),
-          "more rows or a higher privacy.epsilon, and check the target column");
-    }
-    if (gossips() && (doModelsDiffer || isPooledBetter())) {
-      return tooLittleMixing(what);
-    }
-    if (doModelsDiffer || isPooledBetter()) {
-      return new Problem(
-          what,
-          "%s can learn these data, so the run was too short or the learning rate %s is unsuitable"
-              .formatted(run.model(), stepSize()),
-          longerRun() + ", or another " + rateOption());
-    }
-    return new Problem(
-        what,
-        ("%s cannot predict the target from these features, or the learning rate %s is"
-                + " unsuitable")
-            .formatted(run.model(), stepSize()),
-        "another " + rateOption() + " or --model, and check the target column");
+    boolean isLearnable = doModelsDiffer || isPooledBetter();
+    boolean isPrivate = run.privacy().isEnabled();
+    Optional<String> collapse = doModelsDiffer ? Optional.empty() : collapse();
+    return new Diagnosis(what)
+        .when(lostModel.isPresent(), lostModel.orElse(""), "another run, with checkpoint.dir on a shared file system")
+        .when(summary.run().isInterrupted(), "the run was stopped after " + count(updates) + " updates per learner", "let the run finish")
+        .when(hasSeveralModels() && summary.gossip() == null && (isLearnable || (!isIid(run) && !hasPooledBaseline())),
+            "gossip is off, so each learner trains only on its own partition",
+            "set --gossip-rate above 0, or omit it for an automatic rate")
+        .when(updates < FEW_UPDATES, tooFew, longerRun())
+        .when(isAttacked(), ProblemDetector::attack)
+        .when(!doModelsDiffer && isOverfitted() && !isMixingToBlame(), this::overfitting)
+        // A randomly initialised model is itself worse than the trivial predictor.
+        .when(hasLossRisen() && hasNotMoved(), rate() + " is too low: the validation loss has not changed", "a higher " + rateOption())
+        .when(!isStillLearning() && isGuessedByAll() && !isPrivate,
+            "%s, since the centralised and local-only baselines fail too; or %s is far too high".formatted(cannotPredict(), rate()),
+            "check the target column and the features, try another --model, or " + lower)
+        // Models that drift apart show the same symptoms as a learning rate that is too high.
+        .when(hasMixedLittle() && (isPooledBetter() || !hasPooledBaseline()), this::tooLittleMixing)
+        .when(bestUpdates().equals(Optional.of(0L)),
+            "training never beat the initial model: " + rate() + " is too high, or " + cannotPredict(), lower + CHECK_TARGET)
+        .when(hasLossRisen() && hasImprovedOnWarmStart(),
+            "the model of --from is far from these data, and training has not yet made up for it",
+            longerRun() + ", or a run without --from")
+        .when(hasLossRisen(),
+            "%s%s made the loss worse than that of an untrained model".formatted(rate(), run.from().isEmpty() ? "" : " or the model of --from"),
+            smallerSteps())
+        // The loss of a collapsed model still falls as the learning rate decays, so this comes first.
+        .when(collapse.isPresent(), rate() + " made the model collapse: " + collapse.orElse(""), smallerSteps())
+        .when(isStillLearning(), tooFew, longerRun())
+        .when(isPrivate && !doModelsDiffer, "the noise of DP-SGD hides the signal, or " + cannotPredict(), "more rows or a higher privacy.epsilon" + CHECK_TARGET)
+        .when(isLearnable && gossips(), this::tooLittleMixing)
+        .when(isLearnable, "%s can learn these data, so the run was too short or %s is unsuitable".formatted(run.model(), rate()),
+            longerRun() + ", or another " + rateOption())
+        .otherwise(cannotPredict() + ", or " + rate() + " is unsuitable", "another " + rateOption() + " or --model" + CHECK_TARGET);
+  }
+
+  private boolean isMixingToBlame() {
+    return hasMixedLittle() && isPooledBetter();
   }
 
   /** Returns whether the median learner clearly beats the trivial predictor, if it does at all. */
@@ -442,7 +373,6 @@ public final class ProblemDetector {
   }
 
   private boolean hasImprovedOnWarmStart() {
-    List<MetricsRow> scored = scoredRows();
     return !run.from().isEmpty()
         && isStillLearning()
         && scored.stream().allMatch(row -> row.loss().median() <= scored.get(0).loss().median());
@@ -457,13 +387,14 @@ public final class ProblemDetector {
     };
   }
 
-  /** Returns a learner that restarted from a fresh model in the second half of its updates. */
-  private Optional<ReturnedLearner> lateRestartWithoutModel() {
+  /** Names a learner that restarted from a fresh model in the second half of its updates. */
+  private Optional<String> lateRestartWithoutModel() {
     return Stream.ofNullable(summary.returns())
         .flatMap(returns -> returns.learners().stream())
         .filter(back -> back.origin().equals("fresh"))
         .filter(back -> 2 * back.updatesAfter() > summary.run().updatesPerLearner())
-        .findFirst();
+        .findFirst()
+        .map(back -> "learner %s lost its model on node %s after %s updates, and restarted untrained".formatted(back.learner(), back.from(), count(back.updatesAfter())));
   }
 
   private Problem tooLittleMixing(String what) {
@@ -481,10 +412,7 @@ public final class ProblemDetector {
       remedy = longerRun() + ", or fresher models with --max-staleness";
     }
     if (hasMixedLittle()) {
-      cause +=
-          ": the staleness was "
-              + NumberFormats.fixed(summary.staleness().steps(), 0)
-              + " SGD steps";
+      cause += ": the staleness was " + fixed(summary.staleness().steps(), 0) + " SGD steps";
       // Only the centralised baseline shows that the other settings can work.
       remedy +=
           hasPooledBaseline()
@@ -565,7 +493,6 @@ public final class ProblemDetector {
 
   /** Returns whether all learners had the same loss in all of at least two evaluations. */
   private boolean hasNotMoved() {
-    List<MetricsRow> scored = scoredRows();
     double least = scored.stream().mapToDouble(row -> row.loss().min()).min().orElse(0);
     return scored.size() >= 2
         && !isConstantClassifier()
@@ -577,7 +504,6 @@ public final class ProblemDetector {
    * loss spike, as a network with dead ReLU units does; empty if there is none.
    */
   private Optional<String> collapse() {
-    List<MetricsRow> scored = scoredRows();
     if (scored.isEmpty()) {
       return Optional.empty();
     }
@@ -591,13 +517,13 @@ public final class ProblemDetector {
     if (bestUpdates().isEmpty() && best < (1 - FAR_BETTER) * last) {
       return Optional.of(
           "the validation loss was down to %s, and ended at %s"
-              .formatted(NumberFormats.precise(best), NumberFormats.precise(last)));
+              .formatted(precise(best), precise(last)));
     }
     double peak = scored.stream().mapToDouble(row -> row.loss().max()).max().orElseThrow();
     return isConstantClassifier() && peak > RISEN_LOSS_FACTOR * evaluationSet.lossOfNothing()
         ? Optional.of(
             "the validation loss rose to %s, and the prediction is now constant"
-                .formatted(NumberFormats.precise(peak)))
+                .formatted(precise(peak)))
         : Optional.empty();
   }
 
@@ -617,13 +543,8 @@ public final class ProblemDetector {
         && summary.classes().rows().stream().filter(row -> row.precision() != null).count() == 1;
   }
 
-  private List<MetricsRow> scoredRows() {
-    return rows.stream().filter(row -> row.loss() != null).toList();
-  }
-
   /** Compares the median validation loss halfway through the run with that at its end. */
   private boolean isStillLearning() {
-    List<MetricsRow> scored = scoredRows();
     if (scored.size() < 2) {
       return false;
     }
@@ -675,9 +596,9 @@ public final class ProblemDetector {
     return ModelTraits.of(run.model()).embedsColumns();
   }
 
-  /** Returns the initial learning rate that the run used, which DP-SGD may have limited. */
-  private String stepSize() {
-    return NumberFormats.precise(
-        summary.privacy() == null ? run.steps().stepSize() : summary.privacy().stepSize());
+  /** Names the initial learning rate that the run used, which DP-SGD may have limited. */
+  private String rate() {
+    double rate = summary.privacy() == null ? run.steps().stepSize() : summary.privacy().stepSize();
+    return "the learning rate " + precise(rate);
   }
 }

@@ -1,8 +1,10 @@
 package dev.starling.ops.results;
 
+import static dev.starling.summary.NumberFormats.count;
+import static dev.starling.summary.NumberFormats.precise;
+
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
-import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -47,24 +49,15 @@ final class StragglerDiagnosis {
     double startLoss =
         Math.min(
             firstFinished.loss().median(), scored.get(Math.max(0, finishedAt - 1)).loss().median());
-    return firstFinished.updates().min() < MAX_PROGRESS * limit
-            && endLoss > RISEN_LOSS_FACTOR * startLoss
-        ? Optional.of(problem(firstFinished, startLoss, endLoss, isPrivate))
-        : Optional.empty();
-  }
-
-  private static Problem problem(
-      MetricsRow firstFinished, double startLoss, double endLoss, boolean isPrivate) {
-    return new Problem(
-        "the validation loss rose from %s to %s after the first learner had finished"
-            .formatted(NumberFormats.precise(startLoss), NumberFormats.precise(endLoss)),
-        ("slow learners trained on alone and pulled the model toward their data; the slowest had"
-                + " made only %s of %s updates by then")
-            .formatted(
-                NumberFormats.count(firstFinished.updates().min()),
-                NumberFormats.count(firstFinished.updates().max())),
+    if (firstFinished.updates().min() >= MAX_PROGRESS * limit || endLoss <= RISEN_LOSS_FACTOR * startLoss) {
+      return Optional.empty();
+    }
+    return Optional.of(new Problem(
+        "the validation loss rose from %s to %s after the first learner had finished".formatted(precise(startLoss), precise(endLoss)),
+        "slow learners trained on alone and pulled the model toward their data; the slowest had made only %s of %s updates by then"
+            .formatted(count(firstFinished.updates().min()), count(firstFinished.updates().max())),
         isPrivate
             ? "an --update-rate that the slowest machine can sustain"
-            : "--seconds as the only limit, so that all learners stop together");
+            : "--seconds as the only limit, so that all learners stop together"));
   }
 }
