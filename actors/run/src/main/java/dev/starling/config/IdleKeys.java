@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +35,9 @@ final class IdleKeys {
           "checkpoint.dir", "churn.checkpoint",
           "checkpoint.interval", "churn.checkpoint",
           "cluster.lanes", "machines.cores");
+
+  private static final List<String> SIMULATED_TOO =
+      List.of("faults.enabled", "faults.loss", "faults.attack");
 
   /** The real-time counterpart of each simulator key. */
   private static final Map<String, String> IN_REAL_TIME =
@@ -95,7 +97,7 @@ final class IdleKeys {
    */
   List<IdleKey> under(RunCommand command, double seconds) {
     if (command == RESUME) {
-      idle("a recording cannot start in a resumed run", "record.learner");
+      when(true, "record.learner").because("a recording cannot start in a resumed run");
       return List.copyOf(found.values());
     }
     ofProcess(command);
@@ -118,212 +120,150 @@ final class IdleKeys {
 
   /** Checks the keys that concern the command's own process and its files. */
   private void ofProcess(RunCommand command) {
-    if (command.isSimulated()) {
-      for (String key :
-          keys(
-              "faults.",
-              "checkpoint.",
-              "cluster.",
-              "aeron.",
-              "run.stage-nodes",
-              "clock.spare-slow-nodes")) {
-        if (!List.of("faults.enabled", "faults.loss", "faults.attack").contains(key)) {
-          idle(
-              "it applies only in real time"
-                  + (SIMULATED_BY.containsKey(key)
-                      ? "; in a simulation, use " + SIMULATED_BY.get(key)
-                      : ""),
-              key);
-        }
-      }
-      idle("a simulated run is replayed in full from its configuration", "record.learner");
+    for (String key :
+        keys(
+            "faults.",
+            "checkpoint.",
+            "cluster.",
+            "aeron.",
+            "run.stage-nodes",
+            "clock.spare-slow-nodes")) {
+      String use =
+          SIMULATED_BY.containsKey(key) ? "; in a simulation, use " + SIMULATED_BY.get(key) : "";
+      when(command.isSimulated() && !SIMULATED_TOO.contains(key), key)
+          .because("it applies only in real time" + use);
     }
-    if (command == EXPERIMENT) {
-      idle("an experiment writes no run directory; use its option --out", keys("output."));
-      idle("the baselines of an experiment are arms with trial.method", keys("bounds."));
-    }
-    if (command == LOCAL) {
-      idle(
-          "the temporary cluster chooses its own name and addresses, and uses no TLS",
-          keys("cluster.name", "cluster.host", "cluster.port", "cluster.tls."));
-      idle("only starling train without a cluster records a learner", "record.learner");
-    }
-    if (command == CLUSTER || command == SITES) {
-      idle("use --cluster-name", "cluster.name");
-    }
-    if (command == CLUSTER) {
-      idle("each node has its own, from starling node --lanes", "cluster.lanes");
-      idle("each node has its own, from starling node --aeron-directory", "aeron.directory");
-    }
-    if (command == SITES) {
-      idle("a site trains on one thread, and without Aeron", "cluster.lanes", "aeron.directory");
-      idle("the submitter opens no port", "cluster.host", "cluster.port");
-      idle("the submitter has no data for baselines", keys("bounds."));
-    }
+    when(command.isSimulated(), "record.learner")
+        .because("a simulated run is replayed in full from its configuration");
+    when(command == EXPERIMENT, keys("output."))
+        .because("an experiment writes no run directory; use its option --out");
+    when(command == EXPERIMENT, keys("bounds."))
+        .because("the baselines of an experiment are arms with trial.method");
+    when(command == LOCAL, keys("cluster.name", "cluster.host", "cluster.port", "cluster.tls."))
+        .because("the temporary cluster chooses its own name and addresses, and uses no TLS");
+    when(command == LOCAL, "record.learner")
+        .because("only starling train without a cluster records a learner");
+    when(command == CLUSTER || command == SITES, "cluster.name").because("use --cluster-name");
+    when(command == CLUSTER, "cluster.lanes")
+        .because("each node has its own, from starling node --lanes");
+    when(command == CLUSTER, "aeron.directory")
+        .because("each node has its own, from starling node --aeron-directory");
+    when(command == SITES, "cluster.lanes", "aeron.directory")
+        .because("a site trains on one thread, and without Aeron");
+    when(command == SITES, "cluster.host", "cluster.port").because("the submitter opens no port");
+    when(command == SITES, keys("bounds.")).because("the submitter has no data for baselines");
   }
 
   private void ofRealTime() {
     for (Key<?> key : Keys.all()) {
-      if (key.isSimulationOnly()) {
-        String other = IN_REAL_TIME.getOrDefault(key.name(), "");
-        idle(
-            "it applies only to simulations"
-                + (other.isEmpty() ? "" : "; in real time, use " + other)
-                + (other.startsWith("faults.") ? " with faults.enabled = true" : ""),
-            key.name());
-      }
+      String other = IN_REAL_TIME.getOrDefault(key.name(), "");
+      String use = other.isEmpty() ? "" : "; in real time, use " + other;
+      String enable = other.startsWith("faults.") ? " with faults.enabled = true" : "";
+      when(key.isSimulationOnly(), key.name())
+          .because("it applies only to simulations" + use + enable);
     }
     // In real time, only the machine determines the speed of a free-running learner.
     needs("clock.kind", List.of("paced"), "clock.speeds");
-    if (noneSet("faults.loss", "faults.delay", "faults.duplication")) {
-      idle(
-          "it selects the links for faults.loss, faults.delay and faults.duplication, and none is set",
-          "faults.links");
-    }
-    if (noneSet("checkpoint.dir")) {
-      idle("checkpoint.dir names no directory", "checkpoint.interval");
-    }
-    if (run.churn().events().isEmpty()) {
-      idle("no learner crashes or joins without churn.events or churn.trace", "churn.detection");
-    }
+    when(noneSet("faults.loss", "faults.delay", "faults.duplication"), "faults.links")
+        .because(
+            "it selects the links for faults.loss, faults.delay and faults.duplication, and none is set");
+    when(noneSet("checkpoint.dir"), "checkpoint.interval")
+        .because("checkpoint.dir names no directory");
+    when(run.churn().events().isEmpty(), "churn.detection")
+        .because("no learner crashes or joins without churn.events or churn.trace");
   }
 
   private void ofSimulation() {
     int machines = settings.unchecked(Keys.MACHINES);
-    if (machines == 0) {
-      idle("machines.count is 0", keys("machines."));
-    }
-    if (machines < 2) {
-      idle(
-          "it applies between machines, and machines.count is below 2",
-          "machines.bandwidth",
-          "machines.latency",
-          "machines.transport",
-          "machines.packet-time");
-      if (!pushes() && !ControlRules.choosesLength(settings)) {
-        idle("it applies between machines, and machines.count is below 2", "gossip.max-staleness");
-      }
-    }
-    if (noneSet("machines.regions")) {
-      idle("machines.regions is 1; use machines.latency", "machines.region-latency");
-    }
-    if (settings.numbers("machines.bandwidth").size() == 1) {
-      idle("machines.bandwidth has one value", "machines.bandwidth-period");
-    }
-    if (settings.unchecked(Keys.NETWORK_BANDWIDTH) == 0) {
-      idle("network.bandwidth is 0, which means no limit", "network.bandwidth-factors");
-    }
-    if (settings.unchecked(Keys.NETWORK_REORDERING) == 0) {
-      idle("network.reordering is 0", "network.reordering-delay");
-    }
-    if (settings.numbers("virtual.bursts").stream().allMatch(share -> share == 1)) {
-      idle("no machine pauses without virtual.bursts", "virtual.burst-period");
-    }
-    if (run.clock().isPaced()) {
-      idle(
-          "computing takes no time under clock.kind = paced; use clock.update-rate",
-          "virtual.step-time",
-          "virtual.step-jitter");
-    }
-    if (settings.unchecked(Keys.CHURN_MEAN_UP) == 0) {
-      idle("it applies to random churn, and churn.mean-up is 0", "churn.crashes");
-      if (run.churn().events().isEmpty()) {
-        idle(
-            "no learner returns without churn.events, churn.trace or churn.mean-up",
-            "churn.checkpoint",
-            "churn.detection");
-      }
-    }
+    String oneMachine = "it applies between machines, and machines.count is below 2";
+    when(machines == 0, keys("machines.")).because("machines.count is 0");
+    when(machines < 2, "machines.bandwidth", "machines.latency").because(oneMachine);
+    when(machines < 2, "machines.transport", "machines.packet-time").because(oneMachine);
+    when(machines < 2 && !pushes() && !ControlRules.choosesLength(settings), "gossip.max-staleness")
+        .because(oneMachine);
+    when(noneSet("machines.regions"), "machines.region-latency")
+        .because("machines.regions is 1; use machines.latency");
+    when(settings.numbers("machines.bandwidth").size() == 1, "machines.bandwidth-period")
+        .because("machines.bandwidth has one value");
+    when(settings.unchecked(Keys.NETWORK_BANDWIDTH) == 0, "network.bandwidth-factors")
+        .because("network.bandwidth is 0, which means no limit");
+    when(settings.unchecked(Keys.NETWORK_REORDERING) == 0, "network.reordering-delay")
+        .because("network.reordering is 0");
+    when(settings.numbers("virtual.bursts").stream().allMatch(s -> s == 1), "virtual.burst-period")
+        .because("no machine pauses without virtual.bursts");
+    when(run.clock().isPaced(), "virtual.step-time", "virtual.step-jitter")
+        .because("computing takes no time under clock.kind = paced; use clock.update-rate");
+    boolean noRandomChurn = settings.unchecked(Keys.CHURN_MEAN_UP) == 0;
+    when(noRandomChurn, "churn.crashes")
+        .because("it applies to random churn, and churn.mean-up is 0");
+    when(noRandomChurn && run.churn().events().isEmpty(), "churn.checkpoint", "churn.detection")
+        .because("no learner returns without churn.events, churn.trace or churn.mean-up");
   }
 
   private void ofAlgorithm() {
     AlgorithmSpec spec = algorithm.spec();
-    if (spec.timing() != Timing.GOSSIP) {
-      String own =
-          spec.settings().stream()
-              .map(setting -> "algorithm." + setting.name())
-              .collect(Collectors.joining(", "));
-      String cause =
-          "%s communicates after its updates, not at a gossip rate; use %s"
-                  .formatted(
-                      spec.name(), own.isEmpty() ? "steps.tau" : "steps.tau or its settings " + own)
-              + (spec.isCustom() && spec.timing() == Timing.ASYNCHRONOUS
-                  ? ", or implement GossipAlgorithm"
-                  : "");
-      idle(
-          cause,
-          "gossip.rate",
-          "gossip.staleness-target",
-          "gossip.feedback",
-          "gossip.feedback-gain",
-          "gossip.protocol");
-      // The option --gossip-rate sets both keys.
-      if (noneSet("gossip.rate")) {
-        idle(cause, "gossip.capacity");
-      }
-      idle(
-          spec.name() + " has its own weights; algorithm.mixing selects the aggregation rule",
-          "gossip.mixing",
-          "gossip.weight");
-    }
+    String name = spec.name();
+    boolean hasNoRate = spec.timing() != Timing.GOSSIP;
+    boolean isSynchronous = spec.timing() == Timing.SYNCHRONOUS;
+    String noRate = withoutGossipRate(spec);
+    when(hasNoRate, "gossip.rate", "gossip.staleness-target").because(noRate);
+    when(hasNoRate, "gossip.feedback", "gossip.feedback-gain", "gossip.protocol").because(noRate);
+    // The option --gossip-rate sets both keys.
+    when(hasNoRate && noneSet("gossip.rate"), "gossip.capacity").because(noRate);
+    when(hasNoRate, "gossip.mixing", "gossip.weight")
+        .because(name + " has its own weights; algorithm.mixing selects the aggregation rule");
     needs("algorithm.name", List.of("gossip"), "gossip.mixing");
-    if (spec.graph() == GraphRequirement.UNUSED && !spec.isCustom()) {
-      idle(spec.name() + " averages all learners or draws its own graph", "run.topology");
-    }
-    if (spec.timing() == Timing.SYNCHRONOUS) {
-      idle("the rounds of " + spec.name() + " already keep the learners together", "clock.lead");
-    } else {
-      idle(spec.name() + " is not synchronous", "measuring.after-mixing");
-      if (!run.gossip().isExchange() || spec.timing() != Timing.GOSSIP) {
-        idle("only exchange and synchronous algorithms repeat a request", "gossip.timeout");
-      }
-    }
-    if (run.gossip().algorithm().isPrimal()) {
-      idle("primal-gossip never scales its steps", "steps.objective");
-    }
-    if (run.steps().prefersFrequency() && !run.canWeightByFrequency()) {
-      idle(
-          "frequency needs anchored-gossip with the pooled objective on shared data, without DP-SGD, sharding or pipeline stages",
-          "steps.weighting");
-    }
+    when(spec.graph() == GraphRequirement.UNUSED && !spec.isCustom(), "run.topology")
+        .because(name + " averages all learners or draws its own graph");
+    when(isSynchronous, "clock.lead")
+        .because("the rounds of " + name + " already keep the learners together");
+    when(!isSynchronous, "measuring.after-mixing").because(name + " is not synchronous");
+    when(!isSynchronous && (!run.gossip().isExchange() || hasNoRate), "gossip.timeout")
+        .because("only exchange and synchronous algorithms repeat a request");
+    when(run.gossip().algorithm().isPrimal(), "steps.objective")
+        .because("primal-gossip never scales its steps");
+    when(run.steps().prefersFrequency() && !run.canWeightByFrequency(), "steps.weighting")
+        .because(
+            "frequency needs anchored-gossip with the pooled objective on shared data, without DP-SGD, sharding or pipeline stages");
+  }
+
+  private static String withoutGossipRate(AlgorithmSpec spec) {
+    List<String> own = spec.settings().stream().map(each -> "algorithm." + each.name()).toList();
+    return spec.name()
+        + " communicates after its updates, not at a gossip rate; use steps.tau"
+        + (own.isEmpty() ? "" : " or its settings " + String.join(", ", own))
+        + (spec.isCustom() && spec.timing() == Timing.ASYNCHRONOUS
+            ? ", or implement GossipAlgorithm"
+            : "");
   }
 
   private void ofGossip() {
-    if (run.learners() == 1) {
-      idle(
-          "a single learner has no peers",
-          keys("gossip.", "network.", "run.topology", "clock.lead", "steps.objective"));
-      idle(
-          "a single learner sends no pushes",
-          "faults.loss",
-          "faults.delay",
-          "faults.duplication",
-          "faults.links",
-          "faults.egress");
-    }
-    if (run.learners() <= settings.unchecked(Keys.FULL_UP_TO)) {
-      idle("all learners are tracked up to versions.full-up-to", "versions.tracked");
-    }
-    String capacity = settings.text("gossip.capacity");
-    if (OPPORTUNISTIC.contains(capacity)) {
-      if (run.gossip().rate() > 0) {
-        idle("gossip.rate is above 0, and takes precedence", "gossip.staleness-target");
-      }
-    } else {
-      needs("gossip.capacity", with("fixed"), "gossip.rate");
-      needs("gossip.capacity", with("law"), "gossip.staleness-target");
-    }
+    boolean isAlone = run.learners() == 1;
+    when(isAlone, keys("gossip.", "network.", "run.topology", "clock.lead", "steps.objective"))
+        .because("a single learner has no peers");
+    when(
+            isAlone,
+            "faults.loss",
+            "faults.delay",
+            "faults.duplication",
+            "faults.links",
+            "faults.egress")
+        .because("a single learner sends no pushes");
+    when(run.learners() <= settings.unchecked(Keys.FULL_UP_TO), "versions.tracked")
+        .because("all learners are tracked up to versions.full-up-to");
+    when(
+            OPPORTUNISTIC.contains(settings.text("gossip.capacity")) && run.gossip().rate() > 0,
+            "gossip.staleness-target")
+        .because("gossip.rate is above 0, and takes precedence");
+    needs("gossip.capacity", with("fixed"), "gossip.rate");
+    needs("gossip.capacity", with("law"), "gossip.staleness-target");
     needs("gossip.capacity", List.of("law"), "gossip.feedback", "gossip.feedback-gain");
     needs("gossip.feedback", List.of("true"), "gossip.feedback-gain");
     needs("gossip.mixing", List.of("uniform"), "gossip.weight");
-    if (run.gossip().isFixedRate() && !run.gossip().isByUpdates()) {
-      idle("the bound needs a staleness target, and the gossip rate is fixed", "clock.lead");
-    }
-    if (pushes()) {
-      idle(
-          "gossip.between-machines is push, not exchange; --dry-run shows why",
-          "gossip.max-staleness");
-    }
+    when(run.gossip().isFixedRate() && !run.gossip().isByUpdates(), "clock.lead")
+        .because("the bound needs a staleness target, and the gossip rate is fixed");
+    when(pushes(), "gossip.max-staleness")
+        .because("gossip.between-machines is push, not exchange; --dry-run shows why");
   }
 
   private void ofTraining() {
@@ -332,20 +272,14 @@ final class IdleKeys {
     needs("divergence.recovery", List.of("restart"), "clock.lead");
     needs("data.placement", List.of("shared"), "data.validation", "data.test");
     needs("bounds.enabled", List.of("true"), "bounds.cache");
-    if (!run.privacy().isEnabled()) {
-      idle("privacy.epsilon is 0", keys("privacy."));
-    }
-    if (!run.from().isEmpty()) {
-      idle("all learners begin from the model that run.from names", "run.init");
-    }
-    if (!run.model().startsWith("dl4j:")) {
-      idle("only a model dl4j:FILE has a normalizer", "run.normalizer");
-    }
-    if (isTyped("run.updates")) {
-      idle("run.updates takes precedence", "run.epochs", "run.mean-updates");
-    } else if (isTyped("run.mean-updates")) {
-      idle("run.mean-updates takes precedence", "run.epochs");
-    }
+    when(!run.privacy().isEnabled(), keys("privacy.")).because("privacy.epsilon is 0");
+    when(!run.from().isEmpty(), "run.init")
+        .because("all learners begin from the model that run.from names");
+    when(!run.model().startsWith("dl4j:"), "run.normalizer")
+        .because("only a model dl4j:FILE has a normalizer");
+    when(isTyped("run.updates"), "run.epochs", "run.mean-updates")
+        .because("run.updates takes precedence");
+    when(isTyped("run.mean-updates"), "run.epochs").because("run.mean-updates takes precedence");
   }
 
   private static List<String> with(String capacity) {
@@ -359,14 +293,19 @@ final class IdleKeys {
   /** States that the keys have an effect only if {@code other} has one of the wanted values. */
   private void needs(String other, List<String> wanted, String... keys) {
     String value = settings.text(other);
-    if (!wanted.contains(value)) {
-      idle("%s is %s, not %s".formatted(other, value, String.join(" or ", wanted)), keys);
-    }
+    when(!wanted.contains(value), keys)
+        .because("%s is %s, not %s".formatted(other, value, String.join(" or ", wanted)));
   }
 
-  /** Names those of the keys that are set. */
-  private void idle(String cause, String... keys) {
-    Stream.of(keys).filter(this::isSet).forEach(key -> add(settings.idle(key, cause)));
+  /** The end of a rule, which gives the cause for its keys. */
+  private interface Clause {
+    void because(String cause);
+  }
+
+  /** Begins a rule: if the condition holds, those of the keys that are set have no effect. */
+  private Clause when(boolean condition, String... keys) {
+    Stream<String> idle = Stream.of(keys).filter(key -> condition && isSet(key));
+    return cause -> idle.forEach(key -> add(settings.idle(key, cause)));
   }
 
   private void add(IdleKey idle) {

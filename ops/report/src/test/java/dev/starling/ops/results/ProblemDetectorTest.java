@@ -151,8 +151,8 @@ class ProblemDetectorTest {
     List<Diverged> all =
         IntStream.range(0, 300).mapToObj(learner -> new Diverged(learner, null)).toList();
 
-    assertThat(DivergedText.of(DivergenceSummary.of(all, 300), 1000))
-        .isEqualTo("300 of 1,000 (0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11; and 288 more)");
+    assertThat(ProblemDetector.byNode(DivergenceSummary.of(all, 300)))
+        .isEqualTo(" (0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11; and 288 more)");
   }
 
   @Test

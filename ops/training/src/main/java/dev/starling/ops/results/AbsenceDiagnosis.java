@@ -63,13 +63,16 @@ public final class AbsenceDiagnosis {
     String gone = (nodes.size() == 1 ? "node " : "nodes ") + String.join(", ", nodes);
     return Optional.of(
         new Diagnosis(names(absent, run.learners()) + absence(starts, isDated, seconds, partitions))
-            .when(isScheduled,
-              "the run's churn kept them away, and the other partitions may lack data like theirs",
-              "churn in which they return well before the end")
-            .when(nodes.isEmpty(),
-              "the run ended while they were restarting or moving, or their node went before it had delivered their models",
-              "another run; the nodes' logs say what happened")
-            .when(run.data().placement().isLocal(),
+            .when(
+                isScheduled,
+                "the run's churn kept them away, and the other partitions may lack data like theirs",
+                "churn in which they return well before the end")
+            .when(
+                nodes.isEmpty(),
+                "the run ended while they were restarting or moving, or their node went before it had delivered their models",
+                "another run; the nodes' logs say what happened")
+            .when(
+                run.data().placement().isLocal(),
                 gone + " dropped out, and no other node has those data",
                 "another run once all nodes are back; during a run, restart a node under the same --name")
             .otherwise(
@@ -78,7 +81,12 @@ public final class AbsenceDiagnosis {
   }
 
   private static String names(BitSet absent, int learners) {
-    String ids = absent.stream().limit(MAX_NAMED).mapToObj(Integer::toString).collect(Collectors.joining(", ", "", absent.cardinality() > MAX_NAMED ? " and more" : ""));
+    String ids =
+        absent.stream()
+            .limit(MAX_NAMED)
+            .mapToObj(Integer::toString)
+            .collect(
+                Collectors.joining(", ", "", absent.cardinality() > MAX_NAMED ? " and more" : ""));
     String which = ids + " (" + count(absent.cardinality()) + " of " + count(learners) + ")";
     return absent.cardinality() == 1 ? "learner " + which + " was" : "learners " + which + " were";
   }
@@ -107,7 +115,12 @@ public final class AbsenceDiagnosis {
     double absentSeconds = seconds - Math.max(0, start.getMin());
     String bound = !isDated ? "at least " : start.getMin() < start.getMax() ? "up to " : "";
     return " absent for %sthe last %s s of %s s (%s of the run)%s"
-        .formatted(bound, fixed(absentSeconds, 1), fixed(seconds, 1), share(absentSeconds / seconds), effect);
+        .formatted(
+            bound,
+            fixed(absentSeconds, 1),
+            fixed(seconds, 1),
+            share(absentSeconds / seconds),
+            effect);
   }
 
   private static double startOfAbsence(NodeDeparture gone) {

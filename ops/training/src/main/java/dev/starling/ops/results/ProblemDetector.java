@@ -116,7 +116,8 @@ public final class ProblemDetector {
       problems.add(diverged());
     }
     // Any further diagnosis would blame the settings for what the cluster did.
-    problems.addAll(ofCluster.isEmpty() ? ofStragglers().or(this::ofScores).stream().toList() : ofCluster);
+    problems.addAll(
+        ofCluster.isEmpty() ? ofStragglers().or(this::ofScores).stream().toList() : ofCluster);
     return problems;
   }
 
@@ -143,13 +144,20 @@ public final class ProblemDetector {
 
   private Optional<Problem> ofAccuracy(Spread accuracy, ClassesSummary classes) {
     boolean isOnlyWorst = accuracy.median() > classes.largestShare();
-    String what = "no better than guessing: %s has a test accuracy of %s; always predicting '%s' gives %s%s"
-        .formatted(affectedLearners(isOnlyWorst), share(isOnlyWorst ? accuracy.min() : accuracy.median()),
-            TextCell.cut(classes.largest(), NAME_COLUMNS_MAX), share(classes.largestShare()), fewSamples());
+    String what =
+        "no better than guessing: %s has a test accuracy of %s; always predicting '%s' gives %s%s"
+            .formatted(
+                affectedLearners(isOnlyWorst),
+                share(isOnlyWorst ? accuracy.min() : accuracy.median()),
+                TextCell.cut(classes.largest(), NAME_COLUMNS_MAX),
+                share(classes.largestShare()),
+                fewSamples());
     if (!isOnlyWorst && ranksBetterThanChance() && !isOverfitted() && !isMixingToBlame()) {
-      String cause = "one class is rare: the model ranks the samples (ROC AUC %s), but seldom finds that class the more probable"
-          .formatted(fixed(summary.metrics().rocAuc(), 3));
-      return Optional.of(new Problem(what, cause, "--class-weights balanced, or predict --threshold"));
+      String cause =
+          "one class is rare: the model ranks the samples (ROC AUC %s), but seldom finds that class the more probable"
+              .formatted(fixed(summary.metrics().rocAuc(), 3));
+      return Optional.of(
+          new Problem(what, cause, "--class-weights balanced, or predict --threshold"));
     }
     boolean hasFailed = accuracy.min() <= classes.largestShare() && accuracy.min() < 1;
     return hasFailed ? Optional.of(useless(what, isOnlyWorst)) : Optional.empty();
@@ -167,8 +175,9 @@ public final class ProblemDetector {
     }
     WeightedScore weighted = summary.weighted();
     if (scores.median() <= trivial && !weighted.isBetterThanConstant() && !hasSignificantAuc()) {
-      String what = "no better than guessing: the model has a weighted loss of %s; the best constant prediction gives %s"
-          .formatted(compact(weighted.loss()), compact(weighted.lossOfConstant()));
+      String what =
+          "no better than guessing: the model has a weighted loss of %s; the best constant prediction gives %s"
+              .formatted(compact(weighted.loss()), compact(weighted.lossOfConstant()));
       return Optional.of(useless(what + fewSamples(), false));
     }
     String outlier = "the worst learner has a test loss of %s, and the median learner of %s";
@@ -242,7 +251,7 @@ public final class ProblemDetector {
   }
 
   /** Lists the first diverged learners: " (4, 7 on node a:1; 9 on node b:1)". */
-  private static String byNode(DivergenceSummary diverged) {
+  static String byNode(DivergenceSummary diverged) {
     Map<String, StringJoiner> ids = new LinkedHashMap<>();
     for (DivergenceSummary.Diverged each : diverged.which().stream().limit(NAMED_MAX).toList()) {
       String node = each.node() == null ? "" : " on node " + each.node();
@@ -290,7 +299,11 @@ public final class ProblemDetector {
     String target = name(evaluationSet.target().name());
     boolean isOnlyWorst = r2.median() > 0;
     return "no better than always predicting the mean%s: R² of %s is %s%s"
-        .formatted(target.isEmpty() ? "" : " of" + target, affectedLearners(isOnlyWorst), fixed(isOnlyWorst ? r2.min() : r2.median(), 3), fewSamples());
+        .formatted(
+            target.isEmpty() ? "" : " of" + target,
+            affectedLearners(isOnlyWorst),
+            fixed(isOnlyWorst ? r2.min() : r2.median(), 3),
+            fewSamples());
   }
 
   private String affectedLearners(boolean isOnlyWorst) {
@@ -325,37 +338,71 @@ public final class ProblemDetector {
     boolean isPrivate = run.privacy().isEnabled();
     Optional<String> collapse = doModelsDiffer ? Optional.empty() : collapse();
     return new Diagnosis(what)
-        .when(lostModel.isPresent(), lostModel.orElse(""), "another run, with checkpoint.dir on a shared file system")
-        .when(summary.run().isInterrupted(), "the run was stopped after " + count(updates) + " updates per learner", "let the run finish")
-        .when(hasSeveralModels() && summary.gossip() == null && (isLearnable || (!isIid(run) && !hasPooledBaseline())),
+        .when(
+            lostModel.isPresent(),
+            lostModel.orElse(""),
+            "another run, with checkpoint.dir on a shared file system")
+        .when(
+            summary.run().isInterrupted(),
+            "the run was stopped after " + count(updates) + " updates per learner",
+            "let the run finish")
+        .when(
+            hasSeveralModels()
+                && summary.gossip() == null
+                && (isLearnable || (!isIid(run) && !hasPooledBaseline())),
             "gossip is off, so each learner trains only on its own partition",
             "set --gossip-rate above 0, or omit it for an automatic rate")
         .when(updates < FEW_UPDATES, tooFew, longerRun())
         .when(isAttacked(), ProblemDetector::attack)
         .when(!doModelsDiffer && isOverfitted() && !isMixingToBlame(), this::overfitting)
         // A randomly initialised model is itself worse than the trivial predictor.
-        .when(hasLossRisen() && hasNotMoved(), rate() + " is too low: the validation loss has not changed", "a higher " + rateOption())
-        .when(!isStillLearning() && isGuessedByAll() && !isPrivate,
-            "%s, since the centralised and local-only baselines fail too; or %s is far too high".formatted(cannotPredict(), rate()),
+        .when(
+            hasLossRisen() && hasNotMoved(),
+            rate() + " is too low: the validation loss has not changed",
+            "a higher " + rateOption())
+        .when(
+            !isStillLearning() && isGuessedByAll() && !isPrivate,
+            "%s, since the centralised and local-only baselines fail too; or %s is far too high"
+                .formatted(cannotPredict(), rate()),
             "check the target column and the features, try another --model, or " + lower)
         // Models that drift apart show the same symptoms as a learning rate that is too high.
         .when(hasMixedLittle() && (isPooledBetter() || !hasPooledBaseline()), this::tooLittleMixing)
-        .when(bestUpdates().equals(Optional.of(0L)),
-            "training never beat the initial model: " + rate() + " is too high, or " + cannotPredict(), lower + CHECK_TARGET)
-        .when(hasLossRisen() && hasImprovedOnWarmStart(),
+        .when(
+            bestUpdates().equals(Optional.of(0L)),
+            "training never beat the initial model: "
+                + rate()
+                + " is too high, or "
+                + cannotPredict(),
+            lower + CHECK_TARGET)
+        .when(
+            hasLossRisen() && hasImprovedOnWarmStart(),
             "the model of --from is far from these data, and training has not yet made up for it",
             longerRun() + ", or a run without --from")
-        .when(hasLossRisen(),
-            "%s%s made the loss worse than that of an untrained model".formatted(rate(), run.from().isEmpty() ? "" : " or the model of --from"),
+        .when(
+            hasLossRisen(),
+            "%s%s made the loss worse than that of an untrained model"
+                .formatted(rate(), run.from().isEmpty() ? "" : " or the model of --from"),
             smallerSteps())
-        // The loss of a collapsed model still falls as the learning rate decays, so this comes first.
-        .when(collapse.isPresent(), rate() + " made the model collapse: " + collapse.orElse(""), smallerSteps())
+        // The loss of a collapsed model still falls as the learning rate decays, so this comes
+        // first.
+        .when(
+            collapse.isPresent(),
+            rate() + " made the model collapse: " + collapse.orElse(""),
+            smallerSteps())
         .when(isStillLearning(), tooFew, longerRun())
-        .when(isPrivate && !doModelsDiffer, "the noise of DP-SGD hides the signal, or " + cannotPredict(), "more rows or a higher privacy.epsilon" + CHECK_TARGET)
+        .when(
+            isPrivate && !doModelsDiffer,
+            "the noise of DP-SGD hides the signal, or " + cannotPredict(),
+            "more rows or a higher privacy.epsilon" + CHECK_TARGET)
         .when(isLearnable && gossips(), this::tooLittleMixing)
-        .when(isLearnable, "%s can learn these data, so the run was too short or %s is unsuitable".formatted(run.model(), rate()),
+        .when(
+            isLearnable,
+            "%s can learn these data, so the run was too short or %s is unsuitable"
+                .formatted(run.model(), rate()),
             longerRun() + ", or another " + rateOption())
-        .otherwise(cannotPredict() + ", or " + rate() + " is unsuitable", "another " + rateOption() + " or --model" + CHECK_TARGET);
+        .otherwise(
+            cannotPredict() + ", or " + rate() + " is unsuitable",
+            "another " + rateOption() + " or --model" + CHECK_TARGET);
   }
 
   private boolean isMixingToBlame() {
@@ -394,7 +441,10 @@ public final class ProblemDetector {
         .filter(back -> back.origin().equals("fresh"))
         .filter(back -> 2 * back.updatesAfter() > summary.run().updatesPerLearner())
         .findFirst()
-        .map(back -> "learner %s lost its model on node %s after %s updates, and restarted untrained".formatted(back.learner(), back.from(), count(back.updatesAfter())));
+        .map(
+            back ->
+                "learner %s lost its model on node %s after %s updates, and restarted untrained"
+                    .formatted(back.learner(), back.from(), count(back.updatesAfter())));
   }
 
   private Problem tooLittleMixing(String what) {

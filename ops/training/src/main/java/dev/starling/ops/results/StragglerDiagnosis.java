@@ -49,15 +49,19 @@ final class StragglerDiagnosis {
     double startLoss =
         Math.min(
             firstFinished.loss().median(), scored.get(Math.max(0, finishedAt - 1)).loss().median());
-    if (firstFinished.updates().min() >= MAX_PROGRESS * limit || endLoss <= RISEN_LOSS_FACTOR * startLoss) {
+    if (firstFinished.updates().min() >= MAX_PROGRESS * limit
+        || endLoss <= RISEN_LOSS_FACTOR * startLoss) {
       return Optional.empty();
     }
-    return Optional.of(new Problem(
-        "the validation loss rose from %s to %s after the first learner had finished".formatted(precise(startLoss), precise(endLoss)),
-        "slow learners trained on alone and pulled the model toward their data; the slowest had made only %s of %s updates by then"
-            .formatted(count(firstFinished.updates().min()), count(firstFinished.updates().max())),
-        isPrivate
-            ? "an --update-rate that the slowest machine can sustain"
-            : "--seconds as the only limit, so that all learners stop together"));
+    return Optional.of(
+        new Problem(
+            "the validation loss rose from %s to %s after the first learner had finished"
+                .formatted(precise(startLoss), precise(endLoss)),
+            "slow learners trained on alone and pulled the model toward their data; the slowest had made only %s of %s updates by then"
+                .formatted(
+                    count(firstFinished.updates().min()), count(firstFinished.updates().max())),
+            isPrivate
+                ? "an --update-rate that the slowest machine can sustain"
+                : "--seconds as the only limit, so that all learners stop together"));
   }
 }
