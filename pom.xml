@@ -88,6 +88,8 @@
     <xz.version>1.12</xz.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
+    <!-- Edit distances, by which errors suggest the name that was meant. -->
+    <commons-text.version>1.15.0</commons-text.version>
     <!-- The RDP accountant is built on Commons Math, because Google's privacy library has no accountant in Java.
          -->
     <commons-math3.version>3.5</commons-math3.version>
@@ -263,6 +265,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
         <version>${commons-lang3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>${commons-text.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

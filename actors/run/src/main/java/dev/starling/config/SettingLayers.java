@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import dev.starling.data.NearestName;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.rundir.RunDirectory;
@@ -182,7 +183,7 @@ final class SettingLayers {
               + "unknown key "
               + key
               + "; did you mean "
-              + NearestKey.of(key, Keys.names())
+              + NearestName.mostSimilar(key, Keys.names())
               + "?");
     } else if (branches || value.valueType() == ConfigValueType.NULL) {
       throw new RunConfigException(

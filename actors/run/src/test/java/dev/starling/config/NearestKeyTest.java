@@ -2,8 +2,8 @@ package dev.starling.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.data.NearestName;
 import dev.starling.keys.Keys;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,14 +22,6 @@ class NearestKeyTest {
     "cluster.lane, cluster.lanes"
   })
   void shouldGuessWhatWasMeant(String typed, String meant) {
-    assertThat(NearestKey.of(typed, Keys.names())).isEqualTo(meant);
-  }
-
-  @Test
-  void shouldBeDicesCoefficient() {
-    // The textbook pair: ni ig gh ht against na ac ch ht share ht, 2·1/8.
-    assertThat(NearestKey.likeness("night", "nacht")).isEqualTo(0.25);
-    assertThat(NearestKey.likeness("same", "same")).isEqualTo(1);
-    assertThat(NearestKey.likeness("x", "")).isZero();
+    assertThat(NearestName.mostSimilar(typed, Keys.names())).isEqualTo(meant);
   }
 }

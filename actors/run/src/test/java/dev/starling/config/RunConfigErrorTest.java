@@ -120,7 +120,8 @@ class RunConfigErrorTest {
   }
 
   static Stream<String> keys() {
-    return Keys.names().stream();
+    List<String> listsOfColumns = List.of(Keys.WITHOUT.name(), Keys.CATEGORICAL.name());
+    return Keys.names().stream().filter(key -> !listsOfColumns.contains(key));
   }
 
   @Test

@@ -9,9 +9,9 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
-import dev.starling.config.NearestKey;
 import dev.starling.config.Place;
 import dev.starling.config.RunConfigException;
+import dev.starling.data.NearestName;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -118,7 +118,12 @@ final class PolicyReader {
       } else if (!KEYS.contains(key)) {
         List<String> known = Stream.concat(KEYS.stream(), Stream.of(MAPPING)).toList();
         throw new RunConfigException(
-            place + "unknown key " + key + "; did you mean " + NearestKey.of(key, known) + "?");
+            place
+                + "unknown key "
+                + key
+                + "; did you mean "
+                + NearestName.mostSimilar(key, known)
+                + "?");
       }
     }
   }

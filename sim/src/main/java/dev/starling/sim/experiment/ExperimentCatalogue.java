@@ -1,7 +1,7 @@
 package dev.starling.sim.experiment;
 
-import dev.starling.config.NearestKey;
 import dev.starling.config.RunConfigException;
+import dev.starling.data.NearestName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -95,7 +95,7 @@ public final class ExperimentCatalogue {
           "there is no experiment and no file "
               + nameOrFile
               + "; did you mean "
-              + NearestKey.of(nameOrFile, NAMES)
+              + NearestName.mostSimilar(nameOrFile, NAMES)
               + "?");
     }
     return ExperimentFile.read(file, sets, seeds, engines);

@@ -11,10 +11,10 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
-import dev.starling.config.NearestKey;
 import dev.starling.config.OverrideValue;
 import dev.starling.config.Place;
 import dev.starling.config.RunConfigException;
+import dev.starling.data.NearestName;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -153,7 +153,7 @@ final class ExperimentText {
                 + entry.getKey()
                 + "; did you mean "
                 + path
-                + NearestKey.of(entry.getKey(), known)
+                + NearestName.mostSimilar(entry.getKey(), known)
                 + "?");
       }
     }
