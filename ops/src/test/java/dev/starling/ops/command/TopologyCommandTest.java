@@ -88,7 +88,7 @@ class TopologyCommandTest {
         "grid:3 --learners 16 | n must be a multiple of 3 rows, not 16; nearest are 15 and 18",
         "torsu | there is no topology 'torsu' (did you mean torus?); choose complete",
         "ring --learners 0 | a topology needs at least 1 learner, was 0",
-        "ring --staleness-target 0 | --staleness-target must be a finite number above 0, was 0.0",
+        "ring --staleness-target 0 | --staleness-target must be above 0, was 0",
         "ring --out ring.gif | --out must end in .svg or .png, was ring.gif",
         "ring --learners 300 --out ring.svg | a plot shows at most 256 learners, not 300"
       })

@@ -44,12 +44,10 @@ public final class AlgorithmsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    console
-        .result()
-        .print(
-            name == null
-                ? AlgorithmsText.list()
-                : AlgorithmsText.table(List.of(AlgorithmKeys.lookUp(name))));
+    console.print(
+        name == null
+            ? AlgorithmsText.list()
+            : AlgorithmsText.table(List.of(AlgorithmKeys.lookUp(name))));
     return ExitCode.OK.number();
   }
 }

@@ -96,7 +96,7 @@ public final class ApproveCommand implements Callable<Integer> {
     }
     pending.forEach((runId, terms) -> print("", runId, terms));
     if (pending.isEmpty()) {
-      console.result().println("no request waits");
+      console.println("no request waits");
     }
   }
 
@@ -115,6 +115,6 @@ public final class ApproveCommand implements Callable<Integer> {
   }
 
   private void line(String text) {
-    console.result().println(TextCell.plain(text));
+    console.println(TextCell.plain(text));
   }
 }

@@ -78,7 +78,7 @@ public final class BenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (names != null && names.equals(List.of(LIST))) {
-      console.result().print(BenchRun.list());
+      console.print(BenchRun.list());
       return ExitCode.OK.number();
     }
     BenchRun.run(

@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.check.Check;
 import dev.starling.cluster.tls.CertificateAuthority;
 import dev.starling.cluster.tls.CertificateRequest;
 import dev.starling.cluster.tls.Role;
@@ -168,9 +169,7 @@ public final class CertificateCommand {
   }
 
   private static Duration validity(int days) {
-    if (days < 1 || days > MAX_DAYS) {
-      throw new IllegalArgumentException("--days must lie in [1, " + MAX_DAYS + "], was " + days);
-    }
+    Check.within("--days", days, 1, MAX_DAYS);
     return Duration.ofDays(days);
   }
 
@@ -179,7 +178,7 @@ public final class CertificateCommand {
   }
 
   private int say(String line) {
-    console.result().println("starling: " + line);
+    console.println("starling: " + line);
     return ExitCode.OK.number();
   }
 }

@@ -142,17 +142,12 @@ public final class CompareCommand implements Callable<Integer> {
     if (!amongSites.isEmpty()) {
       tables.add(SitesTable.ofRuns(namesAmongSites, amongSites));
     }
-    console
-        .result()
-        .print(
-            format == OutputFormat.JSON
-                ? RunsJson.whole(folders.stream().map(StoredRun::read).toList())
-                : String.join("\n", tables));
-    console.result().flush();
+    console.print(
+        format == OutputFormat.JSON
+            ? RunsJson.whole(folders.stream().map(StoredRun::read).toList())
+            : String.join("\n", tables));
     if (!amongSites.isEmpty()) {
-      console
-          .people()
-          .println("starling: runs among sites are not plotted, because they have no metrics.csv");
+      console.note("runs among sites are not plotted, because they have no metrics.csv");
     }
     if (!summaries.isEmpty()) {
       draw(summaries, series);
@@ -179,21 +174,17 @@ public final class CompareCommand implements Callable<Integer> {
     } catch (UncheckedIOException cannotWrite) {
       throw cannotWrite;
     } catch (RuntimeException | LinkageError | InternalError cannotDraw) {
-      console
-          .people()
-          .println(
-              "starling: no plot was written, because this Java cannot render graphics"
-                  + " ("
-                  + cannotDraw
-                  + "): install fontconfig and a font");
+      console.note(
+          "no plot was written, because this Java cannot render graphics ("
+              + cannotDraw
+              + "): install fontconfig and a font");
       return;
     }
-    console
-        .people()
-        .println(
-            plot.isPresent()
-                ? "page        " + (alone ? out : page)
-                : "starling: no plot was written, because no run has a learning curve");
+    if (plot.isPresent()) {
+      console.people().println("page        " + (alone ? out : page));
+    } else {
+      console.note("no plot was written, because no run has a learning curve");
+    }
   }
 
   private String command() {

@@ -34,8 +34,7 @@ public final class CompletionCommand implements Callable<Integer> {
   public Integer call() {
     String script = AutoComplete.bash(spec.root().name(), spec.root().commandLine());
     // Bash cannot read carriage returns, on Windows either.
-    console.result().print(script.replace("\r\n", "\n"));
-    console.result().flush();
+    console.print(script.replace("\r\n", "\n"));
     return ExitCode.OK.number();
   }
 }

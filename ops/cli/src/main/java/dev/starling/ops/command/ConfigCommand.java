@@ -27,9 +27,8 @@ public final class ConfigCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    console.result().print(ConfigReference.hocon());
-    console.result().print(AlgorithmsText.configComments());
-    console.result().flush();
+    console.print(ConfigReference.hocon());
+    console.print(AlgorithmsText.configComments());
     return ExitCode.OK.number();
   }
 }

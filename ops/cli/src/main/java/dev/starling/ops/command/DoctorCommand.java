@@ -3,6 +3,7 @@ package dev.starling.ops.command;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.check.Check;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
@@ -133,18 +134,13 @@ public final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (port < 1 || port > NodePorts.MAX_CONTROL) {
-      throw new IllegalArgumentException(
-          "--port must lie in [1, " + NodePorts.MAX_CONTROL + "], was " + port);
-    }
+    Check.within("--port", port, 1, NodePorts.MAX_CONTROL);
     if (lanes != null && (lanes < 1 || lanes > NodeSettings.MAX_LANES)) {
       throw new IllegalArgumentException(
           "--lanes must lie in [1, " + NodeSettings.MAX_LANES + "], was " + lanes);
     }
     int udpPort = dataPort == null ? NodePorts.data(port) : dataPort;
-    if (udpPort < 1 || udpPort > MAX_PORT) {
-      throw new IllegalArgumentException("--data-port must lie in [1, 65535], was " + udpPort);
-    }
+    Check.within("--data-port", udpPort, 1, MAX_PORT);
     if (!joins.isEmpty()) {
       Platform.current().requireLinux("starling doctor --join");
     }
@@ -165,7 +161,7 @@ public final class DoctorCommand implements Callable<Integer> {
     if (!listed.isEmpty()) {
       findings.addAll(examinePeers(planned, advertised, listed));
     }
-    console.result().print((format == OutputFormat.JSON ? json(findings) : text(findings)) + "\n");
+    console.print((format == OutputFormat.JSON ? json(findings) : text(findings)) + "\n");
     return count(findings, Level.FAULT) == 0 ? ExitCode.OK.number() : ExitCode.ENVIRONMENT.number();
   }
 

@@ -170,9 +170,7 @@ public final class EvaluateCommand implements Callable<Integer> {
                 .withOptions(Map.of("target", target, "header", header, "encoding", encoding));
     EvaluatedModel evaluated =
         EvaluatedModel.find(new EvaluatedModel.Wanted(file, source, model, seed, part));
-    evaluated
-        .warnings()
-        .forEach(line -> console.people().println("starling: " + TextCell.plain(line)));
+    evaluated.warnings().forEach(line -> console.note(TextCell.plain(line)));
     printScores(evaluated.model(), evaluated.samples());
     if (stepSize != null) {
       printCurvature(evaluated.model(), evaluated.samples());
@@ -228,13 +226,13 @@ public final class EvaluateCommand implements Callable<Integer> {
       }
       String json =
           sections.isEmpty() ? SummaryJson.write(score) : SummaryJson.write(score, sections);
-      console.result().print(json + "\n");
+      console.print(json + "\n");
     } else {
       print(kind, samples, score);
-      console.result().print(ScoreText.details(score, savedTarget));
-      weighted.ifPresent(metrics -> console.result().println("weighted    " + metrics.describe()));
+      console.print(ScoreText.details(score, savedTarget));
+      weighted.ifPresent(metrics -> console.println("weighted    " + metrics.describe()));
       if (wantsImportance) {
-        console.result().print(ScoreText.importances(importances(saved, samples)));
+        console.print(ScoreText.importances(importances(saved, samples)));
       }
     }
   }
@@ -253,22 +251,19 @@ public final class EvaluateCommand implements Callable<Integer> {
 
   private void printCurvature(SavedModel saved, DataSet samples) {
     Curvature curvature = Curvature.of(saved.description().spec(), saved.theta(), samples);
-    console
-        .result()
-        .println(
-            curvature.largest() > 0
-                ? """
+    console.println(
+        curvature.largest() > 0
+            ? """
                 curvature   %s
                             if learners add full steps with learning rate %s to one model (as in draco),
                             more than %s learners bring no gain, and more than %s diverge
                             learners that average their models have no such limit"""
-                    .formatted(
-                        NumberFormats.compact(curvature.largest()),
-                        NumberFormats.compact(stepSize),
-                        NumberFormats.count(
-                            (long) Math.max(1, curvature.maxUsefulLearners(stepSize))),
-                        NumberFormats.count((long) curvature.maxStableLearners(stepSize)))
-                : "curvature   cannot be measured for this model");
+                .formatted(
+                    NumberFormats.compact(curvature.largest()),
+                    NumberFormats.compact(stepSize),
+                    NumberFormats.count((long) Math.max(1, curvature.maxUsefulLearners(stepSize))),
+                    NumberFormats.count((long) curvature.maxStableLearners(stepSize)))
+            : "curvature   cannot be measured for this model");
   }
 
   private void print(String kind, DataSet samples, ModelScore score) {
@@ -276,16 +271,14 @@ public final class EvaluateCommand implements Callable<Integer> {
         score.accuracy() == null
             ? ""
             : "accuracy " + NumberFormats.percent(score.accuracy()) + " %, ";
-    console
-        .result()
-        .println(
-            "%s (%s): %sloss %s on %s samples of %s"
-                .formatted(
-                    file,
-                    kind,
-                    accuracy,
-                    NumberFormats.compact(score.loss() == null ? Double.NaN : score.loss()),
-                    NumberFormats.count(score.samples()),
-                    samples.name()));
+    console.println(
+        "%s (%s): %sloss %s on %s samples of %s"
+            .formatted(
+                file,
+                kind,
+                accuracy,
+                NumberFormats.compact(score.loss() == null ? Double.NaN : score.loss()),
+                NumberFormats.count(score.samples()),
+                samples.name()));
   }
 }

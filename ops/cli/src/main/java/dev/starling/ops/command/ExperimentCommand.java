@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.check.Check;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.experiment.ExperimentRun;
 import dev.starling.ops.report.experiment.ResultsPage;
@@ -162,9 +163,7 @@ public final class ExperimentCommand implements Callable<Integer> {
     if (seeds != null && seeds < 1) {
       throw new IllegalArgumentException("--seeds must be at least 1, was " + seeds);
     }
-    if (jobs < 1) {
-      throw new IllegalArgumentException("--jobs must be at least 1, was " + jobs);
-    }
+    Check.atLeast("--jobs", jobs, 1);
     if (name.equals(ALL)) {
       runAll(out == null ? Path.of(RUNS) : out);
     } else {
@@ -185,7 +184,7 @@ public final class ExperimentCommand implements Callable<Integer> {
       console.result().println();
     }
     Path page = ResultsPage.write(directory, ExperimentCatalogue.quickNames());
-    console.result().println("combined report: " + page);
+    console.println("combined report: " + page);
   }
 
   /**
@@ -215,12 +214,10 @@ public final class ExperimentCommand implements Callable<Integer> {
         ExperimentCatalogue.openEarlier(name, sets, seedCount(), new VirtualTrials())
             .filter(each -> !SweepRows.hasOtherColumns(directory, each));
     if (earlier.isPresent()) {
-      console
-          .result()
-          .println(
-              directory
-                  + " was started by an earlier release and continues with that release's arms, seeds and"
-                  + " learning rates. Choose another directory with --out for the current experiment.");
+      console.println(
+          directory
+              + " was started by an earlier release and continues with that release's arms, seeds and"
+              + " learning rates. Choose another directory with --out for the current experiment.");
     }
     return earlier.orElse(current);
   }
@@ -228,24 +225,23 @@ public final class ExperimentCommand implements Callable<Integer> {
   private void run(Experiment experiment, String typed, Path directory)
       throws InterruptedException {
     Path rows = directory.resolve(SweepRows.FILE);
-    KernelRecord.selectForExperiment(rows)
-        .ifPresent(warning -> console.people().println("starling: warning: " + warning));
+    KernelRecord.selectForExperiment(rows).ifPresent(console::warn);
     KernelRecord.recordForExperiment(rows);
     SweepProgress progress = new SweepProgress(console, SystemNanoClock.INSTANCE);
     List<String> table = ExperimentRun.run(experiment, directory, jobs, command(typed), progress);
-    console.result().println("Claim under test: " + experiment.claim());
+    console.println("Claim under test: " + experiment.claim());
     console.result().println();
     table.forEach(console.result()::println);
     console.result().println();
-    console.result().println("report: " + directory.resolve("report.html"));
+    console.println("report: " + directory.resolve("report.html"));
   }
 
   private void list() {
     for (String each : ExperimentCatalogue.names()) {
       Experiment experiment =
           ExperimentCatalogue.open(each, List.of(), OptionalInt.empty(), new VirtualTrials());
-      console.result().println(each + " (" + experiment.runs() + " runs)");
-      console.result().println("    Claim under test: " + experiment.claim());
+      console.println(each + " (" + experiment.runs() + " runs)");
+      console.println("    Claim under test: " + experiment.claim());
     }
     console.result().flush();
   }

@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.check.Check;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.config.RunCommand;
@@ -62,9 +63,7 @@ public final class LocalCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (jvms < 1 || jvms > MAX_JVMS) {
-      throw new IllegalArgumentException("--jvms must lie in [1, " + MAX_JVMS + "], was " + jvms);
-    }
+    Check.within("--jvms", jvms, 1, MAX_JVMS);
     TrainRequest asked =
         options.requestForNodes(
             console,
@@ -84,7 +83,7 @@ public final class LocalCommand implements Callable<Integer> {
             : asked;
     LocalCluster.Plan plan =
         LocalCluster.Plan.of(jvms, request.run(), config.lanes(), driverParent);
-    plan.notes().forEach(line -> console.people().println("starling: " + line));
+    plan.notes().forEach(console::note);
     try (LocalTrainer trainer = new LocalTrainer(plan, request, console, interruption)) {
       return new TrainingRun(
               request,

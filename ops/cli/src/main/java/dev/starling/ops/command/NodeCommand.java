@@ -325,7 +325,7 @@ public final class NodeCommand implements Callable<Integer> {
     }
     try (ClusterPage page = ClusterPage.open(web.address().get(), settings.cluster())) {
       settings.credentials().settings().ifPresent(page::exportExpiryOf);
-      console.result().println("starling: watch it at " + page.url());
+      console.println("starling: watch it at " + page.url());
       // Only its submitter stops a run among sites, so the page's button has no effect.
       return RunningSite.run(
               settings, console, interruption, node -> page.follow(node::status, runId -> {}))
@@ -371,7 +371,7 @@ public final class NodeCommand implements Callable<Integer> {
     }
     try (ClusterPage page = ClusterPage.open(web.address().get(), settings.cluster())) {
       settings.tls().ifPresent(page::exportExpiryOf);
-      console.result().println("starling: watch it at " + page.url());
+      console.println("starling: watch it at " + page.url());
       return new LongRunningNode(
               settings,
               console,
@@ -386,8 +386,7 @@ public final class NodeCommand implements Callable<Integer> {
   private void tellParent(ClusterNode node) {
     if (endsWithInput) {
       parent.whenToldToEnd().thenRun(node::endWithCluster);
-      console.result().println(LocalJvm.READY + node.address());
-      console.result().flush();
+      console.println(LocalJvm.READY + node.address());
     }
   }
 
@@ -428,7 +427,7 @@ public final class NodeCommand implements Callable<Integer> {
 
   private LaneCount defaultLanes(String clusterName, String host) {
     LaneCount count = LaneCount.ofClusterNode(driverParent(), clusterName, host);
-    count.note(driverParent()).ifPresent(note -> console.people().println("starling: " + note));
+    count.note(driverParent()).ifPresent(console::note);
     return count;
   }
 

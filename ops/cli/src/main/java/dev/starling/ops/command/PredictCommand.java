@@ -136,13 +136,9 @@ public final class PredictCommand implements Callable<Integer> {
     SavedModel saved = SavedModel.open(model);
     Optional<Threshold> decision = decision(saved);
     PredictionInput input = input(saved);
-    input.notes().forEach(note -> console.people().println("starling: " + note));
-    target
-        .flatMap(format::warningOn)
-        .ifPresent(warning -> console.people().println("starling: " + warning));
-    format
-        .warningOnNames(input.columns(), saved.description().classes())
-        .ifPresent(warning -> console.people().println("starling: " + warning));
+    input.notes().forEach(console::note);
+    target.flatMap(format::warningOn).ifPresent(console::note);
+    format.warningOnNames(input.columns(), saved.description().classes()).ifPresent(console::note);
     Predictions predictions =
         new Predictions(saved, decision, Runtime.getRuntime().availableProcessors());
     if (out != null) {
@@ -158,9 +154,7 @@ public final class PredictCommand implements Callable<Integer> {
         return ExitCode.OK.number();
       }
     }
-    predictions
-        .warnings(input)
-        .forEach(warning -> console.people().println("starling: " + warning));
+    predictions.warnings(input).forEach(console::note);
     return ExitCode.OK.number();
   }
 
@@ -192,11 +186,9 @@ public final class PredictCommand implements Callable<Integer> {
     }
     List<String> classes = saved.description().classes();
     Threshold parsed = Threshold.parse(threshold, classes);
-    console
-        .people()
-        .println(
-            "starling: predicting '%s' where its probability is at least %s"
-                .formatted(TextCell.plain(classes.get(parsed.label())), parsed.probability()));
+    console.note(
+        "predicting '%s' where its probability is at least %s"
+            .formatted(TextCell.plain(classes.get(parsed.label())), parsed.probability()));
     return Optional.of(parsed);
   }
 

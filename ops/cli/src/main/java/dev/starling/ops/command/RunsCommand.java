@@ -84,13 +84,13 @@ public final class RunsCommand implements Callable<Integer> {
   public Integer call() {
     List<StoredRun> runs = store().all();
     if (format == OutputFormat.JSON) {
-      console.result().print(RunsJson.list(runs));
+      console.print(RunsJson.list(runs));
     } else if (runs.isEmpty()) {
-      console.people().println("starling: there are no runs in " + folder);
+      console.note("there are no runs in " + folder);
     } else {
-      console.result().print(RunsTable.of(runs));
+      console.print(RunsTable.of(runs));
     }
-    return end();
+    return ExitCode.OK.number();
   }
 
   /** Prints the results of one run as they were printed at its end. */
@@ -121,27 +121,27 @@ public final class RunsCommand implements Callable<Integer> {
     RunDirectory run = RunDirectory.open(directory);
     RunSummary summary = run.readSummary();
     if (format == OutputFormat.JSON) {
-      console.result().print(SummaryJson.write(summary));
+      console.print(SummaryJson.write(summary));
     } else {
       Optional<Path> model = Optional.of(run.model()).filter(Files::isRegularFile);
-      console.result().print(console.alarming(ProblemText.of(summary)));
-      console.result().print(SummaryText.of(summary, model, false));
-      console.result().println("results     " + run.root());
+      console.print(console.alarming(ProblemText.of(summary)));
+      console.print(SummaryText.of(summary, model, false));
+      console.println("results     " + run.root());
     }
     if (web.address().isPresent()) {
       serve(web.address().get(), run, summary);
     }
-    return end();
+    return ExitCode.OK.number();
   }
 
   private int show(StoredRun run, SitesSummary sites) {
     if (format == OutputFormat.JSON) {
-      console.result().println(sites.json().toPrettyString());
+      console.println(sites.json().toPrettyString());
     } else {
-      console.result().print(SitesTable.ofRun(run.name(), sites));
-      console.result().println("results     " + run.directory());
+      console.print(SitesTable.ofRun(run.name(), sites));
+      console.println("results     " + run.directory());
     }
-    return end();
+    return ExitCode.OK.number();
   }
 
   private void serve(InetSocketAddress address, RunDirectory run, RunSummary summary)
@@ -189,13 +189,13 @@ public final class RunsCommand implements Callable<Integer> {
       if (format == OutputFormat.TEXT) {
         String line =
             "removed %s (%s)".formatted(run.directory(), NumberFormats.bytes(run.bytes()));
-        console.result().println(line);
+        console.println(line);
       }
     }
     if (format == OutputFormat.JSON) {
-      console.result().print(RunsJson.list(runs));
+      console.print(RunsJson.list(runs));
     }
-    return end();
+    return ExitCode.OK.number();
   }
 
   private StoredRun removable(String name) {
@@ -240,10 +240,5 @@ public final class RunsCommand implements Callable<Integer> {
 
   private RunStore store() {
     return new RunStore(folder);
-  }
-
-  private int end() {
-    console.result().flush();
-    return ExitCode.OK.number();
   }
 }

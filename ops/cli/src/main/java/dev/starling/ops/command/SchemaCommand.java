@@ -263,7 +263,7 @@ public final class SchemaCommand implements Callable<Integer> {
 
   private void write(String json) {
     if (out == null) {
-      console.result().print(json);
+      console.print(json);
       return;
     }
     try {
@@ -281,24 +281,22 @@ public final class SchemaCommand implements Callable<Integer> {
   private void check(SiteTables tables, AgreedSchema schema) {
     SiteData data = tables.read(schema);
     data.notes().forEach(this::note);
-    data.warnings().forEach(line -> console.result().println("warning: " + TextCell.plain(line)));
-    console
-        .result()
-        .println(
-            "%s can be read under %s: %,d training rows, %,d test rows, %s"
-                .formatted(
-                    place,
-                    check,
-                    data.train().size(),
-                    data.test().map(DataSet::size).orElse(0),
-                    switch (data.warnings().size()) {
-                      case 0 -> "no warning";
-                      case 1 -> "1 warning";
-                      default -> data.warnings().size() + " warnings";
-                    }));
+    data.warnings().forEach(line -> console.println("warning: " + TextCell.plain(line)));
+    console.println(
+        "%s can be read under %s: %,d training rows, %,d test rows, %s"
+            .formatted(
+                place,
+                check,
+                data.train().size(),
+                data.test().map(DataSet::size).orElse(0),
+                switch (data.warnings().size()) {
+                  case 0 -> "no warning";
+                  case 1 -> "1 warning";
+                  default -> data.warnings().size() + " warnings";
+                }));
   }
 
   private void note(String line) {
-    console.people().println("starling: " + TextCell.plain(line));
+    console.note(TextCell.plain(line));
   }
 }

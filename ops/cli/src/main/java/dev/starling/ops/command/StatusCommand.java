@@ -50,7 +50,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (WatchedCluster watched =
-        new WatchedCluster(cluster.connect(), cluster::connect, this::printForUser)) {
+        new WatchedCluster(cluster.connect(), cluster::connect, console::note)) {
       show(watched.status(), watched::status);
     } catch (SiteFoundException site) {
       try (KnownSites sites = cluster.sites()) {
@@ -68,15 +68,10 @@ public final class StatusCommand implements Callable<Integer> {
   private void show(ClusterStatus first, Supplier<ClusterStatus> next) throws InterruptedException {
     CountDownLatch stop = new CountDownLatch(1);
     interruption.answerWith(stop::countDown);
-    print(first);
+    console.print(text(first));
     while (watch && !stop.await(1, TimeUnit.SECONDS)) {
-      print(next.get());
+      console.print(text(next.get()));
     }
-  }
-
-  private void print(ClusterStatus status) {
-    console.result().print(text(status));
-    console.result().flush();
   }
 
   private String text(ClusterStatus status) {
@@ -85,9 +80,5 @@ public final class StatusCommand implements Callable<Integer> {
     }
     return (watch && console.isTerminal() ? CLEAR_SCREEN : "")
         + StatusText.of(status, cluster.text());
-  }
-
-  private void printForUser(String line) {
-    console.people().println("starling: " + line);
   }
 }

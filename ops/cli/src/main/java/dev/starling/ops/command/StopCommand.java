@@ -142,6 +142,6 @@ public final class StopCommand implements Callable<Integer> {
   }
 
   private void say(String line) {
-    console.result().println("starling: " + line);
+    console.println("starling: " + line);
   }
 }

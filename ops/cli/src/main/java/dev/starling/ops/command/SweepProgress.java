@@ -1,5 +1,7 @@
 package dev.starling.ops.command;
 
+import static dev.starling.summary.NumberFormats.count;
+
 import dev.starling.ops.terminal.Console;
 import dev.starling.sim.sweep.SweepListener;
 import dev.starling.summary.NumberFormats;
@@ -36,18 +38,13 @@ final class SweepProgress implements SweepListener {
     }
     lastNs = now;
     double elapsed = (now - startNs) / NANOS;
-    StringBuilder line = new StringBuilder(NumberFormats.clock(elapsed));
-    line.append("  ")
-        .append(NumberFormats.count(done))
-        .append(" of ")
-        .append(NumberFormats.count(total));
-    line.append(" runs");
-    if (share > 0 && !ends) {
-      line.append(", ").append(NumberFormats.clock(elapsed * (1 - share) / share)).append(" left");
-    }
+    String left =
+        begins || ends ? "" : ", " + NumberFormats.clock(elapsed * (1 - share) / share) + " left";
+    String line =
+        "%s  %s of %s runs%s"
+            .formatted(NumberFormats.clock(elapsed), count(done), count(total), left);
     if (console.isTerminal()) {
-      console.people().print("\r\u001b[K" + line + (ends ? "\n" : ""));
-      console.people().flush();
+      console.overwrite(line + (ends ? "\n" : ""));
     } else {
       console.people().println(line);
     }
@@ -55,6 +52,6 @@ final class SweepProgress implements SweepListener {
 
   @Override
   public void onWarning(String warning) {
-    console.people().println("starling: warning: " + warning);
+    console.warn(warning);
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.check.Check;
 import dev.starling.config.RunConfig;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.GraphPlot;
@@ -126,11 +127,11 @@ public final class TopologyCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (name == null) {
-      console.result().print(TopologyText.list(Topologies.forms()));
+      console.print(TopologyText.list(Topologies.forms()));
       return ExitCode.OK.number();
     }
-    requirePositive("--staleness-target", stalenessTarget);
-    requirePositive("--update-rate", updateRate);
+    Check.above("--staleness-target", stalenessTarget, 0);
+    Check.above("--update-rate", updateRate, 0);
     RunDescription run = RunConfig.load(Optional.empty(), List.of()).describe("topology");
     int size = learners == null ? run.learners() : learners;
     long drawnBy = seed == null ? run.seed() : seed;
@@ -142,20 +143,12 @@ public final class TopologyCommand implements Callable<Integer> {
     GraphFacts facts = GraphFacts.of(topology);
     Optional<StalenessForecast> forecast =
         StalenessForecast.of(topology, drawnBy, stalenessTarget, updateRate);
-    console
-        .result()
-        .print(
-            format == OutputFormat.JSON
-                ? TopologyText.json(name, size, facts, forecast) + "\n"
-                : TopologyText.of(name, size, facts, forecast));
+    console.print(
+        format == OutputFormat.JSON
+            ? TopologyText.json(name, size, facts, forecast) + "\n"
+            : TopologyText.of(name, size, facts, forecast));
     plot.ifPresent(this::write);
     return ExitCode.OK.number();
-  }
-
-  private static void requirePositive(String option, double value) {
-    if (!(value > 0) || Double.isInfinite(value)) {
-      throw new IllegalArgumentException(option + " must be a finite number above 0, was " + value);
-    }
   }
 
   private Plot plot(Topology topology) {

@@ -302,13 +302,11 @@ public final class TrainCommand implements Callable<Integer> {
     try {
       return RemoteTrainer.hardware(reach(config));
     } catch (NodeException unreachable) {
-      console
-          .people()
-          .println(
-              (config.followsCores()
-                      ? "starling: run.learners will follow the cluster's cores, which are unknown: "
-                      : "starling: run.stage-layers will follow the cluster's nodes, which are unknown: ")
-                  + unreachable.getMessage());
+      String dependent =
+          config.followsCores()
+              ? "run.learners will follow the cluster's cores"
+              : "run.stage-layers will follow the cluster's nodes";
+      console.note(dependent + ", which are unknown: " + unreachable.getMessage());
       return new Hardware(List.of(), true);
     }
   }
@@ -404,15 +402,12 @@ public final class TrainCommand implements Callable<Integer> {
             run + " did not start (" + refused.cause() + "), and ",
             refused.kind());
       }
-      console
-          .people()
-          .println(
-              "starling: %s %s"
-                  .formatted(
-                      run,
-                      answer instanceof RunEvent.Following
-                          ? "is in progress: following it"
-                          : "has ended: downloading its results"));
+      boolean isActive = answer instanceof RunEvent.Following;
+      console.note(
+          run
+              + (isActive
+                  ? " is in progress: following it"
+                  : " has ended: downloading its results"));
       return train(request, trainer);
     }
   }

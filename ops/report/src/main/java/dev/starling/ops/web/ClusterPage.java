@@ -130,8 +130,7 @@ public final class ClusterPage implements AutoCloseable {
   }
 
   private RunFacts facts(int learners, String run) {
-    return new RunFacts(
-        (isGroup ? "group " : "cluster ") + cluster, learners, List.of(run), 0, 0, null);
+    return new RunFacts((isGroup ? "group " : "cluster ") + cluster, learners, List.of(run));
   }
 
   @Override

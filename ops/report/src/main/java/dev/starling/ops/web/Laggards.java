@@ -44,7 +44,7 @@ final class Laggards {
 
   private static void add(ArrayNode behind, String what, LearnerDiagnosis found) {
     if (found.isKnown() && found.symptom() != Symptom.NONE) {
-      add(behind, what, found.learner(), Symptoms.plainly(LaggingLearner.of(found)));
+      add(behind, what, found.learner(), Symptoms.why(LaggingLearner.of(found)));
     }
   }
 

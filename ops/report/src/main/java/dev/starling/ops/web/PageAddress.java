@@ -17,8 +17,7 @@ public final class PageAddress {
   public static void tell(Console console, boolean isJson, String address) {
     String line = "watch       " + address;
     if (!isJson) {
-      console.result().println(line);
-      console.result().flush();
+      console.println(line);
     }
     if (isJson || !StandardOutput.takesErrors()) {
       console.people().println(line);

@@ -43,15 +43,9 @@ public record RunFacts(
     about = List.copyOf(about);
   }
 
-  /** Describes a run whose update limit, if any, applies to each learner. */
-  public RunFacts(
-      String name,
-      int learners,
-      List<String> about,
-      long updates,
-      double seconds,
-      SplitTable table) {
-    this(name, learners, about, updates, false, seconds, table);
+  /** Describes a run whose limits and partitions are unknown. */
+  RunFacts(String name, int learners, List<String> about) {
+    this(name, learners, about, 0, false, 0, null);
   }
 
   /** Describes a run that is about to start. */
@@ -73,15 +67,9 @@ public record RunFacts(
 
   /** Describes a finished run. */
   public static RunFacts of(String name, RunIdentity run) {
-    return new RunFacts(
-        name,
-        run.learners(),
-        Stream.of(run.dataName(), run.model(), run.algorithm(), run.topology(), run.split())
-            .filter(Objects::nonNull)
-            .toList(),
-        0,
-        0,
-        null);
+    Stream<String> about =
+        Stream.of(run.dataName(), run.model(), run.algorithm(), run.topology(), run.split());
+    return new RunFacts(name, run.learners(), about.filter(Objects::nonNull).toList());
   }
 
   void writeTo(ObjectNode json) {

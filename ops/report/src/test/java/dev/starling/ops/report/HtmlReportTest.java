@@ -92,7 +92,8 @@ class HtmlReportTest {
             evil,
             evil,
             null,
-            List.of());
+            List.of(),
+            null);
 
     assertThat(render(input)).doesNotContain("<b>").contains("&lt;b&gt;&quot;&amp;&#39;");
   }
@@ -111,7 +112,8 @@ class HtmlReportTest {
             sample.versions(),
             null,
             null,
-            List.of("9 rows are left out that lack the target", "2 in column '<b>'"));
+            List.of("9 rows are left out that lack the target", "2 in column '<b>'"),
+            null);
 
     assertThat(render(input))
         .contains(
@@ -175,7 +177,8 @@ class HtmlReportTest {
             "",
             null,
             null,
-            List.of());
+            List.of(),
+            null);
 
     assertThat(HtmlReport.render(input, Plots.all(input)))
         .contains("No score", "1 learner ·", "of virtual time")
@@ -204,7 +207,8 @@ class HtmlReportTest {
             sample.versions(),
             sample.command(),
             null,
-            List.of());
+            List.of(),
+            null);
 
     assertThat(render(input))
         .contains("node b was lost: detected after 6.1 s, removed after 6.2 s more (at 9.0 s)")
@@ -232,7 +236,8 @@ class HtmlReportTest {
             "",
             null,
             null,
-            List.of());
+            List.of(),
+            null);
     ReportInput filled =
         new ReportInput(
             sample.summary(),
@@ -244,7 +249,8 @@ class HtmlReportTest {
             "",
             null,
             null,
-            List.of());
+            List.of(),
+            null);
 
     assertThat(Plots.split(input)).as("a split of no samples").isEmpty();
     assertThat(render(filled))
@@ -266,7 +272,8 @@ class HtmlReportTest {
             "",
             null,
             null,
-            List.of());
+            List.of(),
+            null);
 
     assertThat(render(input))
         .contains("Training samples at each learner, split iid.")
@@ -292,7 +299,8 @@ class HtmlReportTest {
             "",
             null,
             null,
-            List.of());
+            List.of(),
+            null);
 
     assertThat(render(input)).contains("Too short: fewer than 500 updates per learner");
   }

@@ -64,7 +64,8 @@ class PlotsTest {
             run.versions(),
             run.command(),
             null,
-            List.of());
+            List.of(),
+            null);
     return Plots.accuracy(input, XAxis.SECONDS).orElseThrow().toSvg();
   }
 
@@ -192,7 +193,8 @@ class PlotsTest {
         "",
         null,
         null,
-        List.of());
+        List.of(),
+        null);
   }
 
   private static Document parse(String svg) throws Exception {

@@ -32,7 +32,8 @@ public final class SampleRun {
         "starling 0.1.0\njava 17.0.15\nakka 2.8.5\naeron 1.51.0\nnd4j 1.0.0-M2.1\nseed 7\n",
         "starling train --seed 7",
         null,
-        List.of());
+        List.of(),
+        null);
   }
 
   /** A learning curve with the given spread over learners at its end. */

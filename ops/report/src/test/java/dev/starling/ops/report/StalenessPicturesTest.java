@@ -40,8 +40,7 @@ class StalenessPicturesTest {
     assertThat(HtmlReport.render(input, Plots.all(input)))
         .contains("The 6 stalest of 6 links; links.csv holds all of them")
         .contains("<th>2 → 1</th>", "never directly", "learner pairs have seen none of each other")
-        .contains(
-            "learner 2", "link: 31.0 % of its gossip ticks found the previous push still queued");
+        .contains("learner 2", "link: for 31.0 % of its sends the previous model was still queued");
   }
 
   @Test
@@ -106,6 +105,7 @@ class StalenessPicturesTest {
         sample.versions(),
         sample.command(),
         detail,
-        List.of());
+        List.of(),
+        null);
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PrometheusTextTest {
   @Test
   void shouldNameWhatIsKnownAsPrometheusDoes() {
-    RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, 0, null));
+    RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, false, 0, null));
     board.enter("training", true);
     board.add(
         MetricsRow.at(2.5, 10)
@@ -42,7 +42,7 @@ class PrometheusTextTest {
 
   @Test
   void shouldTellNodesOfOneNameApartAndKeepThoseThatAreLost() {
-    RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, 0, null));
+    RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, false, 0, null));
     List<NodeStatus> nodes =
         List.of(
             node("ward \"3\"", 1, true),
@@ -66,7 +66,7 @@ class PrometheusTextTest {
 
   @Test
   void shouldTellOfDivergedLearnersOnlyWhileTheyTrain() {
-    RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, 0, null));
+    RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, false, 0, null));
     board.add(LiveLineTest.progress(12, 1000, 0));
     board.enter("training", true);
     assertThat(linesOf(board)).contains("starling_learners_diverged 0.0");

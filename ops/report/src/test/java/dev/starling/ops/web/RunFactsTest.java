@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class RunFactsTest {
   @Test
   void shouldMeasureProgressAgainstTheEndOfTheAnneal() {
-    RunFacts open = new RunFacts("run", 1, List.of(), 0, 0, null);
+    RunFacts open = new RunFacts("run", 1, List.of(), 0, false, 0, null);
     MetricsRow row =
         MetricsRow.at(1, 300)
             .with(MetricsColumn.UPDATES_MIN, 300)

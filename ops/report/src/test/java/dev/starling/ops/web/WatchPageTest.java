@@ -31,6 +31,7 @@ class WatchPageTest {
               2,
               List.of(MARKUP),
               100,
+              false,
               0,
               new SplitTable("iid", List.of(MARKUP, "fir"), new int[][] {{3, 0}, {1, 4}})));
 

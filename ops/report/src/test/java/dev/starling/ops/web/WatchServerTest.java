@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class WatchServerTest {
-  private final RunBoard board = new RunBoard(new RunFacts("a-run", 2, List.of(), 0, 0, null));
+  private final RunBoard board =
+      new RunBoard(new RunFacts("a-run", 2, List.of(), 0, false, 0, null));
   private final WatchServer server =
       WatchServer.start(InetSocketAddress.createUnresolved("127.0.0.1", 0), board, () -> {});
   private final URI page = URI.create(server.url());

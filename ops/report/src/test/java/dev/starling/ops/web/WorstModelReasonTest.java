@@ -15,6 +15,7 @@ class WorstModelReasonTest {
           3,
           List.of(),
           0,
+          false,
           0,
           new SplitTable(
               "classes:1", List.of("elm", "fir"), new int[][] {{90, 90}, {90, 90}, {180, 0}}));
@@ -43,6 +44,7 @@ class WorstModelReasonTest {
             3,
             List.of(),
             0,
+            false,
             0,
             new SplitTable("iid", List.of("elm", "fir"), new int[][] {{1, 4}, {4, 1}, {2, 3}}));
     assertThat(few.hasUnusualData(0)).isFalse();

@@ -203,7 +203,6 @@ public final class LongRunningNode {
   }
 
   private void say(String line) {
-    console.result().println("starling: " + line);
-    console.result().flush();
+    console.println("starling: " + line);
   }
 }

@@ -34,23 +34,6 @@ public record ReportInput(
     StalenessDetail staleness,
     List<String> dataNotes,
     ModelReport model) {
-  /** Creates the input of a run that saved no model. */
-  public ReportInput(
-      RunSummary summary,
-      MetricsSeries metrics,
-      List<MetricsSeries> others,
-      SplitTable split,
-      List<LearnerRow> learners,
-      String config,
-      String versions,
-      String command,
-      StalenessDetail staleness,
-      List<String> dataNotes) {
-    this(
-        summary, metrics, others, split, learners, config, versions, command, staleness, dataNotes,
-        null);
-  }
-
   public ReportInput {
     Objects.requireNonNull(summary, "summary");
     Objects.requireNonNull(metrics, "metrics");

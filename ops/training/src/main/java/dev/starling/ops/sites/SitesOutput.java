@@ -41,7 +41,7 @@ public final class SitesOutput {
   /** Prints a warning, unless it has been printed. */
   void warn(String line) {
     if (warnings.add(SitesText.plain(line))) {
-      console.people().println("starling: warning: " + SitesText.plain(line));
+      console.warn(SitesText.plain(line));
     }
   }
 
@@ -50,7 +50,7 @@ public final class SitesOutput {
   }
 
   void note(String line) {
-    console.people().println("starling: " + SitesText.plain(line));
+    console.note(SitesText.plain(line));
   }
 
   void noteOnce(String line) {

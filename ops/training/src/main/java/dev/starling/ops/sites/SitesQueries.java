@@ -101,7 +101,6 @@ public final class SitesQueries {
                 entries.put(site, new SiteReportJson.Entry(site, Optional.empty(), fault)));
     output
         .console()
-        .result()
         .print(
             output.isJson()
                 ? SiteReportJson.ofRun(
@@ -129,10 +128,7 @@ public final class SitesQueries {
         .askAll(new Question.GetStatistics(request), Answer.Holdings.class)
         .forEach((site, held) -> bySite.put(site, SiteStatistics.fromJson(held.statistics())));
     List<PooledColumn> columns = PooledColumn.of(bySite.values());
-    output
-        .console()
-        .result()
-        .print(output.isJson() ? json(bySite, columns) : table(bySite, columns));
+    output.console().print(output.isJson() ? json(bySite, columns) : table(bySite, columns));
     return bySite;
   }
 

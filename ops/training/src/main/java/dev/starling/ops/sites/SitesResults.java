@@ -130,7 +130,7 @@ final class SitesResults {
         SiteReportJson.ofRun(runId, mixed, provenance, entries, observer, output.warnings());
     directory.write(directory.root().resolve("sites.json"), json);
     if (output.isJson()) {
-      output.console().result().print(json);
+      output.console().print(json);
     }
     chosen.ifPresent(outcome -> writeModel(outcome, directory));
     Optional<Answer.Outcome> described = chosen.or(() -> outcomes.values().stream().findFirst());

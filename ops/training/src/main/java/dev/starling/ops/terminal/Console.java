@@ -36,9 +36,35 @@ public record Console(
     return new Console(out, err, width, width > 0 && allowsColours.getAsBoolean(), isOneFile);
   }
 
+  /** Prints text of the result as it is. */
+  public void print(String text) {
+    result.print(text);
+    result.flush();
+  }
+
+  /** Prints a line of the result. */
+  public void println(String line) {
+    print(line + System.lineSeparator());
+  }
+
+  /** Prints a message for the user, which is no part of the result. */
+  public void note(String line) {
+    people.println("starling: " + line);
+  }
+
+  public void warn(String line) {
+    note("warning: " + line);
+  }
+
+  /** Replaces the terminal's current line, and leaves the cursor at the end of the new one. */
+  public void overwrite(String line) {
+    people.print("\r\u001b[K" + line);
+    people.flush();
+  }
+
   /** Prints each line as a warning. */
   public void warn(List<String> lines) {
-    lines.forEach(line -> people.println("starling: warning: " + line));
+    lines.forEach(this::warn);
   }
 
   public boolean isTerminal() {

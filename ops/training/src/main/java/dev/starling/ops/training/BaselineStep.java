@@ -181,9 +181,7 @@ final class BaselineStep {
     try {
       cache.store(key, bounds);
     } catch (IOException fault) {
-      console
-          .people()
-          .println("starling: cannot cache the baselines for the next run: " + fault.getMessage());
+      console.note("cannot cache the baselines for the next run: " + fault.getMessage());
     }
   }
 

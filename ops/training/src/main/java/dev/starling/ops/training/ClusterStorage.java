@@ -41,9 +41,9 @@ public final class ClusterStorage {
         BaselineCache.defaultDirectory(System.getenv(), Path.of(System.getProperty("user.home")))
             .resolveSibling("data");
     try {
-      return Optional.of(cluster.get().files().downloadData(paths, cache, this::say));
+      return Optional.of(cluster.get().files().downloadData(paths, cache, console::note));
     } catch (DataException | NodeException unavailable) {
-      say(
+      console.note(
           paths.get(0)
               + " is not on this machine, and no node shares it: "
               + unavailable.getMessage());
@@ -58,12 +58,8 @@ public final class ClusterStorage {
       if (!isDryRun) {
         throw unreachable;
       }
-      say("looking for the checkpoints on this machine: " + unreachable.getMessage());
+      console.note("looking for the checkpoints on this machine: " + unreachable.getMessage());
       return RunStorage.LOCAL.checkpoints().apply(run);
     }
-  }
-
-  private void say(String line) {
-    console.people().println("starling: " + line);
   }
 }

@@ -126,23 +126,20 @@ public final class ClusterTrainer implements Trainer {
       boolean followsCores = request.config().followsCores();
       LaneCount count = LaneCount.ofSingleNode(directory, followsCores ? cores : asked);
       if (count.lanes() <= learners) {
-        count.note(directory).ifPresent(this::say);
+        count.note(directory).ifPresent(console::note);
       }
       if (NodeCapacity.isSpread(request.run()) && !followsCores && learners < cores) {
-        say("the run has learners for only %d of %d cores (--learners)".formatted(learners, cores));
+        console.note(
+            "the run has learners for only %d of %d cores (--learners)".formatted(learners, cores));
       }
       return Math.min(count.lanes(), learners);
     }
     if (asked > processors) {
-      say(
+      console.note(
           "%d lanes oversubscribe %d processors; %d would be enough"
               .formatted(asked, processors, cores));
     }
     return asked;
-  }
-
-  private void say(String note) {
-    console.people().println("starling: " + note);
   }
 
   private record OwnNode(ClusterNode node) implements ClusterAccess {

@@ -22,7 +22,7 @@ public final class DryRun {
                   .put("key", each.key())
                   .put("value", each.value())
                   .put("reason", each.reason()));
-      console.result().println(json.toPrettyString());
+      console.println(json.toPrettyString());
     } else {
       values.forEach(
           each ->

@@ -159,12 +159,10 @@ final class FollowedRun implements AutoCloseable {
     place.release(run);
     BitSet missing = uncollected(models, result);
     if (!missing.isEmpty()) {
-      console
-          .people()
-          .println(
-              "starling: no model was collected from learners "
-                  + missing
-                  + ": their nodes have stopped since training ended, or could not keep the models");
+      console.note(
+          "no model was collected from learners "
+              + missing
+              + ": their nodes have stopped since training ended, or could not keep the models");
     }
   }
 
@@ -190,10 +188,7 @@ final class FollowedRun implements AutoCloseable {
                   ShardedScores.of(
                       assembly.description(), assembly.embeddings(), learner, theta, workers)));
     } catch (DataException error) {
-      console
-          .people()
-          .println(
-              "starling: warning: the test scores are those of a sample: " + error.getMessage());
+      console.warn("the test scores are those of a sample: " + error.getMessage());
       return Optional.empty();
     }
   }

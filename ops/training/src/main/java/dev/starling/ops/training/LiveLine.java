@@ -1,12 +1,20 @@
 package dev.starling.ops.training;
 
+import static dev.starling.ops.text.FactList.clause;
+import static dev.starling.summary.NumberFormats.compact;
+import static dev.starling.summary.NumberFormats.count;
+import static dev.starling.summary.NumberFormats.fixed;
+import static dev.starling.summary.NumberFormats.percent;
+
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.RunProgress;
 import dev.starling.measure.Symptom;
+import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;
+import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +51,6 @@ final class LiveLine implements ProgressLine {
   private double bytesPerSecond = Double.NaN;
 
   LiveLine(RunDescription run) {
-
     timeLeft = new TimeLeft(run);
     learners = run.learners();
   }
@@ -81,7 +88,7 @@ final class LiveLine implements ProgressLine {
       parts.add(staleness(now));
       parts.add(gossipRate(now));
       parts.add(NumberFormats.megabytes(bytesPerSecond) + " MB/s");
-      parts.add(NumberFormats.count(now.totals().droppedFrames()) + " dropped");
+      parts.add(count(now.totals().droppedFrames()) + " dropped");
     }
     return parts;
   }
@@ -93,43 +100,45 @@ final class LiveLine implements ProgressLine {
   }
 
   private String updates(RunProgress now) {
-    String made = NumberFormats.count(timeLeft.updates(now));
+    String made = count(timeLeft.updates(now));
     long planned = timeLeft.plannedUpdates(now);
-    return planned > 0 ? made + "/" + NumberFormats.count(planned) + " updates" : made + " updates";
+    return planned > 0 ? made + "/" + count(planned) + " updates" : made + " updates";
   }
 
   private static String score(RunProgress now) {
     return Double.isNaN(now.accuracyMedian())
-        ? "loss "
-            + NumberFormats.compact(now.lossMin())
-            + "/"
-            + NumberFormats.compact(now.lossMedian())
-            + "/"
-            + NumberFormats.compact(now.lossMax())
-        : "acc "
-            + NumberFormats.percent(now.accuracyMin())
-            + "/"
-            + NumberFormats.percent(now.accuracyMedian())
-            + "/"
-            + NumberFormats.percent(now.accuracyMax())
-            + "%";
+        ? loss(now.lossMin(), now.lossMedian(), now.lossMax())
+        : accuracy(now.accuracyMin(), now.accuracyMedian(), now.accuracyMax());
+  }
+
+  private static String loss(double min, double median, double max) {
+    return "loss " + compact(min) + "/" + compact(median) + "/" + compact(max);
+  }
+
+  private static String accuracy(double min, double median, double max) {
+    return "acc " + percent(min) + "/" + percent(median) + "/" + percent(max) + "%";
+  }
+
+  /** Formats the time, updates, quality and staleness of a simulation. */
+  static String of(MetricsRow row) {
+    Spread accuracy = row.accuracy();
+    Spread loss = row.loss();
+    String line = fixed(row.seconds(), 1) + " s  " + count(row.updates().min()) + " updates";
+    if (accuracy != null) {
+      line += GAP + accuracy(accuracy.min(), accuracy.median(), accuracy.max());
+    } else if (loss != null) {
+      line += GAP + loss(loss.min(), loss.median(), loss.max());
+    }
+    return row.staleness() == null ? line : line + clause("  S %s", row.staleness().mean(), 2);
   }
 
   private static String staleness(RunProgress now) {
-    String law =
-        Double.isNaN(now.stalenessLaw())
-            ? ""
-            : " pred " + NumberFormats.fixed(now.stalenessLaw(), 2);
-    String steps =
-        now.stalenessSteps() > now.stalenessRecent()
-            ? " (" + NumberFormats.fixed(now.stalenessSteps(), 1) + " steps)"
-            : "";
-    return "S "
-        + NumberFormats.fixed(now.staleness().latestMean(), 2)
-        + " p99 "
-        + NumberFormats.fixed(now.staleness().latestP99(), 0)
-        + law
-        + steps;
+    boolean hasSeveralSteps = now.stalenessSteps() > now.stalenessRecent();
+    return "S %s p99 %s"
+            .formatted(
+                fixed(now.staleness().latestMean(), 2), fixed(now.staleness().latestP99(), 0))
+        + clause(" pred %s", now.stalenessLaw(), 2)
+        + (hasSeveralSteps ? clause(" (%s steps)", now.stalenessSteps(), 1) : "");
   }
 
   /** Adds the stalest learner, and the slowest one only if it has a diagnosed cause. */
@@ -138,11 +147,7 @@ final class LiveLine implements ProgressLine {
     LearnerDiagnosis slowest = now.slowest();
     if (stalest.isKnown()) {
       parts.add(
-          "stalest "
-              + stalest.learner()
-              + ": "
-              + NumberFormats.fixed(stalest.staleness(), 1)
-              + cause(stalest));
+          "stalest " + stalest.learner() + ": " + fixed(stalest.staleness(), 1) + cause(stalest));
     }
     if (slowest.isKnown() && slowest.symptom() != Symptom.NONE) {
       parts.add("slowest " + slowest.learner() + ":" + cause(slowest));
@@ -158,8 +163,7 @@ final class LiveLine implements ProgressLine {
   private static String gossipRate(RunProgress now) {
     double asked =
         Double.isNaN(now.gossipRateRequired()) ? now.gossipRateAsked() : now.gossipRateRequired();
-    String rate =
-        "λ " + NumberFormats.compact(now.gossipRate()) + " of " + NumberFormats.compact(asked);
+    String rate = "λ " + compact(now.gossipRate()) + " of " + compact(asked);
     return now.achieved().clamped() == 0 ? rate : rate + clamped(now.achieved());
   }
 
@@ -169,12 +173,11 @@ final class LiveLine implements ProgressLine {
         achieved.clamped() == achieved.learners()
             ? ""
             : " " + achieved.clamped() + "/" + achieved.learners();
-    double predicted = achieved.predictedStaleness();
-    return ", limited%s to %s%s"
-        .formatted(
-            share,
-            NumberFormats.compact(achieved.rate()),
-            Double.isNaN(predicted) ? "" : ": S≈" + NumberFormats.fixed(predicted, 2));
+    return ", limited"
+        + share
+        + " to "
+        + compact(achieved.rate())
+        + clause(": S≈%s", achieved.predictedStaleness(), 2);
   }
 
   private void noteBytes(RunProgress now) {

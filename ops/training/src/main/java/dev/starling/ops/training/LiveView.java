@@ -15,7 +15,6 @@ final class LiveView {
   static final double PLAIN_SECONDS = 5;
   private static final double PLAIN_SHARE = 0.25;
   private static final int PLAIN_WIDTH = 200;
-  private static final String CLEAR_LINE = "\r\u001b[K";
 
   private final Console console;
   private final ProgressLine line;
@@ -55,8 +54,7 @@ final class LiveView {
     elapsedSeconds = progress.elapsedSeconds();
     if (console.isTerminal()) {
       // The last column stays free: writing there would wrap the line.
-      console.people().print(CLEAR_LINE + render(progress, console.width() - 1));
-      console.people().flush();
+      console.overwrite(render(progress, console.width() - 1));
       drawn = true;
     } else if (progress.elapsedSeconds() >= nextPlainSeconds) {
       console.people().println(render(progress, PLAIN_WIDTH));
@@ -74,8 +72,7 @@ final class LiveView {
       return;
     }
     if (console.isTerminal()) {
-      console.people().print(CLEAR_LINE + text);
-      console.people().flush();
+      console.overwrite(text);
       drawn = true;
     } else if (share >= nextPlainShare) {
       console.people().println(text);
@@ -98,9 +95,11 @@ final class LiveView {
       return;
     }
     double at = Double.isNaN(event.atSeconds()) ? elapsedSeconds : event.atSeconds();
-    // Erase the progress line, so that its tail does not remain.
-    String clear = drawn ? CLEAR_LINE : "";
-    console.people().println(clear + NumberFormats.clock(at) + "  " + event.text());
+    if (drawn) {
+      // Erase the progress line, so that its tail does not remain.
+      console.overwrite("");
+    }
+    console.people().println(NumberFormats.clock(at) + "  " + event.text());
     drawn = false;
   }
 

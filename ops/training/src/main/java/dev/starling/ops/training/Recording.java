@@ -64,11 +64,9 @@ final class Recording implements InputLogs, AutoCloseable {
       reason = fault.getMessage();
     }
     if (file.hasBrokenOff()) {
-      console
-          .people()
-          .println(
-              "starling: the recording of learner %d in %s is truncated after %d bytes: %s"
-                  .formatted(learner, path, file.takenBytes(), reason));
+      console.note(
+          "the recording of learner %d in %s is truncated after %d bytes: %s"
+              .formatted(learner, path, file.takenBytes(), reason));
     }
   }
 }

@@ -77,12 +77,8 @@ public final class RemoteTrainer implements Trainer {
         ClusterClient client = cluster.get()) {
       if (assembly.description().data().isSent() && !request.quiet()) {
         long bytes = SourceFiles.bytesOf(request.run().data().here());
-        console
-            .people()
-            .println(
-                "starling: sending "
-                    + NumberFormats.bytes(bytes)
-                    + " of data to each node that lacks them");
+        console.note(
+            "sending " + NumberFormats.bytes(bytes) + " of data to each node that lacks them");
       }
       startNotice.ifPresent(followed::onBegun);
       clusterLost.thenAccept(cause -> followed.onEvent(new RunEvent.Failed(cause)));

@@ -66,9 +66,7 @@ public final class TimelineOutput implements AutoCloseable {
       queue.close();
     }
     if (file.fault() != null) {
-      console
-          .people()
-          .println("starling: the timeline %s is incomplete: %s".formatted(path, file.fault()));
+      console.note("the timeline %s is incomplete: %s".formatted(path, file.fault()));
       return;
     }
     String missing =
@@ -78,8 +76,6 @@ public final class TimelineOutput implements AutoCloseable {
                 .formatted(
                     NumberFormats.count(file.spans()),
                     NumberFormats.count(file.leftOut() + file.spans()));
-    console
-        .people()
-        .println("starling: https://ui.perfetto.dev opens the timeline " + path + missing);
+    console.note("https://ui.perfetto.dev opens the timeline " + path + missing);
   }
 }

@@ -16,7 +16,6 @@ import dev.starling.sim.VirtualOptions;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.VirtualRunListener;
-import dev.starling.summary.NumberFormats;
 import java.util.function.Consumer;
 
 /** Trains in virtual time, on the calling thread. Not thread-safe. */
@@ -87,24 +86,6 @@ public final class VirtualTrainer implements Trainer {
 
   /** Formats the verbose progress line, which includes staleness. */
   public static String line(MetricsRow row) {
-    StringBuilder line =
-        new StringBuilder()
-            .append(NumberFormats.fixed(row.seconds(), 1))
-            .append(" s  ")
-            .append(NumberFormats.count(row.updates().min()))
-            .append(" updates");
-    if (row.accuracy() != null) {
-      line.append("  acc ").append(NumberFormats.percent(row.accuracy().min()));
-      line.append('/').append(NumberFormats.percent(row.accuracy().median()));
-      line.append('/').append(NumberFormats.percent(row.accuracy().max())).append('%');
-    } else if (row.loss() != null) {
-      line.append("  loss ").append(NumberFormats.compact(row.loss().min()));
-      line.append('/').append(NumberFormats.compact(row.loss().median()));
-      line.append('/').append(NumberFormats.compact(row.loss().max()));
-    }
-    if (row.staleness() != null && row.staleness().mean() != null) {
-      line.append("  S ").append(NumberFormats.fixed(row.staleness().mean(), 2));
-    }
-    return line.toString();
+    return LiveLine.of(row);
   }
 }
