@@ -2,7 +2,6 @@ package dev.starling.data.parquet;
 
 import dev.starling.data.DataException;
 import dev.starling.data.Parallel;
-import dev.starling.data.ShareableText;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.block.ColumnBuilder;
@@ -510,12 +509,10 @@ public final class ParquetFile {
               int length = decode(() -> decoder.next(elements, row));
               if (length != 0 && length != elements.length) {
                 long line = rowsBefore + 1 + row;
-                throw ShareableText.attach(
-                    new DataException(
+                throw new DataException(
                         "%s: row %d has %d elements in '%s' instead of %d; pad the lists to one length, or exclude them with --without"
-                            .formatted(name, line, length, vector, elements.length)),
-                    "row %d has a list of another length; all rows need the same",
-                    line);
+                            .formatted(name, line, length, vector, elements.length))
+                    .sharing("row %d has a list of another length; all rows need the same", line);
               }
             });
     return elements;
@@ -537,7 +534,6 @@ public final class ParquetFile {
   }
 
   private DataException refused(String reason, Exception cause) {
-    return ShareableText.attach(
-        new DataException(name + " " + reason, cause), "the file " + reason);
+    return new DataException(name + " " + reason, cause).sharing("the file " + reason);
   }
 }

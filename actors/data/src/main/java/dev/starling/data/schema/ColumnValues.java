@@ -6,11 +6,11 @@ import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.schema.ColumnStatistics.ColumnType;
 import dev.starling.data.table.MappedTable;
-import dev.starling.data.table.block.Column;
 import dev.starling.data.table.encoding.Labels;
 import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.TableSurvey;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,10 +25,10 @@ import java.util.TreeMap;
  * target are counted like categories. If fewer than k rows hold a rare integer, the mean and the
  * variance leave those rows out.
  */
-final class ColumnValues implements MappedTable.ColumnSink {
+final class ColumnValues {
 
   private final FeatureColumn column;
-  private final ColumnSummary summary = new ColumnSummary();
+  private ColumnSummary summary;
   private double[] numbers = new double[0];
   private int size;
 
@@ -36,36 +36,29 @@ final class ColumnValues implements MappedTable.ColumnSink {
     this.column = column;
   }
 
-  /** Reads {@code columns}, of which the last is the target; see {@link MappedTable#read}. */
+  /** Reads {@code columns}, of which the last is the target; see {@link MappedTable#summarize}. */
   static List<ColumnValues> read(
       MappedTable table, List<FeatureColumn> columns, boolean needsNoTarget) {
-    List<ColumnValues> values = columns.stream().map(ColumnValues::new).toList();
-    table.read(columns, values, needsNoTarget);
-    values.forEach(each -> Arrays.sort(each.numbers, 0, each.size));
-    return values;
+    List<ColumnValues> all = columns.stream().map(ColumnValues::new).toList();
+    Iterator<ColumnSummary> summaries =
+        table.summarize(columns, needsNoTarget, (values, i) -> all.get(i).add(values)).iterator();
+    for (ColumnValues each : all) {
+      each.summary = summaries.next();
+      Arrays.sort(each.numbers, 0, each.size);
+    }
+    return all;
   }
 
-  @Override
-  public void add(Column cells, double[] values) {
-    if (column.isCategorical()) {
-      summary.addCategories(cells, entry -> Double.isNaN(values[entry]));
-      return;
+  private void add(SampleBlock.Values values) {
+    if (values.codes().length > numbers.length - size) {
+      numbers = Arrays.copyOf(numbers, Math.toIntExact(size * 3L / 2 + values.codes().length));
     }
-    summary.addNumbers(new SampleBlock.Values(cells.codes(), values));
-    if (summary.count() > numbers.length) {
-      numbers = Arrays.copyOf(numbers, Math.toIntExact(summary.count() + size / 2));
-    }
-    for (char entry : cells.codes()) {
-      if (!Double.isNaN(values[entry])) {
+    for (char entry : values.codes()) {
+      if (!Double.isNaN(values.entries()[entry])) {
         // Adding 0 turns −0 into 0.
-        numbers[size++] = values[entry] + 0.0;
+        numbers[size++] = values.entries()[entry] + 0.0;
       }
     }
-  }
-
-  @Override
-  public CategoryIndex categories() {
-    return summary.categories();
   }
 
   FeatureColumn column() {

@@ -52,7 +52,8 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
   /** Returns the training table's column names after the mapping. They must stay at the site. */
   public List<String> columns() {
     return reading(
-        nameOf("train", trainFile),
+        "train",
+        trainFile,
         () -> {
           try (MappedTable table =
               new MappedTable(trainFile, mapping.columns(), "auto", name -> false, List.of())) {
@@ -71,7 +72,8 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
   public SiteStatistics statistics(
       String target, Predicate<String> isFeature, Set<String> categorical, int minRows) {
     return reading(
-        nameOf("train", trainFile),
+        "train",
+        trainFile,
         () -> SiteStatistics.of(values(target, isFeature, categorical), minRows));
   }
 
@@ -106,36 +108,38 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
    * @param minRows least rows behind a warning about the spelling of categories
    */
   public SiteData read(AgreedSchema schema, int minRows) {
-    try (MappedTable table = reading(nameOf("train", trainFile), () -> open(trainFile, schema))) {
+    try (MappedTable table = reading("train", trainFile, () -> open(trainFile, schema))) {
       List<String> warnings = new ArrayList<>();
       DataSet train =
-          reading(
-              nameOf("train", trainFile),
-              () -> {
-                List<ColumnValues> values =
-                    ColumnValues.read(table, withTarget(schema.data()), false);
-                warnings.addAll(SchemaCheck.warnings(schema, table.names(), values, minRows));
-                return samples(table, schema, values.get(values.size() - 1), minRows);
-              });
+          reading("train", trainFile, () -> readTrain(table, schema, minRows, warnings));
       Optional<DataSet> test =
           testFile.map(
-              file ->
-                  reading(
-                      nameOf("test", file), () -> readTest(file, schema, table.names(), warnings)));
+              file -> reading("test", file, () -> readTest(file, schema, table.names(), warnings)));
       return new SiteData(train, test, warnings, table.notes());
     }
+  }
+
+  private DataSet readTrain(
+      MappedTable table, AgreedSchema schema, int minRows, List<String> warnings) {
+    List<ColumnValues> values = ColumnValues.read(table, withTarget(schema.data()), false);
+    warnings.addAll(SchemaCheck.warnings(schema, table.names(), values, minRows));
+    if (SchemaCheck.hasOtherCase(values.get(values.size() - 1), minRows)) {
+      throw DataException.shared(
+          trainFile.toString(),
+          "labels differ from the schema's classes in upper and lower case; map them in site.conf");
+    }
+    return SampleReader.all(table.samples(schema.data()), schema.data());
   }
 
   private DataSet readTest(
       Path file, AgreedSchema schema, List<String> trained, List<String> warnings) {
     try (MappedTable table = open(file, schema)) {
-      schema.columnNames().stream()
-          .filter(name -> trained.contains(name) && !table.names().contains(name))
-          .forEach(
-              name ->
-                  warnings.add(
-                      "column '%s' is absent from %s, and imputed"
-                          .formatted(name, nameOf("test", file))));
+      for (String name : schema.columnNames()) {
+        if (trained.contains(name) && !table.names().contains(name)) {
+          warnings.add(
+              "column '%s' is absent from %s, and imputed".formatted(name, nameOf("test", file)));
+        }
+      }
       return SampleReader.all(table.samples(schema.data()), schema.data());
     }
   }
@@ -153,16 +157,6 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
               "the table has none of the schema's feature columns; names must match exactly, or be mapped");
     }
     return table;
-  }
-
-  private DataSet samples(
-      MappedTable table, AgreedSchema schema, ColumnValues labels, int minRows) {
-    if (SchemaCheck.hasOtherCase(labels, minRows)) {
-      throw DataException.shared(
-          trainFile.toString(),
-          "labels differ from the schema's classes in upper and lower case; map them in site.conf");
-    }
-    return SampleReader.all(table.samples(schema.data()), schema.data());
   }
 
   private static List<FeatureColumn> withTarget(DataSchema schema) {
@@ -184,11 +178,12 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
     return ShareableText.of(error)
         .map(text -> text.replaceAll("\\brow \\d+, column", "a cell in column"))
         .map(text -> text.replaceAll("\\b(row|line) \\d+", "a row"))
-        .map(text -> ShareableText.attach(error, text.replace("%", "%%")))
+        .map(text -> error.sharing(text.replace("%", "%%")))
         .orElse(error);
   }
 
-  private static <T> T reading(String input, Supplier<T> action) {
+  private static <T> T reading(String set, Path file, Supplier<T> action) {
+    String input = nameOf(set, file);
     String advice = "the table is missing or invalid; the site's log has the reason";
     try {
       return action.get();

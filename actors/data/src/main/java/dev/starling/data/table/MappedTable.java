@@ -5,10 +5,8 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.NearestName;
 import dev.starling.data.Scale;
-import dev.starling.data.ShareableText;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
-import dev.starling.data.TimeFeatures;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.CategoryIndex;
@@ -23,23 +21,21 @@ import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableLimits;
 import dev.starling.data.table.format.TableOptions;
+import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.ColumnSurvey;
 import dev.starling.data.table.survey.CountingLimit;
 import dev.starling.data.table.survey.TableSurvey;
-import dev.starling.data.table.survey.TimeSurvey;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.Spelling;
 import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -59,17 +55,6 @@ public final class MappedTable implements AutoCloseable {
   private final TableFormat format;
   private final TableSurvey survey;
   private final NumberText numbers;
-
-  /** Receives one column of each block. */
-  public interface ColumnSink {
-    /**
-     * @param values for each entry NaN if it is missing, and else any number or time that it holds
-     */
-    void add(Column cells, double[] values);
-
-    /** Returns the categories that this sink has counted, so that their memory can be checked. */
-    CategoryIndex categories();
-  }
 
   /**
    * Reads a table.
@@ -115,9 +100,8 @@ public final class MappedTable implements AutoCloseable {
     TableFormat guessed = file.format(options, null);
     TableFormat own = isNullAValue ? guessed.withoutHiveNulls() : guessed;
     if (!own.hasHeader()) {
-      throw ShareableText.attach(
-          new DataException(file.name() + " has no header; its first row must name the columns"),
-          "the table has no header; its first row must name the columns");
+      throw new DataException(file.name() + " has no header; its first row must name the columns")
+          .sharing("the table has no header; its first row must name the columns");
     }
     numbers = options.numbers(own);
     // A sink keeps each number as a double, and then sorts a copy.
@@ -152,12 +136,11 @@ public final class MappedTable implements AutoCloseable {
   private static int positionOf(String name, String file, TableFormat own) {
     int position = own.names().indexOf(name);
     if (position == ABSENT) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s has no column '%s'%s, which the mapping names; %s"
                   .formatted(
-                      file, name, NearestName.question(name, own.names()), own.namesNear(name))),
-          "the site's mapping names a column that the table lacks");
+                      file, name, NearestName.question(name, own.names()), own.namesNear(name)))
+          .sharing("the site's mapping names a column that the table lacks");
     }
     return position;
   }
@@ -205,22 +188,18 @@ public final class MappedTable implements AutoCloseable {
       return FeatureColumn.ofNumbers(name, 0, Scale.NONE);
     }
     requireNoStrayText(position);
-    Optional<TimeSurvey> times;
     try {
-      times =
-          cells.times().result(table.options().dates(), table.name(), format.describe(position));
+      return cells
+          .times()
+          .result(table.options().dates(), table.name(), format.describe(position))
+          .map(
+              times ->
+                  ColumnEncoder.ofNumbers(position, name, times.features(), numbers).unfitted())
+          .orElse(categoricalColumn(name));
     } catch (DataException error) {
-      throw ShareableText.attach(
-          error,
-          "column %d has invalid or ambiguous dates; write them as 2024-01-31",
-          position + 1L);
+      throw error.sharing(
+          "column %d has invalid or ambiguous dates; write them as 2024-01-31", position + 1L);
     }
-    if (times.isEmpty()) {
-      return categoricalColumn(name);
-    }
-    TimeFeatures time = times.get().features();
-    return new FeatureColumn(
-        name, List.of(), 0, Collections.nCopies(time.size(), Scale.NONE), false, time);
   }
 
   /** Infers whether the target holds numbers or text, and returns it as a column of that type. */
@@ -244,50 +223,51 @@ public final class MappedTable implements AutoCloseable {
   private void requireNoStrayText(int position) {
     ColumnSurvey cells = survey.column(position);
     if (cells.hasStrayText()) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s: row %d, %s contains '%s' where nearly all others are numbers; correct it or leave it empty"
                   .formatted(
                       table.name(),
                       cells.firstTextLine(),
                       format.describe(position),
-                      cells.firstText())),
-          "row %d, column %d is not a finite number; correct it or leave it empty",
-          cells.firstTextLine(),
-          position + 1L);
+                      cells.firstText()))
+          .sharing(
+              "row %d, column %d is not a finite number; correct it or leave it empty",
+              cells.firstTextLine(), position + 1L);
     }
   }
 
   private int targetPosition(String name) {
     int position = name.isEmpty() ? ABSENT : format.names().indexOf(name);
     if (position == ABSENT) {
-      throw ShareableText.attach(
-          new DataException(
+      throw new DataException(
               "%s lacks the target column '%s'%s; its columns are %s; %s"
                   .formatted(
                       table.name(),
                       name,
                       NearestName.question(name, names()),
                       ColumnNames.listed(names()),
-                      format.namesNear(name))),
-          "the table lacks the run's target column; its name must match exactly, or be mapped");
+                      format.namesNear(name)))
+          .sharing(
+              "the table lacks the run's target column; its name must match exactly, or be mapped");
     }
     return position;
   }
 
   /**
-   * Passes the cells of each column to its sink.
+   * Returns the summary of each column.
    *
    * @param columns the target is the last
    * @param needsNoTarget whether to include the rows without a target
+   * @param sink receives each block of a column of numbers or times, with the column's index
    * @throws DataException if a cell does not have its column's type
    */
-  public void read(
-      List<FeatureColumn> columns, List<? extends ColumnSink> sinks, boolean needsNoTarget) {
+  public List<ColumnSummary> summarize(
+      List<FeatureColumn> columns, boolean needsNoTarget, ObjIntConsumer<SampleBlock.Values> sink) {
     targetPosition(columns.get(columns.size() - 1).name());
     List<ColumnEncoder> encoders = encoders(columns);
     ColumnEncoder target = encoders.get(encoders.size() - 1);
-    List<CategoryIndex> counted = sinks.stream().map(ColumnSink::categories).toList();
+    List<ColumnSummary> summaries = columns.stream().map(any -> new ColumnSummary()).toList();
+    List<CategoryIndex> counted = summaries.stream().map(ColumnSummary::categories).toList();
     CountingLimit limit = new CountingLimit(table.name(), any -> TableSurvey.MAX_COUNTED);
     long[] rows = {0};
     table.forEachBlock(
@@ -299,15 +279,19 @@ public final class MappedTable implements AutoCloseable {
               ColumnEncoder.encode(table.name(), encoders, block, new double[block.rows()]);
           for (int i = 0; i < encoders.size(); i++) {
             ColumnEncoder encoder = encoders.get(i);
-            Column cells = block.column(encoder.column());
-            double[] values = samples.column(i).entries();
-            Arrays.setAll(
-                values, entry -> isMissing(encoder, cells, entry) ? Double.NaN : values[entry]);
-            sinks.get(i).add(cells, values);
+            if (encoder.categories() != null) {
+              Column cells = block.column(encoder.column());
+              summaries.get(i).addCategories(cells, entry -> isMissing(encoder, cells, entry));
+            } else {
+              SampleBlock.Values values = samples.column(i);
+              summaries.get(i).addNumbers(values);
+              sink.accept(values, i);
+            }
           }
           rows[0] += all.rows();
           limit.require(counted, rows[0], survey.column(0).rows(), List::of);
         });
+    return summaries;
   }
 
   private boolean isMissing(ColumnEncoder encoder, Column cells, int entry) {

@@ -2,7 +2,6 @@ package dev.starling.data.text;
 
 import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
-import dev.starling.data.ShareableText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -107,13 +106,12 @@ final class LineLimit extends InputStream {
           bytes * HEAP_PER_BYTE,
           "shorten the line");
     }
-    return ShareableText.attach(
-        new DataException(
+    return new DataException(
             "%s: line %d is longer than the limit of %d MB; each sample needs a line of its own"
-                .formatted(name, line, MAX_BYTES >> 20)),
-        "line %d is longer than the limit of %d MB; each sample needs a line of its own",
-        line,
-        MAX_BYTES >> 20);
+                .formatted(name, line, MAX_BYTES >> 20))
+        .sharing(
+            "line %d is longer than the limit of %d MB; each sample needs a line of its own",
+            line, MAX_BYTES >> 20);
   }
 
   @Override

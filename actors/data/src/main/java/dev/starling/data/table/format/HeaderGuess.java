@@ -16,7 +16,7 @@ final class HeaderGuess {
   /** With fewer columns, consecutive numbers may be a coincidence. */
   private static final int LEAST_COUNTED_COLUMNS = 3;
 
-  private final List<SampleRow> rows;
+  private final List<List<String>> rows;
   private final int columns;
   private final NumberText numbers;
   private int namesAboveNumbers;
@@ -27,7 +27,7 @@ final class HeaderGuess {
   /**
    * @param rows the candidate header followed by the other rows, each with {@code columns} cells
    */
-  HeaderGuess(List<SampleRow> rows, int columns, NumberText numbers, ReadingVersion reading) {
+  HeaderGuess(List<List<String>> rows, int columns, NumberText numbers, ReadingVersion reading) {
     this.reading = reading;
     this.rows = rows;
     this.columns = columns;
@@ -39,7 +39,7 @@ final class HeaderGuess {
 
   boolean isHeader() {
     if (rows.size() == 1) {
-      return rows.get(0).cells().stream().allMatch(this::isText);
+      return rows.get(0).stream().allMatch(this::isText);
     }
     return countsColumns()
         || hasMostlyNames()
@@ -57,7 +57,7 @@ final class HeaderGuess {
 
   /** Returns whether the first row has distinct texts, of which less than a third recur below. */
   private boolean hasMostlyNames() {
-    List<String> cells = rows.get(0).cells();
+    List<String> cells = rows.get(0);
     return reading.has(ReadingRule.NAMES_AMONG_VALUES)
         && namesAboveNumbers + namesAboveCategories > 2 * cellsLikeOthers
         && cells.stream().allMatch(cell -> cell.isEmpty() || isText(cell))
@@ -65,12 +65,12 @@ final class HeaderGuess {
   }
 
   private void inspect(int column) {
-    String first = rows.get(0).cells().get(column);
+    String first = rows.get(0).get(column);
     Set<String> distinct = new HashSet<>();
     int filled = 0;
     int numeric = 0;
-    for (SampleRow row : rows.subList(1, rows.size())) {
-      String cell = row.cells().get(column);
+    for (List<String> row : rows.subList(1, rows.size())) {
+      String cell = row.get(column);
       if (!NumberText.isMissingNumber(cell)) {
         filled++;
         numeric += isText(cell) ? 0 : 1;
@@ -96,7 +96,7 @@ final class HeaderGuess {
     if (columns < LEAST_COUNTED_COLUMNS) {
       return false;
     }
-    List<String> cells = rows.get(0).cells();
+    List<String> cells = rows.get(0);
     int first = cells.get(0).equals("0") ? 0 : 1;
     for (int column = 0; column < columns; column++) {
       if (!cells.get(column).equals(Integer.toString(first + column))) {

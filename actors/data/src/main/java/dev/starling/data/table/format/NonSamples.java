@@ -26,15 +26,15 @@ record NonSamples(List<String> header, List<List<String>> units) {
    * @param rows the header and the first rows below it
    * @param notes receives a note for each row of units
    */
-  static NonSamples below(List<SampleRow> rows, NumberText numbers, List<String> notes) {
-    List<String> header = rows.get(0).cells();
+  static NonSamples below(List<List<String>> rows, NumberText numbers, List<String> notes) {
+    List<String> header = rows.get(0);
     List<List<String>> units = new ArrayList<>();
     for (int row = 1; row <= MAX_UNIT_ROWS && row < rows.size(); row++) {
-      List<String> cells = rows.get(row).cells();
-      List<SampleRow> others =
+      List<String> cells = rows.get(row);
+      List<List<String>> others =
           rows.stream()
               .skip(row + 1L)
-              .filter(other -> !other.cells().equals(header) && !other.cells().equals(cells))
+              .filter(other -> !other.equals(header) && !other.equals(cells))
               .toList();
       if (others.size() < MIN_SAMPLES
           || cells.equals(header)
@@ -54,7 +54,8 @@ record NonSamples(List<String> header, List<List<String>> units) {
    * Returns whether a row has text but no number above numeric columns, and no value that recurs in
    * the other columns.
    */
-  private static boolean areUnits(List<String> cells, List<SampleRow> others, NumberText numbers) {
+  private static boolean areUnits(
+      List<String> cells, List<List<String>> others, NumberText numbers) {
     boolean hasUnit = false;
     for (int column = 0; column < cells.size(); column++) {
       String cell = cells.get(column);
@@ -66,8 +67,8 @@ record NonSamples(List<String> header, List<List<String>> units) {
       }
       int numeric = 0;
       int text = 0;
-      for (SampleRow other : others) {
-        String below = column < other.size() ? other.cells().get(column) : "";
+      for (List<String> other : others) {
+        String below = column < other.size() ? other.get(column) : "";
         if (below.equals(cell)) {
           return false;
         }

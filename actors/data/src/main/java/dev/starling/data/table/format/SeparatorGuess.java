@@ -6,10 +6,12 @@ import dev.starling.data.text.NumberText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Infers a table's delimiter: the one that gives most rows the same number of cells, and leaves the
@@ -18,7 +20,30 @@ import java.util.Map;
  * @param rows the first rows, split by that delimiter
  * @param columns the most common number of cells per row
  */
-record SeparatorGuess(Separator separator, List<SampleRow> rows, int columns, double score) {
+record SeparatorGuess(
+    Separator separator, List<SeparatorGuess.SampleRow> rows, int columns, double score) {
+  /**
+   * A copy of a row.
+   *
+   * @param quoted the cells that were quoted, so that delimiters within them are no evidence
+   */
+  record SampleRow(long line, List<String> cells, BitSet quoted) {
+    static SampleRow of(Row row) {
+      BitSet quoted = new BitSet();
+      IntStream.range(0, row.size()).filter(row::isQuoted).forEach(quoted::set);
+      return new SampleRow(row.line(), row.cells(), quoted);
+    }
+
+    int size() {
+      return cells.size();
+    }
+
+    /** Returns the positions of the cells that are not empty. */
+    IntStream filled() {
+      return IntStream.range(0, size()).filter(column -> !cells.get(column).isEmpty());
+    }
+  }
+
   private static final int SCORED_ROWS = 1_000;
 
   /** Prefix of the first line with which files for spreadsheets declare their delimiter. */
@@ -100,7 +125,7 @@ record SeparatorGuess(Separator separator, List<SampleRow> rows, int columns, do
       if (row.size() == columns) {
         int whole = 0;
         for (int column = 0; column < columns; column++) {
-          whole += row.isQuoted(column) || isWhole(separator, row.cells().get(column)) ? 1 : 0;
+          whole += row.quoted().get(column) || isWhole(separator, row.cells().get(column)) ? 1 : 0;
         }
         sum += (double) whole / columns;
       }

@@ -120,10 +120,12 @@ public final class TableFormatGuess {
     int titles = titles(guess);
     boolean decimalComma = decimalComma(guess);
     NumberText numbers = options.numbers(decimalComma);
-    List<String> names = names(guess, titles, numbers);
+    List<List<String>> rows =
+        guess.rows().stream().skip(titles).map(SeparatorGuess.SampleRow::cells).toList();
+    List<String> names = names(rows, guess.columns(), numbers);
     NonSamples nonSamples =
         reading.has(ReadingRule.NON_SAMPLE_ROWS) && !names.isEmpty()
-            ? NonSamples.below(guess.rows().subList(titles, guess.rows().size()), numbers, warnings)
+            ? NonSamples.below(rows, numbers, warnings)
             : NonSamples.NONE;
     int separatorLines = declared == null ? 0 : 1;
     return new TableFormat(
@@ -183,7 +185,7 @@ public final class TableFormatGuess {
   private static int lastColumn(SeparatorGuess guess) {
     return guess.rows().stream()
         .filter(row -> row.size() == guess.columns())
-        .mapToInt(row -> row.lastFilled())
+        .flatMapToInt(SeparatorGuess.SampleRow::filled)
         .max()
         .orElse(0);
   }
@@ -191,9 +193,9 @@ public final class TableFormatGuess {
   /** Counts the title rows above the table: leading rows with a single value or too few cells. */
   private static int titles(SeparatorGuess guess) {
     int titles = 0;
-    for (SampleRow row : guess.rows()) {
+    for (SeparatorGuess.SampleRow row : guess.rows()) {
       boolean isNarrow = row.size() < guess.columns() - 1 || row.size() == 1;
-      boolean isPadded = guess.columns() > 2 && row.filled() == 1;
+      boolean isPadded = guess.columns() > 2 && row.filled().count() == 1;
       if (guess.columns() == 1 || !(isNarrow || isPadded)) {
         return titles;
       }
@@ -210,7 +212,7 @@ public final class TableFormatGuess {
     int points = 0;
     String unclear = null;
     boolean countsGrouped = reading.has(ReadingRule.GROUPED_DECIMALS);
-    for (SampleRow row : guess.rows()) {
+    for (SeparatorGuess.SampleRow row : guess.rows()) {
       for (String cell : row.cells()) {
         if (COMMA_THOUSANDS.matcher(cell).matches() || POINT_THOUSANDS.matcher(cell).matches()) {
           unclear = unclear == null ? cell : unclear;
@@ -253,46 +255,35 @@ public final class TableFormatGuess {
    * Returns the first row, with an empty cell appended if all other rows end in a trailing
    * delimiter.
    */
-  private static SampleRow padded(List<SampleRow> rows, int columns) {
-    SampleRow first = rows.get(0);
+  private static List<String> padded(List<List<String>> rows, int columns) {
+    List<String> first = rows.get(0);
     boolean endsEmpty =
-        rows.stream()
-            .filter(row -> row.size() == columns)
-            .allMatch(row -> row.cells().get(columns - 1).isEmpty());
-    if (first.size() != columns - 1 || !endsEmpty) {
-      return first;
-    }
-    List<String> cells = new ArrayList<>(first.cells());
-    cells.add("");
-    List<Boolean> quoted = new ArrayList<>(first.quoted());
-    quoted.add(false);
-    return new SampleRow(first.line(), cells, quoted);
+        rows.stream().allMatch(row -> row.size() != columns || row.get(columns - 1).isEmpty());
+    return first.size() == columns - 1 && endsEmpty
+        ? Stream.concat(first.stream(), Stream.of("")).toList()
+        : first;
   }
 
-  private List<String> names(SeparatorGuess guess, int titles, NumberText numbers) {
-    List<SampleRow> rows = guess.rows().subList(titles, guess.rows().size());
-    SampleRow first = padded(rows, guess.columns());
-    if (first.size() == guess.columns() - 1 && guess.columns() > 2) {
+  private List<String> names(List<List<String>> rows, int columns, NumberText numbers) {
+    List<String> first = padded(rows, columns);
+    if (first.size() == columns - 1 && columns > 2) {
       // R writes no header cell for its column of row names.
-      List<String> names = new ArrayList<>(List.of(""));
-      names.addAll(first.cells());
-      return names;
+      return Stream.concat(Stream.of(""), first.stream()).toList();
     }
     if (options.header() != TableOptions.Header.AUTO) {
-      return options.header() == TableOptions.Header.YES ? first.cells() : List.of();
+      return options.header() == TableOptions.Header.YES ? first : List.of();
     }
-    if (first.cells().stream().anyMatch(Set.copyOf(known)::contains)) {
-      return first.cells();
+    if (first.stream().anyMatch(Set.copyOf(known)::contains)) {
+      return first;
     }
-    List<SampleRow> alike = new ArrayList<>(List.of(first));
+    List<List<String>> alike = new ArrayList<>(List.of(first));
     // Repetitions of a header would make its names look like values of their columns.
     boolean mayRepeat =
-        reading.has(ReadingRule.NON_SAMPLE_ROWS)
-            && Set.copyOf(first.cells()).size() == first.size();
+        reading.has(ReadingRule.NON_SAMPLE_ROWS) && Set.copyOf(first).size() == first.size();
     rows.stream()
         .skip(1)
         .filter(row -> row.size() == first.size())
-        .filter(row -> !mayRepeat || !row.cells().equals(first.cells()))
+        .filter(row -> !mayRepeat || !row.equals(first))
         .forEach(alike::add);
     HeaderGuess guessed = new HeaderGuess(alike, first.size(), numbers, reading);
     if (guessed.isDoubtful()) {
@@ -301,6 +292,6 @@ public final class TableFormatGuess {
               ? "the first row is read as a header (override with --header no)"
               : "the first row is read as a sample (override with --header yes)");
     }
-    return guessed.isHeader() ? first.cells() : List.of();
+    return guessed.isHeader() ? first : List.of();
   }
 }
