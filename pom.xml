@@ -65,6 +65,8 @@
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.1</progressbar.version>
     <xchart.version>3.8.8</xchart.version>
+    <!-- Batik writes SVG with rounded coordinates; XChart's own writer prints every digit. -->
+    <batik.version>1.19</batik.version>
     <jmdns.version>3.6.5</jmdns.version>
     <!-- The JDK has no public API that writes certificates. -->
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -371,8 +373,12 @@
         <groupId>org.knowm.xchart</groupId>
         <artifactId>xchart</artifactId>
         <version>${xchart.version}</version>
-        <!-- Only XChart's PDF and GIF encoders load these, and Starling writes PNG and SVG. -->
+        <!-- Only XChart's own encoders load these. -->
         <exclusions>
+          <exclusion>
+            <groupId>de.erichseifert.vectorgraphics2d</groupId>
+            <artifactId>VectorGraphics2D</artifactId>
+          </exclusion>
           <exclusion>
             <groupId>de.rototor.pdfbox</groupId>
             <artifactId>graphics2d</artifactId>
@@ -380,6 +386,18 @@
           <exclusion>
             <groupId>com.madgag</groupId>
             <artifactId>animated-gif-lib</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.xmlgraphics</groupId>
+        <artifactId>batik-svggen</artifactId>
+        <version>${batik.version}</version>
+        <!-- Writing SVG does not load it. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.xmlgraphics</groupId>
+            <artifactId>xmlgraphics-commons</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

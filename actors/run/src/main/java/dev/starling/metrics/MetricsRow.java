@@ -202,14 +202,6 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
       return row.number(MetricsColumn.STALENESS_MEAN);
     }
 
-    public Double p99() {
-      return row.number(MetricsColumn.STALENESS_P99);
-    }
-
-    public Double local() {
-      return row.number(MetricsColumn.STALENESS_LOCAL);
-    }
-
     public Double law() {
       return row.number(MetricsColumn.STALENESS_LAW);
     }
@@ -227,10 +219,6 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
   public record Gossip(MetricsRow row) {
     public Double rate() {
       return row.number(MetricsColumn.GOSSIP_RATE);
-    }
-
-    public Double required() {
-      return row.number(MetricsColumn.GOSSIP_REQUIRED);
     }
 
     public long bytes() {

@@ -3,98 +3,90 @@ package dev.starling.ops.bench;
 import dev.starling.ops.bench.comparison.ComparisonResult;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Samples;
+import dev.starling.ops.bench.simulation.GrowthBenchmark;
+import dev.starling.ops.report.Chart;
+import dev.starling.ops.report.IntervalTable;
+import dev.starling.ops.report.Palette;
+import dev.starling.ops.report.Pen;
+import dev.starling.ops.report.Plot;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * Draws all results as one SVG bar chart. Each contender's bar shows its median, scaled to the
- * largest value of its comparison, with a whisker from minimum to maximum. Units differ, so bars
- * are comparable only within one comparison. {@link GrowthCurves} follow below if scaling was
- * measured. Stateless.
+ * Draws all results as one bar chart. Each contender's bar shows its median, scaled to the largest
+ * value of its comparison, with a whisker from minimum to maximum. Units differ, so bars are
+ * comparable only within one comparison. Curves of the growth follow below if it was measured.
+ * Stateless.
  */
 final class BenchPlot {
-  private static final int WIDTH = 900;
-  private static final int MARGIN = 16;
-  private static final int LABEL = 190;
-  private static final int BAR = 16;
-  private static final int GAP = 6;
-  private static final int HEAD = 30;
-  private static final int LENGTH = 420;
-  static final String OWN = "#0072B2";
-  private static final String OTHER = "#B4BCC4";
-  private static final String INK = "#222B34";
-
   private BenchPlot() {}
 
   static String svg(BenchEnvironment machine, List<ComparisonResult> results) {
-    StringBuilder body = new StringBuilder();
-    int y = MARGIN + HEAD;
-    text(body, MARGIN, MARGIN + 14, "starling bench · " + machine.processor(), "bold");
-    for (ComparisonResult result : results) {
-      text(
-          body,
-          MARGIN,
-          y + 14,
-          result.benchmark()
-              + ": "
-              + result.comparison().name()
-              + ", "
-              + result.comparison().unit(),
-          "bold");
-      y += HEAD - GAP;
-      double largest =
-          result.lines().stream().mapToDouble(line -> line.figure().max()).max().orElse(1);
-      for (ComparisonResult.Line line : result.lines()) {
-        bar(body, y, line, largest > 0 ? LENGTH / largest : 0);
-        y += BAR + GAP;
-      }
-      y += GAP;
+    String title = "starling bench · " + machine.processor();
+    List<Plot> panels = new ArrayList<>();
+    panels.add(new IntervalTable(title, "", true, List.of()).plot());
+    results.forEach(result -> panels.add(bars(result)));
+    growth(results).ifPresent(chart -> panels.add(chart.plot("growth", "")));
+    return Plot.stacked("bench", title, panels).toSvg();
+  }
+
+  private static Plot bars(ComparisonResult result) {
+    List<IntervalTable.Row> rows = new ArrayList<>();
+    for (ComparisonResult.Line line : result.lines()) {
+      Samples figure = line.figure();
+      IntervalTable.Cell text =
+          new IntervalTable.Cell(figure.text(), line.contender().equals(Contender.STARLING));
+      rows.add(
+          new IntervalTable.Row(
+              line.contender(), figure.min(), figure.median(), figure.max(), List.of(text)));
     }
-    y += GrowthCurves.draw(body, y, results);
-    return String.format(
-            Locale.ROOT,
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\""
-                + " font-family=\"sans-serif\" font-size=\"13\" fill=\"%s\">%n"
-                + "<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>%n",
-            WIDTH,
-            y + MARGIN,
-            INK)
-        + body
-        + "</svg>\n";
+    String title =
+        result.benchmark() + ": " + result.comparison().name() + ", " + result.comparison().unit();
+    return new IntervalTable(title, "", true, rows).plot();
   }
 
-  private static void bar(StringBuilder body, int y, ComparisonResult.Line line, double scale) {
-    int from = MARGIN + LABEL;
-    Samples figure = line.figure();
-    text(body, MARGIN, y + BAR - 3, line.contender(), "normal");
-    body.append(
-        String.format(
-            Locale.ROOT,
-            "<rect x=\"%d\" y=\"%d\" width=\"%.1f\" height=\"%d\" fill=\"%s\"/>%n",
-            from,
-            y,
-            figure.median() * scale,
-            BAR,
-            line.contender().equals(Contender.STARLING) ? OWN : OTHER));
-    body.append(
-        String.format(
-            Locale.ROOT,
-            "<path d=\"M%.1f %d H%.1f\" stroke=\"%s\" stroke-width=\"1.5\"/>%n",
-            from + figure.min() * scale,
-            y + BAR / 2,
-            from + figure.max() * scale,
-            INK));
-    text(body, from + (int) (figure.max() * scale) + GAP, y + BAR - 3, figure.text(), "normal");
+  /**
+   * Plots cost against the number of learners n, relative to the cost at the smallest n. The curves
+   * are the cost of a push at fixed λ, of a push without updates, and of an update at λ = r·H(n−1);
+   * the last has its analytical prediction as a dashed line. Only measured curves are drawn.
+   */
+  static Optional<Chart> growth(List<ComparisonResult> results) {
+    Chart chart = new Chart("learners", "cost relative to the fewest learners");
+    chart.x().logarithmic(true);
+    chart.y().fromZero();
+    SortedMap<Integer, Double> law = new TreeMap<>();
+    int curves = 0;
+    for (ComparisonResult result : results) {
+      SortedMap<Integer, Double> costs = new TreeMap<>();
+      for (ComparisonResult.Line line : result.lines()) {
+        GrowthBenchmark.learners(line.contender())
+            .ifPresent(learners -> costs.put(learners, 1 / line.figure().median()));
+      }
+      if (GrowthBenchmark.isOfLearners(result.comparison()) && costs.size() > 1) {
+        String name = result.comparison().name().replaceFirst(", ratios of.*", "");
+        addRelative(chart, name, costs, Pen.ofRun(curves++));
+        costs.keySet().forEach(learners -> law.put(learners, GrowthBenchmark.harmonic(learners)));
+      }
+    }
+    if (curves == 0) {
+      return Optional.empty();
+    }
+    addRelative(chart, "H(n−1), the law", law, Pen.dashed(Palette.VERMILLION));
+    chart.x().ticksAt(learners(law));
+    return Optional.of(chart);
   }
 
-  static void text(StringBuilder body, int x, int y, String words, String weight) {
-    body.append(
-        String.format(
-            Locale.ROOT,
-            "<text x=\"%d\" y=\"%d\" font-weight=\"%s\">%s</text>%n",
-            x,
-            y,
-            weight,
-            words.replace("&", "&amp;").replace("<", "&lt;")));
+  private static void addRelative(
+      Chart chart, String name, SortedMap<Integer, Double> costs, Pen pen) {
+    double fewest = costs.get(costs.firstKey());
+    double[] relative = costs.values().stream().mapToDouble(cost -> cost / fewest).toArray();
+    chart.series(name, learners(costs), relative, pen);
+  }
+
+  private static double[] learners(SortedMap<Integer, Double> costs) {
+    return costs.keySet().stream().mapToDouble(learners -> learners).toArray();
   }
 }

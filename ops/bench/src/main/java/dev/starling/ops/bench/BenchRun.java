@@ -7,6 +7,7 @@ import dev.starling.ops.bench.comparison.Interleaving;
 import dev.starling.ops.bench.comparison.Pace;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,8 +104,16 @@ public final class BenchRun {
         show(BenchTable.text(result), table, out);
         write(folder.resolve(TABLE), table);
         write(folder.resolve(CSV), csv);
-        write(folder.resolve(PLOT), BenchPlot.svg(machine, results));
       }
+    }
+    try {
+      write(folder.resolve(PLOT), BenchPlot.svg(machine, results));
+    } catch (UncheckedIOException cannotWrite) {
+      throw cannotWrite;
+    } catch (RuntimeException | LinkageError | InternalError cannotDraw) {
+      out.println(
+          "no %s, because this Java cannot draw (%s): install fontconfig and a font"
+              .formatted(PLOT, cannotDraw));
     }
     return results;
   }

@@ -2,12 +2,14 @@ package dev.starling.ops.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.ComparisonResult;
 import dev.starling.ops.bench.comparison.Pace;
 import dev.starling.ops.bench.comparison.Samples;
+import dev.starling.ops.report.Chart;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -78,14 +80,18 @@ class BenchRunTest {
             new ComparisonResult.Line("n = 4", Samples.of(300), one, ""),
             new ComparisonResult.Line("bare loop, n = 4", Samples.of(900), one, ""));
 
-    StringBuilder body = new StringBuilder();
-    int height =
-        GrowthCurves.draw(body, 0, List.of(new ComparisonResult("growth", comparison, lines)));
+    List<ComparisonResult> results = List.of(new ComparisonResult("growth", comparison, lines));
 
-    // From the top of 40 to 260 lie 0 to 3 times the cost; the law's H(15) is 3.318 beside 1.833.
-    assertThat(height).isEqualTo(296);
-    assertThat(body).contains("points=\"60.0,186.7 620.0,40.0\"").contains("λ = r·H(n−1)");
-    assertThat(body).contains("points=\"60.0,186.7 620.0,127.3\"").contains("H(n−1), the law");
+    List<Chart.Series> curves = BenchPlot.growth(results).orElseThrow().allSeries();
+
+    assertThat(curves)
+        .extracting(Chart.Series::name)
+        .containsExactly("λ = r·H(n−1)", "H(n−1), the law");
+    assertThat(curves.get(0).xs()).containsExactly(4, 16);
+    assertThat(curves.get(0).ys()).containsExactly(new double[] {1, 3}, within(1e-9));
+    assertThat(curves.get(1).ys()).containsExactly(new double[] {1, 3.318 / 1.833}, within(1e-3));
+    assertThat(BenchPlot.svg(new BenchEnvironment("<cpu>", "", "", "", ""), results))
+        .contains("&lt;cpu&gt;", "bare loop, n = 4", "H(n−1), the law");
   }
 
   @Test

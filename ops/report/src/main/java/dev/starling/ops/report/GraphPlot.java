@@ -2,7 +2,6 @@ package dev.starling.ops.report;
 
 import dev.starling.topology.MixingRounds;
 import dev.starling.topology.Topology;
-import java.awt.Color;
 import java.awt.Graphics2D;
 
 /**
@@ -42,8 +41,6 @@ public final class GraphPlot {
         "topology",
         title,
         (graphics, width, height) -> {
-          graphics.setColor(Color.WHITE);
-          graphics.fillRect(0, 0, width, height);
           RoundDrawing.text(graphics, title, width / 2.0, TITLE_HEIGHT / 2.0);
           paint(rounds, shown, columns, graphics, width, height);
         });

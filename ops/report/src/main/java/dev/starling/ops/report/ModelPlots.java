@@ -3,7 +3,6 @@ package dev.starling.ops.report;
 import dev.starling.data.Target;
 import dev.starling.data.text.TextCell;
 import dev.starling.model.RocCurve;
-import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.ops.results.LearningCurve;
 import dev.starling.ops.results.LearningCurve.Point;
 import dev.starling.ops.results.ModelReport;
@@ -17,11 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /** Builds the plots of a {@link ModelReport}. Stateless. */
 final class ModelPlots {
   private static final int NAME_COLUMNS_MAX = 20;
-  private static final Color DOT = new Color(0x00, 0x72, 0xB2, 110);
+  private static final Pen DOTS =
+      Pen.fill(new Color(0x00, 0x72, 0xB2, 110)).withPoints(SeriesMarkers.CIRCLE, 5);
 
   private ModelPlots() {}
 
@@ -30,20 +31,23 @@ final class ModelPlots {
     if (curve.training().isEmpty() && curve.validation().isEmpty()) {
       return Optional.empty();
     }
-    PointChart chart = new PointChart(curve.xTitle(), "loss");
-    add(chart, "training loss", curve.training(), Palette.ORANGE, Pen.THIN);
-    add(chart, "validation loss", curve.validation(), Palette.BLUE, Pen.BOLD);
+    Chart chart = new Chart(curve.xTitle(), "loss");
+    add(chart, "training loss", curve.training(), Pen.thin(Palette.ORANGE));
+    add(chart, "validation loss", curve.validation(), Pen.bold(Palette.BLUE));
     Point best = curve.best();
     if (best != null) {
-      chart.mark(
-          "%s: %s at %s"
-              .formatted(
-                  curve.bestName(),
-                  NumberFormats.precise(best.loss()),
-                  NumberFormats.count(Math.round(best.x()))),
-          best.x(),
-          best.loss(),
-          Palette.GREEN);
+      double[] at = {best.x()};
+      Pen point = Pen.fill(Palette.GREEN).withPoints(SeriesMarkers.CIRCLE, 10);
+      chart
+          .series("", at, new double[] {best.loss()}, point)
+          .vertical(
+              "%s: %s at %s"
+                  .formatted(
+                      curve.bestName(),
+                      NumberFormats.precise(best.loss()),
+                      NumberFormats.count(Math.round(best.x()))),
+              best.x(),
+              Pen.dotted(Palette.GREEN));
     }
     return Optional.of(chart.plot("learning-curve", curve.caption()));
   }
@@ -66,12 +70,11 @@ final class ModelPlots {
         .toList();
   }
 
-  private static void add(PointChart chart, String name, List<Point> points, Color color, Pen pen) {
-    chart.line(
+  private static void add(Chart chart, String name, List<Point> points, Pen pen) {
+    chart.series(
         name,
         points.stream().mapToDouble(Point::x).toArray(),
         points.stream().mapToDouble(Point::loss).toArray(),
-        color,
         pen);
   }
 
@@ -88,21 +91,14 @@ final class ModelPlots {
     }
     // The other half of the palette needs dashes, which a curve of many short steps does not show.
     int shown = Math.min(curves.size(), Palette.RUNS.size() / 2);
-    PointChart chart = new PointChart("false positive rate", "true positive rate");
+    Chart chart = new Chart("false positive rate", "true positive rate");
     for (int i = 0; i < shown; i++) {
-      RocCurve curve = curves.get(i).getValue();
-      chart.line(
-          "%s (AUC %s)"
-              .formatted(
-                  name(classes, curves.get(i).getKey()), NumberFormats.fixed(curve.rocAuc(), 3)),
-          curve.falsePositiveRates(),
-          curve.truePositiveRates(),
-          Palette.RUNS.get(i),
-          Pen.BOLD);
+      String name = shortened(classes.get(curves.get(i).getKey()));
+      addRoc(chart, name, curves.get(i).getValue(), Pen.ofRun(i));
     }
     String caption =
         isBinary
-            ? "ROC curve of class %s.".formatted(name(classes, positive))
+            ? "ROC curve of class %s.".formatted(shortened(classes.get(positive)))
             : shown == curves.size()
                 ? "ROC curve of each class against the rest."
                 : "ROC curves of the %d classes with the lowest AUC, each against the rest."
@@ -122,14 +118,20 @@ final class ModelPlots {
                 .mapToDouble(row -> rows.probability(row, labels[row]))
                 .toArray(),
             row -> rows.label(row) == labels[row]);
-    return new PointChart("mean predicted probability", isBinary ? "observed share" : "accuracy")
-        .line("model", curve.predicted(), curve.observed(), Palette.BLUE, Pen.BOLD)
-        .dots(curve.predicted(), curve.observed(), Palette.BLUE, 8)
+    return new Chart("mean predicted probability", isBinary ? "observed share" : "accuracy")
+        .series(
+            "model",
+            curve.predicted(),
+            curve.observed(),
+            Pen.bold(Palette.BLUE).withPoints(SeriesMarkers.CIRCLE, 8))
         .diagonal("perfectly calibrated")
         .plot(
             "calibration",
             "Calibration of the probability of %s, in quantile bins. Below the diagonal, the probability is too high."
-                .formatted(isBinary ? "class " + name(classes, positive) : "the predicted class"));
+                .formatted(
+                    isBinary
+                        ? "class " + shortened(classes.get(positive))
+                        : "the predicted class"));
   }
 
   private static List<Plot> errors(RowPredictions rows, Target target) {
@@ -143,24 +145,31 @@ final class ModelPlots {
             .toArray();
     double[] residuals =
         IntStream.range(0, rows.rows()).mapToDouble(row -> actual[row] - predicted[row]).toArray();
-    String name = target.name().isEmpty() ? "value" : TextCell.cut(target.name(), NAME_COLUMNS_MAX);
-    int shown = PointChart.shown(rows.rows());
+    String name = target.name().isEmpty() ? "value" : shortened(target.name());
+    int shown = Math.min(rows.rows(), Chart.MAX_POINTS);
     String sample =
         shown == rows.rows()
             ? "."
             : ", for %s evenly spaced rows.".formatted(NumberFormats.count(shown));
     return List.of(
-        new PointChart("predicted " + name, "actual " + name)
-            .dots(predicted, actual, DOT, 5)
+        new Chart("predicted " + name, "actual " + name)
+            .series("", predicted, actual, DOTS)
             .diagonal("no error")
             .plot("actual-predicted", "Actual against predicted values" + sample),
-        new PointChart("predicted " + name, "residual (actual − predicted)")
-            .dots(predicted, residuals, DOT, 5)
-            .zero("no error")
+        new Chart("predicted " + name, "residual (actual − predicted)")
+            .series("", predicted, residuals, DOTS)
+            .level("no error", 0.0, Pen.dashed(Palette.QUIET))
             .plot("residuals", "Residuals against predicted values" + sample));
   }
 
-  private static String name(List<String> classes, int label) {
-    return TextCell.cut(classes.get(label), NAME_COLUMNS_MAX);
+  /** Cuts the name of a class or column to a length that fits into a plot. */
+  static String shortened(String name) {
+    return TextCell.cut(name, NAME_COLUMNS_MAX);
+  }
+
+  /** Adds an ROC curve with its area. */
+  static Chart addRoc(Chart chart, String name, RocCurve curve, Pen pen) {
+    String label = "%s (AUC %s)".formatted(name, NumberFormats.fixed(curve.rocAuc(), 3));
+    return chart.series(label, curve.falsePositiveRates(), curve.truePositiveRates(), pen);
   }
 }

@@ -21,10 +21,7 @@ public final class Palette {
   public static final Color SKY = new Color(0x56, 0xB4, 0xE9);
   private static final Color BROWN = new Color(0x7A, 0x48, 0x0C);
 
-  /**
-   * Colour cycle for compared runs. The second half is also dashed: see {@link
-   * CurveChart.Pen#ofRun}.
-   */
+  /** Colour cycle for compared runs. The second half is also dashed: see {@link Pen#ofRun}. */
   public static final List<Color> RUNS =
       List.of(BLUE, ORANGE, PURPLE, GREEN, VERMILLION, SKY, INK, BROWN);
 

@@ -1,14 +1,27 @@
 package dev.starling.ops.report;
 
+import java.awt.Color;
+import java.awt.Dimension;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Objects;
+import javax.imageio.ImageIO;
+import javax.imageio.stream.ImageOutputStream;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.apache.batik.svggen.SVGGeneratorContext;
+import org.apache.batik.svggen.SVGGraphics2D;
+import org.apache.batik.svggen.SVGIDGenerator;
+import org.w3c.dom.Element;
 
-/**
- * A renderable plot with a file name and a caption. Text is drawn as outlines, so that it does not
- * depend on the viewer's fonts. Not thread-safe.
- */
+/** A renderable plot with a file name and a caption. Not thread-safe. */
 public final class Plot {
   /** Default width of a standalone plot, in CSS pixels. */
   static final int WIDTH = 900;
@@ -32,7 +45,7 @@ public final class Plot {
 
   /** Draws the plot at any size, without scaling the text. */
   @FunctionalInterface
-  public interface Painter {
+  interface Painter {
     void paint(Graphics2D graphics, int width, int height);
   }
 
@@ -41,12 +54,27 @@ public final class Plot {
   }
 
   /** Creates a plot with a custom standalone size, in CSS pixels. */
-  public Plot(String name, String caption, int width, int height, Painter painter) {
+  Plot(String name, String caption, int width, int height, Painter painter) {
     this.width = width;
     this.height = height;
     this.name = Objects.requireNonNull(name, "name");
     this.caption = Objects.requireNonNull(caption, "caption");
     this.painter = Objects.requireNonNull(painter, "painter");
+  }
+
+  /** Returns one plot that shows the panels below each other. */
+  public static Plot stacked(String name, String caption, List<Plot> panels) {
+    return new Plot(
+        name,
+        caption,
+        WIDTH,
+        panels.stream().mapToInt(panel -> panel.height).sum(),
+        (graphics, width, height) -> {
+          for (Plot panel : panels) {
+            panel.painter.paint(graphics, width, panel.height);
+            graphics.translate(0, panel.height);
+          }
+        });
   }
 
   /** Returns the file name without extension: lower-case letters and hyphens. */
@@ -66,11 +94,17 @@ public final class Plot {
             PNG_PIXELS_PER_UNIT * width, PNG_PIXELS_PER_UNIT * height, BufferedImage.TYPE_INT_RGB);
     Graphics2D graphics = image.createGraphics();
     graphics.scale(PNG_PIXELS_PER_UNIT, PNG_PIXELS_PER_UNIT);
-    graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
     graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
-    painter.paint(graphics, width, height);
-    graphics.dispose();
-    return PngEncoder.encode(image);
+    graphics.setRenderingHint(
+        RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON);
+    paint(graphics, width, height);
+    ByteArrayOutputStream png = new ByteArrayOutputStream();
+    try (ImageOutputStream inMemory = new MemoryCacheImageOutputStream(png)) {
+      ImageIO.write(image, "png", inMemory);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return png.toByteArray();
   }
 
   /** Renders the plot as SVG, usable standalone or inline in HTML. */
@@ -82,8 +116,48 @@ public final class Plot {
    * Renders the plot as SVG at another size; a smaller plot has the same font size and fewer ticks.
    */
   String toSvg(int across, int down) {
-    SvgDocument document = new SvgDocument(name, across, down);
-    painter.paint(new SvgGraphics(document), across, down);
-    return document.toString();
+    // Batik formats all numbers with one static DecimalFormat, which is not thread-safe.
+    synchronized (SVGGeneratorContext.class) {
+      try {
+        SVGGraphics2D graphics = new SVGGraphics2D(svgContext(), false);
+        graphics.setSVGCanvasSize(new Dimension(across, down));
+        paint(graphics, across, down);
+        Element root = graphics.getRoot();
+        root.setAttribute("viewBox", "0 0 " + across + " " + down);
+        // The empty first child has the same id in every plot.
+        root.removeChild(root.getFirstChild());
+        StringWriter file = new StringWriter();
+        graphics.stream(root, file, false, false);
+        // HTML allows no XML prolog.
+        return file.getBuffer().substring(file.getBuffer().indexOf("<svg"));
+      } catch (IOException | ParserConfigurationException impossible) {
+        throw new IllegalStateException(impossible);
+      }
+    }
+  }
+
+  private SVGGeneratorContext svgContext() throws ParserConfigurationException {
+    SVGGeneratorContext context =
+        SVGGeneratorContext.createDefault(
+            DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().newDocument());
+    context.setComment(null);
+    context.setPrecision(2);
+    // Keeps this plot's ids unique within a page.
+    context.setIDGenerator(
+        new SVGIDGenerator() {
+          @Override
+          public String generateID(String prefix) {
+            return name + "-" + super.generateID(prefix);
+          }
+        });
+    return context;
+  }
+
+  private void paint(Graphics2D graphics, int across, int down) {
+    graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
+    graphics.setColor(Color.WHITE);
+    graphics.fillRect(0, 0, across, down);
+    painter.paint(graphics, across, down);
+    graphics.dispose();
   }
 }

@@ -1,25 +1,37 @@
 package dev.starling.ops.report;
 
+import static dev.starling.metrics.MetricsColumn.ACCURACY_MAX;
+import static dev.starling.metrics.MetricsColumn.ACCURACY_MEDIAN;
+import static dev.starling.metrics.MetricsColumn.ACCURACY_MIN;
+import static dev.starling.metrics.MetricsColumn.CONSENSUS_RMS;
+import static dev.starling.metrics.MetricsColumn.GOSSIP_RATE;
+import static dev.starling.metrics.MetricsColumn.GOSSIP_REQUIRED;
+import static dev.starling.metrics.MetricsColumn.LOSS_MAX;
+import static dev.starling.metrics.MetricsColumn.LOSS_MEDIAN;
+import static dev.starling.metrics.MetricsColumn.LOSS_MIN;
+import static dev.starling.metrics.MetricsColumn.STALENESS_LAW;
+import static dev.starling.metrics.MetricsColumn.STALENESS_LOCAL;
+import static dev.starling.metrics.MetricsColumn.STALENESS_MEAN;
+import static dev.starling.metrics.MetricsColumn.STALENESS_P99;
+import static dev.starling.metrics.MetricsColumn.STALENESS_RECENT;
+
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.metrics.MetricsRow.Gossip;
-import dev.starling.metrics.MetricsRow.Staleness;
 import dev.starling.metrics.MetricsSeries;
-import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.ops.results.ReportInput;
+import dev.starling.rundir.SplitTable;
 import dev.starling.summary.BaselineSummary;
-import dev.starling.summary.InformationAge;
 import dev.starling.summary.MeasuredStaleness;
 import dev.starling.summary.NumberFormats;
-import dev.starling.summary.RunSummary;
 import dev.starling.summary.Settling;
 import dev.starling.summary.Spread;
-import java.awt.Color;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Builds the plots of a run. Each method returns empty if the run has no data for its plot. Curves
@@ -33,92 +45,64 @@ public final class Plots {
   /** Cap on the staleness axis of a run with settling phases, in multiples of the target. */
   private static final double SETTLING_TARGETS = 6;
 
+  /** The consensus axis clips values that are this many times below the largest. */
+  private static final double CONSENSUS_RANGE = 1e5;
+
+  private static final int SPLIT_LEARNERS_MAX = 32;
+
   private Plots() {}
 
   /** Returns all available plots in report order, with accuracy and loss against every x axis. */
   public static List<Plot> all(ReportInput input) {
     List<Optional<Plot>> plots = new ArrayList<>();
-    for (XAxis axis : XAxis.values()) {
-      plots.add(accuracy(input, axis));
+    Stream.of(XAxis.values()).forEach(axis -> plots.add(accuracy(input, axis)));
+    Stream.of(XAxis.values()).forEach(axis -> plots.add(loss(input, axis)));
+    if (!input.others().isEmpty()) {
+      List<MetricsSeries> runs = new ArrayList<>(List.of(input.metrics()));
+      runs.addAll(input.others());
+      plots.add(comparison(runs, input.summary().accuracy() != null, XAxis.UPDATES));
     }
-    for (XAxis axis : XAxis.values()) {
-      plots.add(loss(input, axis));
-    }
-    plots.add(comparison(input, XAxis.UPDATES));
-    plots.add(staleness(input, XAxis.SECONDS));
-    plots.add(gossipRate(input, XAxis.SECONDS));
-    plots.add(ShareChart.updates(input.staleness()));
-    plots.add(ShareChart.ages(input.staleness(), age(input.summary())));
-    plots.add(LinkMap.plot(input.staleness()));
-    plots.add(consensus(input, XAxis.SECONDS));
+    MeasuredStaleness staleness = input.summary().staleness();
+    plots.add(staleness(input));
+    plots.add(gossipRate(input));
+    plots.add(StalenessPlots.updates(input.staleness()));
+    plots.add(StalenessPlots.ages(input.staleness(), staleness == null ? null : staleness.age()));
+    plots.add(StalenessPlots.links(input.staleness()));
+    plots.add(consensus(input));
     plots.add(split(input));
     return plots.stream().flatMap(Optional::stream).toList();
   }
 
   /** Plots the learners' validation accuracy with the centralised and local-only baselines. */
-  public static Optional<Plot> accuracy(ReportInput input, XAxis axis) {
+  static Optional<Plot> accuracy(ReportInput input, XAxis axis) {
     List<MetricsRow> rows = input.metrics().rows();
-    BaselineSummary bounds = input.summary().bounds();
-    Double centralised = percent(centralised(bounds));
-    Double isolated = percent(isolated(bounds));
-    CurveChart chart =
-        new CurveChart(axis, "validation accuracy (%)", rows)
-            .band("all learners", rows, row -> percent(row.accuracy()), Palette.BLUE)
-            .line(
-                "median" + last(rows, accuracy(Spread::median)),
-                rows,
-                accuracy(Spread::median),
-                Palette.BLUE,
-                Pen.BOLD)
-            .line(
-                "worst" + last(rows, accuracy(Spread::min)),
-                rows,
-                accuracy(Spread::min),
-                Palette.INK,
-                Pen.THIN)
-            .level("centralised SGD" + value(centralised), centralised, Palette.GREEN, Pen.DASHED)
-            .level("local-only, median" + value(isolated), isolated, Palette.VERMILLION, Pen.DOTTED)
-            .fitted(100);
-    return plot(
-        chart,
-        "accuracy-" + name(axis),
+    MetricsChart chart =
+        scoreChart(true, axis, rows)
+            .band("all learners", ACCURACY_MIN, ACCURACY_MAX, Palette.BLUE)
+            .line("median" + last(rows, ACCURACY_MEDIAN), Pen.bold(Palette.BLUE), ACCURACY_MEDIAN)
+            .line("worst" + last(rows, ACCURACY_MIN), Pen.thin(Palette.INK), ACCURACY_MIN);
+    boolean hasBaselines = addBaselines(chart, input.summary().bounds(), Plots::percent);
+    return chart.plot(
+        "accuracy",
         axis == XAxis.SECONDS
             ? "Validation accuracy against seconds: the band spans all learners, each with its own"
                 + " model. Numbers are the last values"
-                + (centralised == null && isolated == null
-                    ? "."
-                    : "; the baselines are measured on the validation set too.")
+                + (hasBaselines ? "; the baselines are measured on the validation set too." : ".")
             : "Validation accuracy against " + axis.words() + ".");
   }
 
   /** Plots the learners' validation loss. */
-  public static Optional<Plot> loss(ReportInput input, XAxis axis) {
-    List<MetricsRow> rows = input.metrics().rows();
-    CurveChart chart =
-        new CurveChart(axis, "validation loss", rows)
-            .band("all learners", rows, MetricsRow::loss, Palette.BLUE)
-            .line("median learner", rows, loss(Spread::median), Palette.BLUE, Pen.BOLD)
-            .line("worst learner", rows, loss(Spread::max), Palette.INK, Pen.THIN);
+  static Optional<Plot> loss(ReportInput input, XAxis axis) {
+    MetricsChart chart =
+        scoreChart(false, axis, input.metrics().rows())
+            .band("all learners", LOSS_MIN, LOSS_MAX, Palette.BLUE)
+            .line("median learner", Pen.bold(Palette.BLUE), LOSS_MEDIAN)
+            .line("worst learner", Pen.thin(Palette.INK), LOSS_MAX);
     if (input.summary().accuracy() == null) {
-      BaselineSummary bounds = input.summary().bounds();
-      chart
-          .level("centralised SGD", centralised(bounds), Palette.GREEN, Pen.DASHED)
-          .level("local-only, median", isolated(bounds), Palette.VERMILLION, Pen.DOTTED);
+      addBaselines(chart, input.summary().bounds(), loss -> "");
     }
-    return plot(
-        chart.fitted(),
-        "loss-" + name(axis),
-        "Validation loss against " + axis.words() + ": the band spans all learners.");
-  }
-
-  /** Plots validation accuracy, or loss for regression, of this run and the comparison runs. */
-  public static Optional<Plot> comparison(ReportInput input, XAxis axis) {
-    if (input.others().isEmpty()) {
-      return Optional.empty();
-    }
-    List<MetricsSeries> runs = new ArrayList<>(List.of(input.metrics()));
-    runs.addAll(input.others());
-    return comparison(runs, input.summary().accuracy() != null, axis);
+    return chart.plot(
+        "loss", "Validation loss against " + axis.words() + ": the band spans all learners.");
   }
 
   /**
@@ -128,184 +112,150 @@ public final class Plots {
    */
   public static Optional<Plot> comparison(List<MetricsSeries> runs, boolean accuracy, XAxis axis) {
     List<MetricsRow> all = runs.stream().flatMap(run -> run.rows().stream()).toList();
-    CurveChart chart =
-        new CurveChart(axis, accuracy ? "validation accuracy (%)" : "validation loss", all);
+    MetricsChart chart = scoreChart(accuracy, axis, all);
+    MetricsColumn worst = accuracy ? ACCURACY_MIN : LOSS_MAX;
     boolean shaded = runs.size() <= BANDS_MAX;
     for (int i = 0; i < runs.size(); i++) {
-      compare(chart, runs.get(i), i, accuracy, shaded);
+      Pen pen = Pen.ofRun(i);
+      chart.from(runs.get(i).rows());
+      if (shaded) {
+        chart.band("", worst, accuracy ? ACCURACY_MAX : LOSS_MIN, pen.color());
+      }
+      chart.line(runs.get(i).name(), pen, accuracy ? ACCURACY_MEDIAN : LOSS_MEDIAN);
+      chart.line("", Pen.thin(pen.color()), worst);
     }
-    chart.remark("thick: median learner, thin: worst" + (shaded ? ", band: all" : ""));
-    return plot(
-        accuracy ? chart.fitted(100) : chart.fitted(),
-        "comparison-" + name(axis),
-        "Runs against "
-            + axis.words()
-            + ": median learner (thick), worst learner (thin)"
-            + (shaded ? ", all learners (band)." : "."));
+    chart.chart().remark("thick: median learner, thin: worst" + (shaded ? ", band: all" : ""));
+    return chart.plot(
+        "comparison",
+        "Runs against %s: median learner (thick), worst learner (thin)%s."
+            .formatted(axis.words(), shaded ? ", all learners (band)" : ""));
   }
 
   /** Plots measured staleness with its analytical prediction. */
-  public static Optional<Plot> staleness(ReportInput input, XAxis axis) {
-    List<MetricsRow> rows = input.metrics().rows();
+  private static Optional<Plot> staleness(ReportInput input) {
     MeasuredStaleness summary = input.summary().staleness();
     Double target = summary == null ? null : summary.target();
-    CurveChart chart =
-        new CurveChart(axis, "staleness (updates)", rows)
-            .line("mean over pairs", rows, staleness(Plots::steadiest), Palette.BLUE, Pen.BOLD)
-            .line("99th percentile", rows, staleness(Staleness::p99), Palette.PURPLE, Pen.THIN)
-            .line("local estimate", rows, staleness(Staleness::local), Palette.GREEN, Pen.THIN)
-            .line("predicted", rows, staleness(Staleness::law), Palette.VERMILLION, Pen.DASHED)
-            .level("target", target, Palette.QUIET, Pen.DOTTED);
+    // The mean since the previous row is less noisy than the instantaneous mean.
+    MetricsChart chart =
+        new MetricsChart(XAxis.SECONDS, "staleness (updates)", 1, input.metrics().rows())
+            .line("mean over pairs", Pen.bold(Palette.BLUE), STALENESS_RECENT, STALENESS_MEAN)
+            .line("99th percentile", Pen.thin(Palette.PURPLE), STALENESS_P99)
+            .line("local estimate", Pen.thin(Palette.GREEN), STALENESS_LOCAL)
+            .line("predicted", Pen.dashed(Palette.VERMILLION), STALENESS_LAW)
+            .level("target", Pen.dotted(Palette.QUIET), target);
+    chart.chart().y().fromZero();
     Settling settling = input.summary().settling();
-    if (settling == null || axis != XAxis.SECONDS) {
-      chart.fromZero();
-    } else {
+    if (settling != null) {
       // A learner that has just joined lacks all updates, and that peak would dwarf the rest.
-      chart
-          .fromZero(SETTLING_TARGETS * target)
-          .marks("change", settling.changes().stream().map(Settling.Change::atSeconds).toList());
+      chart.chart().y().within(0, SETTLING_TARGETS * target);
+      String name = "change";
+      for (Settling.Change change : settling.changes()) {
+        chart.chart().vertical(name, change.atSeconds(), Pen.thin(Palette.QUIET));
+        name = "";
+      }
     }
-    return plot(
-        chart,
-        "staleness-" + name(axis),
+    return chart.plot(
+        "staleness",
         "Number of a peer's updates that a learner has not yet mixed: the exact value, the learners' local estimate from received pushes, and the prediction for the achieved rates.");
   }
 
   /** Plots the achieved gossip rate with the rate that the staleness target requires. */
-  public static Optional<Plot> gossipRate(ReportInput input, XAxis axis) {
+  private static Optional<Plot> gossipRate(ReportInput input) {
     List<MetricsRow> rows = input.metrics().rows();
-    CurveChart chart =
-        new CurveChart(axis, "gossip rate λ (pushes/s per learner)", rows)
-            .line("achieved", rows, gossip(Gossip::rate), Palette.BLUE, Pen.BOLD)
-            .line(
-                "required for the target",
-                rows,
-                gossip(Gossip::required),
-                Palette.VERMILLION,
-                Pen.DASHED)
-            .fromZero();
-    return plot(
-        chart,
-        "gossip-rate-" + name(axis),
+    MetricsChart chart =
+        new MetricsChart(XAxis.SECONDS, "gossip rate λ (pushes/s per learner)", 1, rows)
+            .line("achieved", Pen.bold(Palette.BLUE), GOSSIP_RATE)
+            .line("required for the target", Pen.dashed(Palette.VERMILLION), GOSSIP_REQUIRED);
+    chart.chart().y().fromZero();
+    return chart.plot(
+        "gossip-rate",
         "Completely mixed pushes per second and per learner, and the rate required for the staleness target.");
   }
 
   /** Plots the consensus distance on a logarithmic axis, omitting rows where it is 0. */
-  public static Optional<Plot> consensus(ReportInput input, XAxis axis) {
+  private static Optional<Plot> consensus(ReportInput input) {
     List<MetricsRow> rows =
         input.metrics().rows().stream()
             .filter(row -> row.consensusRms() != null && row.consensusRms() > 0)
             .toList();
-    if (rows.isEmpty()) {
-      return Optional.empty();
-    }
-    CurveChart chart =
-        new CurveChart(axis, "consensus distance (rms, log scale)", rows)
-            .line(
-                "distance to the mean model",
-                rows,
-                MetricsRow::consensusRms,
-                Palette.BLUE,
-                Pen.BOLD)
-            .logarithmic();
-    return plot(
-        chart,
-        "consensus-" + name(axis),
+    MetricsChart chart =
+        new MetricsChart(XAxis.SECONDS, "consensus distance (rms, log scale)", 1, rows);
+    double largest = rows.stream().mapToDouble(MetricsRow::consensusRms).max().orElse(1);
+    chart.chart().y().logarithmic(true).within(largest / CONSENSUS_RANGE, Double.POSITIVE_INFINITY);
+    chart.line("distance to the mean model", Pen.bold(Palette.BLUE), CONSENSUS_RMS);
+    return chart.plot(
+        "consensus",
         "Root mean square distance of the learners' parameters to the mean model; 0 means full consensus.");
   }
 
-  /** Plots the sample counts by learner and class as a heat map. */
-  public static Optional<Plot> split(ReportInput input) {
-    return Optional.ofNullable(input.split()).flatMap(SplitMap::plot);
-  }
-
-  private static void compare(
-      CurveChart chart, MetricsSeries run, int index, boolean accuracy, boolean shaded) {
-    List<MetricsRow> rows = run.rows();
-    Color color = Palette.RUNS.get(index % Palette.RUNS.size());
-    if (shaded) {
-      chart.shade(rows, accuracy ? row -> percent(row.accuracy()) : MetricsRow::loss, color);
+  /** Maps the sample counts by class, for the first {@value #SPLIT_LEARNERS_MAX} learners. */
+  static Optional<Plot> split(ReportInput input) {
+    SplitTable split = input.split();
+    if (split == null
+        || split.learners() == 0
+        || split.classes().isEmpty()
+        || split.largest() == 0) {
+      return Optional.empty();
     }
+    int shown = Math.min(split.learners(), SPLIT_LEARNERS_MAX);
+    List<Number[]> cells = new ArrayList<>();
+    for (int learner = 0; learner < shown; learner++) {
+      for (int label = 0; label < split.classes().size(); label++) {
+        cells.add(new Number[] {learner, label, split.samples(learner, label)});
+      }
+    }
+    String end =
+        shown < split.learners()
+            ? "; the first %d of %s learners."
+                .formatted(shown, NumberFormats.count(split.learners()))
+            : ".";
+    List<String> names = split.classes().stream().map(ModelPlots::shortened).toList();
+    DoubleFunction<String> count = samples -> NumberFormats.count(Math.round(samples));
+    return Optional.of(
+        new HeatMap("learner", "class", split.largest(), "samples", count)
+            .plot("split", split.caption() + end, shown, names, cells));
+  }
+
+  private static MetricsChart scoreChart(boolean accuracy, XAxis axis, List<MetricsRow> rows) {
+    if (!accuracy) {
+      return new MetricsChart(axis, "validation loss", 1, rows);
+    }
+    MetricsChart chart = new MetricsChart(axis, "validation accuracy (%)", 100, rows);
+    chart.chart().y().within(0, 100);
+    return chart;
+  }
+
+  /**
+   * Adds the validation scores of the baselines, unless those were trained for less than the run.
+   *
+   * @param suffix writes a score, which may be null, for the legend
+   * @return whether there are any
+   */
+  private static boolean addBaselines(
+      MetricsChart chart, BaselineSummary bounds, Function<Double, String> suffix) {
+    if (bounds == null || bounds.validation() == null || bounds.shortenedTo() != null) {
+      return false;
+    }
+    Double centralised = bounds.validation().centralised();
+    Spread all = bounds.validation().isolated();
+    Double isolated = all == null ? null : all.median();
     chart
-        .line(
-            run.name(),
-            rows,
-            accuracy ? accuracy(Spread::median) : loss(Spread::median),
-            color,
-            Pen.ofRun(index))
-        .line("", rows, accuracy ? accuracy(Spread::min) : loss(Spread::max), color, Pen.THIN);
+        .level(
+            "centralised SGD" + suffix.apply(centralised), Pen.dashed(Palette.GREEN), centralised)
+        .level(
+            "local-only, median" + suffix.apply(isolated),
+            Pen.dotted(Palette.VERMILLION),
+            isolated);
+    return centralised != null || isolated != null;
   }
 
-  private static InformationAge age(RunSummary summary) {
-    return summary.staleness() == null ? null : summary.staleness().age();
+  /** Formats the last known accuracy as a suffix for a legend label. */
+  private static String last(List<MetricsRow> rows, MetricsColumn column) {
+    Stream<Double> known = rows.stream().map(row -> row.number(column)).filter(Objects::nonNull);
+    return percent(known.reduce((first, next) -> next).orElse(null));
   }
 
-  private static Optional<Plot> plot(CurveChart chart, String name, String caption) {
-    return chart.isEmpty() ? Optional.empty() : Optional.of(chart.plot(name, caption));
-  }
-
-  /** Returns the file name suffix for an x axis. */
-  static String name(XAxis axis) {
-    return axis.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static Function<MetricsRow, Double> accuracy(Function<Spread, Double> part) {
-    return row -> row.accuracy() == null ? null : percent(part.apply(row.accuracy()));
-  }
-
-  private static Function<MetricsRow, Double> loss(Function<Spread, Double> part) {
-    return row -> row.loss() == null ? null : part.apply(row.loss());
-  }
-
-  private static Function<MetricsRow, Double> staleness(Function<Staleness, Double> part) {
-    return row -> row.staleness() == null ? null : part.apply(row.staleness());
-  }
-
-  /** Prefers the mean since the previous row, which is less noisy than the instantaneous mean. */
-  private static Double steadiest(Staleness staleness) {
-    return staleness.recent() == null ? staleness.mean() : staleness.recent();
-  }
-
-  private static Function<MetricsRow, Double> gossip(Function<Gossip, Double> part) {
-    return row -> row.gossip() == null ? null : part.apply(row.gossip());
-  }
-
-  /** Formats the last known value as a suffix for a legend label. */
-  private static String last(List<MetricsRow> rows, Function<MetricsRow, Double> part) {
-    return value(
-        rows.stream()
-            .map(part)
-            .filter(Objects::nonNull)
-            .reduce((first, next) -> next)
-            .orElse(null));
-  }
-
-  private static String value(Double value) {
-    return value == null ? "" : " " + NumberFormats.fixed(value, 1);
-  }
-
-  private static Double centralised(BaselineSummary bounds) {
-    return bounds == null || bounds.validation() == null || bounds.shortenedTo() != null
-        ? null
-        : bounds.validation().centralised();
-  }
-
-  private static Double isolated(BaselineSummary bounds) {
-    return bounds == null
-            || bounds.validation() == null
-            || bounds.validation().isolated() == null
-            || bounds.shortenedTo() != null
-        ? null
-        : bounds.validation().isolated().median();
-  }
-
-  private static Double percent(Double share) {
-    return share == null ? null : 100 * share;
-  }
-
-  private static Spread percent(Spread share) {
-    return share == null
-        ? null
-        : new Spread(100 * share.min(), 100 * share.median(), 100 * share.max());
+  private static String percent(Double share) {
+    return share == null ? "" : " " + NumberFormats.fixed(100 * share, 1);
   }
 }

@@ -4,7 +4,6 @@ import dev.starling.topology.MixingRounds;
 import dev.starling.topology.MixingRow;
 import java.awt.BasicStroke;
 import java.awt.Graphics2D;
-import java.awt.font.TextLayout;
 import java.awt.geom.Ellipse2D;
 import java.awt.geom.Line2D;
 import java.awt.geom.Path2D;
@@ -103,12 +102,6 @@ record RoundDrawing(MixingRounds rounds, int round, int columns, double x, doubl
 
   /** Draws text centred at the given point. */
   static void text(Graphics2D graphics, String text, double x, double y) {
-    TextLayout layout =
-        new TextLayout(text, CurveChart.TEXT.deriveFont(12f), graphics.getFontRenderContext());
-    graphics.setColor(Palette.INK);
-    layout.draw(
-        graphics,
-        (float) (x - layout.getAdvance() / 2),
-        (float) (y + (layout.getAscent() - layout.getDescent()) / 2));
+    new PlotText(text, PlotText.TEXT.deriveFont(12f), Palette.INK).paintCentred(graphics, x, y);
   }
 }

@@ -2,7 +2,6 @@ package dev.starling.ops.report;
 
 import dev.starling.data.Parallel;
 import dev.starling.federation.SiteResults;
-import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.ops.results.ReleasedResults;
 import dev.starling.ops.results.ReportInput;
 import dev.starling.ops.results.ReportWriter;
@@ -21,10 +20,10 @@ public final class RunReport implements ReportWriter {
   public void warmUp() {
     double[] ends = {0, 1};
     synchronized (DRAWING) {
-      new PointChart("x", "y")
-          .line("line", ends, ends, Palette.BLUE, Pen.BOLD)
-          .plot("line", "")
-          .toPng();
+      Plot plot =
+          new Chart("x", "y").series("line", ends, ends, Pen.bold(Palette.BLUE)).plot("line", "");
+      plot.toPng();
+      plot.toSvg();
     }
   }
 

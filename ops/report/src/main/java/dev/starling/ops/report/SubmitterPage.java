@@ -6,7 +6,6 @@ import dev.starling.federation.ScoreHistogram;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteReportJson;
 import dev.starling.federation.TestScore;
-import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.ops.report.HtmlPage.Role;
 import dev.starling.ops.results.ModelReport;
 import dev.starling.ops.results.NamedScore;
@@ -133,27 +132,12 @@ final class SubmitterPage {
 
   private Plot roc() {
     ScoreHistogram histogram = together.histogram();
-    return new PointChart("false positive rate", "true positive rate")
-        .line(
-            "shared model (AUC " + NumberFormats.fixed(histogram.rocAuc(), 3) + ")",
-            sharesFromTheTop(histogram.negatives()),
-            sharesFromTheTop(histogram.positives()),
-            Palette.BLUE,
-            Pen.BOLD)
+    Chart chart = new Chart("false positive rate", "true positive rate");
+    return ModelPlots.addRoc(chart, "shared model", histogram.roc(), Pen.bold(Palette.BLUE))
         .diagonal("chance")
         .plot(
             "roc",
             "ROC curve of class %s, from the sites' histograms of the scores of %s rows."
                 .formatted(target.classes().get(1), NumberFormats.count(histogram.rows())));
-  }
-
-  /** Returns the share of the rows that are in the highest 0, 1, 2, … bins. */
-  private static double[] sharesFromTheTop(int[] bins) {
-    double rows = IntStream.of(bins).sum();
-    double[] shares = new double[bins.length + 1];
-    for (int taken = 1; taken <= bins.length; taken++) {
-      shares[taken] = shares[taken - 1] + bins[bins.length - taken] / rows;
-    }
-    return shares;
   }
 }

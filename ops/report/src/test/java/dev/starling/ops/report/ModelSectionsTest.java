@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.data.Target;
 import dev.starling.model.RocCurve;
 import dev.starling.ops.predict.ColumnImportances;
-import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.ops.results.LearningCurve;
 import dev.starling.ops.results.LearningCurve.Point;
 import dev.starling.ops.results.ModelReport;
@@ -40,13 +39,18 @@ class ModelSectionsTest {
   void shouldPutTicksOnRoundNumbersAlsoIfTheDataAreEvenlySpaced() {
     double[] rates = IntStream.rangeClosed(0, 100).mapToDouble(rows -> rows / 100.0).toArray();
 
-    assertThat(axes(rates)).isEqualTo(axes(new double[] {0, 0.3, 1}));
+    assertThat(axes(rates)).hasSizeGreaterThan(10).isEqualTo(axes(new double[] {0, 0.3, 1}));
   }
 
-  /** Returns the lines of a chart's SVG, without that of the data. */
+  /** Returns the lines of a chart's SVG that have text, or the outlines of glyphs. */
   private static List<String> axes(double[] values) {
-    PointChart chart = new PointChart("x", "y").line("", values, values, Palette.BLUE, Pen.BOLD);
-    return chart.plot("roc", "").toSvg().lines().filter(line -> !line.contains("#0072b2")).toList();
+    Chart chart = new Chart("x", "y").series("", values, values, Pen.bold(Palette.BLUE));
+    return chart
+        .plot("roc", "")
+        .toSvg()
+        .lines()
+        .filter(line -> line.contains("</text") || line.contains(" Q"))
+        .toList();
   }
 
   @Test

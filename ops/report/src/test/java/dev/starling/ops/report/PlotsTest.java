@@ -12,6 +12,7 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -90,7 +91,8 @@ class PlotsTest {
     Document document = parse(svg);
 
     assertThat(document.getDocumentElement().getAttribute("viewBox")).isEqualTo("0 0 900 500");
-    assertThat(svg).contains("id=\"accuracy-" + Plots.name(axis) + "-clip0\"");
+    assertThat(svg)
+        .contains("id=\"accuracy-" + axis.name().toLowerCase(Locale.ROOT) + "-clipPath1\"");
     assertThat(svg).doesNotContain("http://www.w3.org/Graphics").hasSizeLessThan(120_000);
   }
 
@@ -110,7 +112,7 @@ class PlotsTest {
   void shouldTellEightRunsApartByColourAndDash() {
     List<String> looks =
         IntStream.range(0, 8)
-            .mapToObj(i -> Palette.RUNS.get(i) + " " + CurveChart.Pen.ofRun(i))
+            .mapToObj(i -> Pen.ofRun(i).color() + " " + Pen.ofRun(i).isDashed())
             .toList();
     List<MetricsSeries> runs =
         IntStream.range(0, 8)

@@ -28,10 +28,11 @@ class StalenessPicturesTest {
   void shouldDrawSharesBesideTheLawAndTheLinksAsAMap() {
     assertThat(Plots.all(input(detail(3, LAW))).stream().map(Plot::name))
         .contains("staleness-shares", "age-shares", "links");
-    assertThat(ShareChart.updates(detail(3, new double[0])).orElseThrow().toSvg()).contains("<svg");
-    assertThat(LinkMap.plot(detail(65, LAW))).as("too many to be told apart").isEmpty();
-    assertThat(ShareChart.updates(null)).isEmpty();
-    assertThat(ShareChart.ages(detail(3, LAW), null)).isEmpty();
+    assertThat(StalenessPlots.updates(detail(3, new double[0])).orElseThrow().toSvg())
+        .contains("<svg");
+    assertThat(StalenessPlots.links(detail(65, LAW))).as("too many to be told apart").isEmpty();
+    assertThat(StalenessPlots.updates(null)).isEmpty();
+    assertThat(StalenessPlots.ages(detail(3, LAW), null)).isEmpty();
   }
 
   @Test

@@ -19,13 +19,11 @@ record SeriesNotes(LearningRates rates, Map<SweepPoint, List<SweepKey>> ignored)
     return name + rates.of(series).map(rate -> " (lr " + rate + ")").orElse("");
   }
 
-  /**
-   * Returns {@link #withRate}, and a further line for each swept key that the whole series ignores.
-   */
+  /** Returns {@link #withRate}, and each swept key that the whole series ignores. */
   String legend(String name, List<SweepPoint> series) {
     return withRate(name, series)
         + ignoredBy(series).stream()
-            .map(key -> "\nignores " + key.key())
+            .map(key -> ", ignores " + key.key())
             .collect(Collectors.joining());
   }
 

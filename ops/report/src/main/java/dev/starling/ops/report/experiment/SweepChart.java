@@ -1,6 +1,8 @@
 package dev.starling.ops.report.experiment;
 
+import dev.starling.ops.report.Chart;
 import dev.starling.ops.report.Palette;
+import dev.starling.ops.report.Pen;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.PlotAxes.Axis;
@@ -8,22 +10,17 @@ import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.sweep.SweepResult;
-import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
-import org.knowm.xchart.XYSeries;
-import org.knowm.xchart.style.lines.SeriesLines;
 import org.knowm.xchart.style.markers.Marker;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
@@ -65,11 +62,17 @@ final class SweepChart {
     SeriesMarkers.PLUS
   };
 
-  /** The style of one arm. */
-  private record Pen(Color colour, Marker shape, float line) {}
+  /** A short level line for a single prediction, which has no neighbour to be joined to. */
+  private static final Marker DASH =
+      new Marker() {
+        @Override
+        public void paint(Graphics2D graphics, double x, double y, int size) {
+          graphics.fill(new Rectangle2D.Double(x - size / 2.0, y - 1, size, 2));
+        }
+      };
 
   private final Experiment experiment;
-  private final SweepCanvas canvas;
+  private final Chart chart;
   private final Axis xAxis;
   private final Axis yAxis;
 
@@ -80,7 +83,6 @@ final class SweepChart {
   private final List<String> texts;
 
   private final Map<SweepPoint, Double> measuredXs = new HashMap<>();
-  private final List<String> legend = new ArrayList<>();
 
   /**
    * Builds the chart of one metric.
@@ -112,7 +114,14 @@ final class SweepChart {
             .filter(result -> !Double.isInfinite(result.measured().mean()))
             .sorted(Comparator.comparingDouble(this::x))
             .toList();
-    canvas = new SweepCanvas(title(all, drawn), xAxis, yAxis);
+    chart = chartOf(xAxis, yAxis).title(title(all, drawn));
+    chart.x().logarithmic(isXLogarithmic);
+    chart.y().logarithmic(isYLogarithmic(drawn));
+    if (!texts.isEmpty()) {
+      chart.x().categories(texts);
+    } else if (against.isEmpty()) {
+      chart.x().ticksAt(DoubleStream.of(values(drawn, this::x)).distinct().toArray());
+    }
     // Keep the arms in file order, whatever x range each covers.
     Map<SweepPoint, String> names = seriesNames(experiment, against.isPresent());
     List<String> arms = experiment.points().stream().map(names::get).distinct().toList();
@@ -121,35 +130,35 @@ final class SweepChart {
     for (int i = 0; i < arms.size(); i++) {
       String arm = arms.get(i);
       double share = arms.size() == 1 ? 0.5 : i / (arms.size() - 1.0);
-      Pen pen =
-          new Pen(
-              COLOURS[families.indexOf(family(arm)) % COLOURS.length],
-              new SizedMarker(
-                  SHAPES[members.indexOf(member(arm)) % SHAPES.length],
-                  between(POINT_MOST, POINT_LEAST, share)),
-              (float) between(LINE_MOST, LINE_LEAST, share));
+      Color colour = COLOURS[families.indexOf(family(arm)) % COLOURS.length];
+      Marker shape = SHAPES[members.indexOf(member(arm)) % SHAPES.length];
       List<SweepResult> points =
           drawn.stream().filter(result -> names.get(result.point()).equals(arm)).toList();
       String entry =
           notes.legend(
               arm,
               experiment.points().stream().filter(point -> names.get(point).equals(arm)).toList());
-      legend.add(entry);
-      theory(arm, points, pen);
-      measured(entry, points, pen);
+      theory(points, Pen.line(colour, between(LINE_MOST, LINE_LEAST, share)));
+      measured(
+          entry, points, colour, shape, (int) Math.round(between(POINT_MOST, POINT_LEAST, share)));
     }
-    fitAcross(drawn, isXLogarithmic);
-    fitUp(drawn);
   }
 
-  SweepCanvas canvas() {
-    return canvas;
+  /** Returns an empty chart with the labels and limits of an experiment's axes. */
+  static Chart chartOf(Axis x, Axis y) {
+    Chart chart = new Chart(x.label(), y.label());
+    chart.x().limit(x.min(), x.max());
+    chart.y().limit(y.min(), y.max());
+    return chart;
+  }
+
+  Chart chart() {
+    return chart;
   }
 
   /** Returns the plot under a file name without extension. */
   Plot plot(String name) {
-    return new Plot(
-        name, yAxis.label(), SweepCanvas.WIDTH, SweepCanvas.heightFor(legend), canvas::paint);
+    return chart.tallPlot(name, yAxis.label());
   }
 
   /**
@@ -191,73 +200,38 @@ final class SweepChart {
             : "; %d %s not shown".formatted(hidden, hidden == 1 ? "point" : "points"));
   }
 
-  private void theory(String arm, List<SweepResult> points, Pen pen) {
+  private void theory(List<SweepResult> points, Pen pen) {
     List<SweepResult> known =
         points.stream().filter(result -> !Double.isNaN(result.theory())).toList();
-    if (known.isEmpty()) {
-      return;
-    }
-    XYSeries series =
-        canvas.addSeries(
-            arm + ", theory", values(known, this::x), values(known, SweepResult::theory));
-    series.setLineColor(pen.colour());
-    series.setLineStyle(new BasicStroke(pen.line()));
-    series.setMarker(known.size() == 1 ? new Dash(pen.line()) : SeriesMarkers.NONE);
-    series.setMarkerColor(pen.colour());
-    series.setShowInLegend(false);
+    chart.series(
+        "",
+        values(known, this::x),
+        values(known, SweepResult::theory),
+        known.size() == 1 ? pen.withPoints(DASH, (int) (4 * POINT_MOST)) : pen);
   }
 
-  private void measured(String arm, List<SweepResult> points, Pen pen) {
+  private void measured(
+      String name, List<SweepResult> points, Color colour, Marker shape, int size) {
     List<SweepResult> run =
         points.stream().filter(result -> !Double.isNaN(result.measured().mean())).toList();
     if (run.isEmpty()) {
       return;
     }
     double[] xs = values(run, this::x);
-    double[] means = values(run, result -> result.measured().mean());
-    XYSeries series;
-    if (run.stream().anyMatch(SweepResult::isClipped)) {
-      clippedBars(arm, run, pen);
-      series = canvas.addSeries(arm, xs, means);
-    } else {
-      series = canvas.addSeries(arm, xs, means, values(run, SweepChart::bar));
-    }
-    series.setLineColor(pen.colour());
     // Without a theory line, join the points to guide the eye.
     boolean isLed = run.stream().anyMatch(result -> !Double.isNaN(result.theory()));
-    series.setLineStyle(isLed ? SeriesLines.NONE : SeriesLines.DOT_DOT);
-    series.setMarker(pen.shape());
-    series.setMarkerColor(pen.colour());
+    Pen pen = (isLed ? Pen.fill(colour) : Pen.dotted(colour)).withPoints(shape, size);
+    chart.intervals(xs, values(run, SweepChart::low), values(run, SweepChart::high), colour);
+    chart.series(name, xs, values(run, result -> result.measured().mean()), pen);
   }
 
-  /** Draws the error bars around invisible midpoints, since XChart's bars are symmetric. */
-  private void clippedBars(String arm, List<SweepResult> run, Pen pen) {
-    XYSeries bars =
-        canvas.addSeries(
-            arm + ", interval",
-            values(run, this::x),
-            values(run, result -> (high(result) + low(result)) / 2),
-            values(run, result -> (high(result) - low(result)) / 2));
-    bars.setLineColor(pen.colour());
-    bars.setLineStyle(SeriesLines.NONE);
-    bars.setMarker(SeriesMarkers.NONE);
-    bars.setShowInLegend(false);
+  /** Returns the lower end of the interval, or the mean if there is no interval. */
+  static double low(SweepResult result) {
+    return Double.isNaN(result.low()) ? result.measured().mean() : result.low();
   }
 
-  private static double low(SweepResult result) {
-    if (Double.isNaN(result.low())) {
-      return result.measured().mean();
-    }
-    // A logarithmic axis cannot place 0.
-    return result.low() == 0 ? 1e-9 * result.high() : result.low();
-  }
-
-  private static double high(SweepResult result) {
+  static double high(SweepResult result) {
     return Double.isNaN(result.high()) ? result.measured().mean() : result.high();
-  }
-
-  private static double bar(SweepResult result) {
-    return Double.isNaN(result.halfWidth()) ? 0 : result.halfWidth();
   }
 
   /** Returns the part of a label before the comma, which selects the colour. */
@@ -291,42 +265,18 @@ final class SweepChart {
                 () -> xAxis.isPositive() && all.stream().noneMatch(result -> x(result) <= 0));
   }
 
-  private void fitAcross(List<SweepResult> drawn, boolean isLogarithmic) {
-    double[] numbers = drawn.stream().mapToDouble(this::x).distinct().sorted().toArray();
-    if (!texts.isEmpty()) {
-      canvas.acrossTexts(texts);
-    } else if (numbers.length == 0) {
-      canvas.acrossMeasured(0, 1, false);
-    } else if (against.isPresent()) {
-      canvas.acrossMeasured(numbers[0], numbers[numbers.length - 1], isLogarithmic);
-    } else {
-      canvas.across(numbers, isLogarithmic);
-    }
-  }
-
-  private void fitUp(List<SweepResult> drawn) {
+  private boolean isYLogarithmic(List<SweepResult> drawn) {
     DoubleSummaryStatistics centres =
-        range(drawn, result -> DoubleStream.of(result.measured().mean(), result.theory()));
-    DoubleSummaryStatistics bars =
-        range(drawn, result -> DoubleStream.of(low(result), high(result), result.theory()));
-    if (centres.getCount() == 0) {
-      canvas.upLinear(0, 1);
-    } else if (centres.getMin() > 0
+        drawn.stream()
+            .flatMapToDouble(result -> DoubleStream.of(result.measured().mean(), result.theory()))
+            .filter(Double::isFinite)
+            .summaryStatistics();
+    return centres.getMin() > 0
         && yAxis.isPositive()
         && experiment
             .axes()
             .isYLogarithmic()
-            .orElse(centres.getMax() > LINEAR_UP_TO * centres.getMin())) {
-      // An interval may reach 0, which this scale cannot show.
-      canvas.upLogarithmic(centres.getMin(), bars.getMax());
-    } else {
-      canvas.upLinear(bars.getMin(), bars.getMax());
-    }
-  }
-
-  private static DoubleSummaryStatistics range(
-      List<SweepResult> drawn, Function<SweepResult, DoubleStream> values) {
-    return drawn.stream().flatMapToDouble(values).filter(Double::isFinite).summaryStatistics();
+            .orElse(centres.getMax() > LINEAR_UP_TO * centres.getMin());
   }
 
   private static double between(double first, double last, double share) {
@@ -335,36 +285,5 @@ final class SweepChart {
 
   private static double[] values(List<SweepResult> points, ToDoubleFunction<SweepResult> number) {
     return points.stream().mapToDouble(number).toArray();
-  }
-
-  /** A short level line for a single prediction, which has no neighbour to be joined to. */
-  private static final class Dash extends Marker {
-    private final float width;
-
-    Dash(float width) {
-      this.width = width;
-    }
-
-    @Override
-    public void paint(Graphics2D graphics, double x, double y, int ignoredSize) {
-      graphics.fill(
-          new Rectangle2D.Double(x - 2 * POINT_MOST, y - width / 2, 4 * POINT_MOST, width));
-    }
-  }
-
-  /** A marker with its own size, since XChart has only one size per chart. */
-  private static final class SizedMarker extends Marker {
-    private final Marker shape;
-    private final int size;
-
-    SizedMarker(Marker shape, double size) {
-      this.shape = shape;
-      this.size = (int) Math.round(size);
-    }
-
-    @Override
-    public void paint(Graphics2D graphics, double x, double y, int ignoredSize) {
-      shape.paint(graphics, x, y, size);
-    }
   }
 }

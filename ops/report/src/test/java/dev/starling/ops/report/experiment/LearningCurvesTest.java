@@ -88,11 +88,6 @@ class LearningCurvesTest {
   }
 
   @Test
-  void shouldPutRoundTicksWithinTheRangeOfTheCurves() {
-    assertThat(SweepCanvas.roundTicks(-10, 230)).containsExactly(0, 50, 100, 150, 200);
-  }
-
-  @Test
   void shouldDrawMoreCurvesThanColoursInOnePlotAndArmByArm() throws Exception {
     Path out =
         run(

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.ops.process.Versions;
+import dev.starling.ops.report.Chart;
+import dev.starling.ops.report.Chart.Series;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.sweep.FinishedSweep;
@@ -24,8 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.knowm.xchart.XYSeries;
-import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /** Runs small sweeps with the seed 1, and inspects the chart of their first metric. */
 class SweepChartTest {
@@ -36,25 +36,24 @@ class SweepChartTest {
 
   @Test
   void shouldMarkASeriesThatIgnoresTheSweptKeyAndGiveItNoTheory() throws Exception {
-    SweepCanvas chart =
+    Chart chart =
         chart(
             "measure=staleness",
             "sweep.algorithm.name=[gossip, swift]",
             "sweep.gossip.staleness-target=[1, 4]");
 
-    assertThat(chart.getSeriesMap().keySet())
+    assertThat(chart.allSeries())
+        .extracting(Series::name)
         .containsExactly(
-            "algorithm = gossip, theory",
-            "algorithm = gossip",
-            "algorithm = swift\nignores gossip.staleness-target");
+            "", "algorithm = gossip", "algorithm = swift, ignores gossip.staleness-target");
   }
 
   @Test
   void shouldDrawTheTheoryOfASinglePoint() throws Exception {
-    XYSeries theory = chart("measure=staleness").getSeriesMap().get("measured, theory");
+    Series theory = chart("measure=staleness").allSeries().get(0);
 
-    assertThat(theory.getYData()).containsExactly(1);
-    assertThat(theory.getMarker()).isNotEqualTo(SeriesMarkers.NONE);
+    assertThat(theory.ys()).containsExactly(1);
+    assertThat(theory.pen().marker()).isNotNull();
   }
 
   @Test
@@ -93,7 +92,9 @@ class SweepChartTest {
   void shouldShowDerivedLearningRatesOnlyIfTheyDiffer() throws Exception {
     String arms = "arms=[{label = a}, {label = b, steps.optimizer = adam}]";
 
-    assertThat(chart(arms).getSeriesMap().keySet()).containsExactly("a (lr 0.3)", "b (lr 0.01)");
+    assertThat(chart(arms).allSeries())
+        .extracting(Series::name)
+        .containsExactly("a (lr 0.3)", "b (lr 0.01)");
     assertThat(new SweepTable(experiment, results).cells())
         .extracting(row -> row.get(2))
         .containsExactly("lr", "0.3", "0.01");
@@ -106,51 +107,47 @@ class SweepChartTest {
 
   @Test
   void shouldDrawEachArmAsOneCurveAgainstAMeasuredMetric() throws Exception {
-    SweepCanvas chart =
+    Chart chart =
         chart(
             "measure=[worst-loss, staleness]",
             "against=staleness",
             "arms=[{label = target, gossip.staleness-target = [1, 2, 4]}, {label = latency, network.latency = [none, \"fixed:0.1\", \"fixed:0.2\"]}]");
 
-    assertThat(chart.getSeriesMap().keySet()).containsExactly("target", "latency");
-    assertThat(chart.getSeriesMap().values())
-        .allSatisfy(series -> assertThat(series.getXData()).hasSize(3).isSorted());
+    assertThat(chart.allSeries()).extracting(Series::name).containsExactly("target", "latency");
+    assertThat(chart.allSeries())
+        .allSatisfy(series -> assertThat(series.xs()).hasSize(3).isSorted());
   }
 
   @Test
   void shouldFitBothAxesToTheDataAndKeepASweptZero() throws Exception {
-    SweepCanvas chart = chart("sweep.network.loss=[0, 0.5]");
+    Chart chart = chart("sweep.network.loss=[0, 0.5]");
 
-    XYSeries series = chart.getSeriesMap().get("measured");
-    assertThat(series.getXData()).containsExactly(0, 0.5);
-    assertThat(series.getYMax() - series.getYMin())
-        .isGreaterThan(0.8 * (chart.getStyler().getYAxisMax() - chart.getStyler().getYAxisMin()));
+    Series series = chart.allSeries().get(0);
+    assertThat(series.xs()).containsExactly(0, 0.5);
+    assertThat(Math.abs(series.ys()[1] - series.ys()[0]))
+        .isGreaterThan(0.8 * (chart.y().range().max() - chart.y().range().min()));
   }
 
   @Test
   void shouldPlaceSweptTextsInTheOrderOfTheFile() throws Exception {
-    SweepCanvas chart = chart("across=run.topology", "sweep.run.topology=[ring, complete]");
+    Chart chart = chart("across=run.topology", "sweep.run.topology=[ring, complete]");
 
-    assertThat(chart.getSeriesMap().get("measured").getYData())
+    assertThat(chart.allSeries().get(0).ys())
         .containsExactly(results.get(0).measured().mean(), results.get(1).measured().mean());
   }
 
   @Test
   void shouldKeepToTheLimitsAndLabelsOfTheFileAndCountThePointsBeyond() throws Exception {
-    SweepCanvas chart =
+    Chart chart =
         chart(
             "sweep.steps.batch=[2, 4, 8]",
             "axes.worst-loss={min = 0, max = 50, label = Loss}",
             "axes.steps.batch.max=5");
 
-    assertThat(chart.getYAxisTitle()).isEqualTo("Loss");
-    assertThat(
-            List.of(
-                chart.getStyler().getYAxisMin(),
-                chart.getStyler().getYAxisMax(),
-                chart.getStyler().getXAxisMax()))
+    assertThat(chart.y().title()).isEqualTo("Loss");
+    assertThat(List.of(chart.y().range().min(), chart.y().range().max(), chart.x().range().max()))
         .containsExactly(0.0, 50.0, 5.0);
-    assertThat(chart.getTitle()).isEqualTo("measured; 1 point not shown");
+    assertThat(chart.title()).isEqualTo("measured; 1 point not shown");
   }
 
   @ParameterizedTest
@@ -166,7 +163,7 @@ class SweepChartTest {
     assertThatThrownBy(() -> open("vertical=logarithmic", set)).hasMessageContaining(message);
   }
 
-  private SweepCanvas chart(String... sets) throws IOException, InterruptedException {
+  private Chart chart(String... sets) throws IOException, InterruptedException {
     experiment = open(sets);
     SweepRows rows = SweepRows.open(directory, experiment, Versions.starling());
     SweepRunner.run(experiment, rows, 1, (done, total, share) -> {});
@@ -176,7 +173,7 @@ class SweepChartTest {
         new SeriesNotes(new LearningRates(experiment), IneffectiveKeys.byPoint(sweep));
     SweepChart chart = new SweepChart(experiment, experiment.figures().get(0), results, notes);
     assertThat(chart.plot("mine").toSvg()).doesNotContain("NaN");
-    return chart.canvas();
+    return chart.chart();
   }
 
   private Experiment open(String... sets) throws IOException {
