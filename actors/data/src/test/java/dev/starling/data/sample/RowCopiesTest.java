@@ -13,10 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -145,5 +148,17 @@ class RowCopiesTest {
   void shouldKeepTheHashesThatRunDirectoriesStore() {
     assertThat(hashes(new DataSet("one", 2, 0, new float[] {0, 1.5f}, new float[] {2})))
         .containsExactly(0xCB87885CB5A5A2E4L);
+  }
+
+  @Test
+  void shouldNumberKeysThatShareBucketsAsAMapDoes() {
+    long[] keys = LongStream.range(0, 5_000).map(i -> i * i % 1_009 - 500).toArray();
+    Map<Long, Integer> seen = new HashMap<>();
+    int[] expected =
+        Arrays.stream(keys)
+            .mapToInt(key -> seen.computeIfAbsent(key, any -> seen.size()))
+            .toArray();
+
+    assertThat(RowCopies.numbered(keys)).isEqualTo(expected);
   }
 }
