@@ -96,7 +96,7 @@ record LearnerTrial(
         switch (plan.method()) {
           case GOSSIP -> host.run(plan, seed);
           case SYNCHRONOUS -> synchronous(seed);
-          case ISOLATED, CENTRALISED -> new TrialMeasurement(mean(seed), LearningCurve.NONE);
+          case ISOLATED, CENTRALISED -> new TrialMeasurement(mean(seed), TrialCurve.NONE);
         };
     return new TrialResult(
         StalenessTheory.Kind.EXACT,
@@ -215,7 +215,7 @@ record LearnerTrial(
     SynchronousAveraging averaging = new SynchronousAveraging(plan.config(seed).describe("trial"));
     double[] measured = host.run(averaging.inRounds(plan), seed).figures();
     measured[LearnerFigure.MEGABYTES.ordinal()] = averaging.bytes() / 1e6;
-    return new TrialMeasurement(measured, LearningCurve.NONE);
+    return new TrialMeasurement(measured, TrialCurve.NONE);
   }
 
   private double[] mean(long seed) {

@@ -54,7 +54,7 @@ public record PlotAxes(
   }
 
   /** Returns the name of an x axis of the learning curves. */
-  public static String nameOf(LearningCurve.Axis axis) {
+  public static String nameOf(TrialCurve.Axis axis) {
     return CURVES + "-" + axis.key();
   }
 
@@ -70,7 +70,7 @@ public record PlotAxes(
     List<String> names = new ArrayList<>(across);
     names.addAll(up);
     names.add(CURVES);
-    Stream.of(LearningCurve.Axis.values()).map(PlotAxes::nameOf).forEach(names::add);
+    Stream.of(TrialCurve.Axis.values()).map(PlotAxes::nameOf).forEach(names::add);
     Map<String, ConfigValue> values =
         ExperimentText.leaves(file.object(file.optional(BLOCK), BLOCK), "");
     file.requireKnown(

@@ -12,8 +12,8 @@ import java.util.Map;
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record TrialMeasurement(
-    double[] figures, LearningCurve curve, Map<String, Double> customMetrics) {
-  TrialMeasurement(double[] figures, LearningCurve curve) {
+    double[] figures, TrialCurve curve, Map<String, Double> customMetrics) {
+  TrialMeasurement(double[] figures, TrialCurve curve) {
     this(figures, curve, Map.of());
   }
 }

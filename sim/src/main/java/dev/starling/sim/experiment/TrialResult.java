@@ -17,7 +17,7 @@ public record TrialResult(
     List<Double> checks,
     List<Double> measured,
     List<Double> theory,
-    LearningCurve curve) {
+    TrialCurve curve) {
   /** Copies the lists. */
   public TrialResult {
     checks = List.copyOf(checks);
@@ -28,10 +28,10 @@ public record TrialResult(
   /** Creates a result without a learning curve. */
   public TrialResult(
       StalenessTheory.Kind kind, List<Double> checks, List<Double> measured, List<Double> theory) {
-    this(kind, checks, measured, theory, LearningCurve.NONE);
+    this(kind, checks, measured, theory, TrialCurve.NONE);
   }
 
-  public TrialResult withCurve(LearningCurve other) {
+  public TrialResult withCurve(TrialCurve other) {
     return new TrialResult(kind, checks, measured, theory, other);
   }
 }

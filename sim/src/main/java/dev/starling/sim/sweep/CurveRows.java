@@ -4,9 +4,9 @@ import dev.starling.config.RunConfigException;
 import dev.starling.data.text.CsvText;
 import dev.starling.sim.experiment.CsvLog;
 import dev.starling.sim.experiment.Experiment;
-import dev.starling.sim.experiment.LearningCurve;
-import dev.starling.sim.experiment.LearningCurve.Axis;
-import dev.starling.sim.experiment.LearningCurve.Sample;
+import dev.starling.sim.experiment.TrialCurve;
+import dev.starling.sim.experiment.TrialCurve.Axis;
+import dev.starling.sim.experiment.TrialCurve.Sample;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +36,7 @@ final class CurveRows {
     header.add("seed");
     identityCells = header.size();
     Stream.of(Axis.values()).forEach(axis -> header.add(axis.key()));
-    LearningCurve.METRICS.forEach(metric -> header.add(metric.column()));
+    TrialCurve.METRICS.forEach(metric -> header.add(metric.column()));
     log =
         new CsvLog(
             directory.resolve(FILE), header, "; remove the file to go on without its curves");
@@ -68,7 +68,7 @@ final class CurveRows {
     }
   }
 
-  void append(List<String> identity, LearningCurve curve) {
+  void append(List<String> identity, TrialCurve curve) {
     if (!curve.isEmpty()) {
       curves.put(asText(identity), curve.samples());
       log.append(rows(identity).toList());
@@ -76,8 +76,8 @@ final class CurveRows {
   }
 
   /** Returns the curve of a run, which is empty if the run recorded none. */
-  LearningCurve of(List<String> identity) {
-    return new LearningCurve(curves.getOrDefault(asText(identity), List.of()));
+  TrialCurve of(List<String> identity) {
+    return new TrialCurve(curves.getOrDefault(asText(identity), List.of()));
   }
 
   /** Rewrites the file with the runs in the given order. */

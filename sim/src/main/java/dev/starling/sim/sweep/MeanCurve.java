@@ -6,9 +6,9 @@ import dev.starling.keys.Keys;
 import dev.starling.sim.experiment.CsvLog;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.LearnerFigure;
-import dev.starling.sim.experiment.LearningCurve;
-import dev.starling.sim.experiment.LearningCurve.Axis;
 import dev.starling.sim.experiment.SweepPoint;
+import dev.starling.sim.experiment.TrialCurve;
+import dev.starling.sim.experiment.TrialCurve.Axis;
 import dev.starling.sim.experiment.TrialResult;
 import dev.starling.sim.staleness.Estimate;
 import java.util.ArrayList;
@@ -71,12 +71,12 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
   public static List<MeanCurve> all(FinishedSweep sweep) {
     List<MeanCurve> all = new ArrayList<>();
     for (SweepPoint point : sweep.experiment().points()) {
-      List<LearningCurve> seeds =
+      List<TrialCurve> seeds =
           sweep.runs().get(point).stream()
               .map(TrialResult::curve)
               .filter(curve -> !curve.isEmpty())
               .toList();
-      for (LearnerFigure metric : LearningCurve.METRICS) {
+      for (LearnerFigure metric : TrialCurve.METRICS) {
         for (Axis axis : Axis.values()) {
           List<Value> values = average(seeds, metric, axis);
           if (values.size() > 1) {
@@ -91,11 +91,11 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
   /** Returns whether an experiment states an interval of evaluation and a metric with a curve. */
   public static boolean areRequested(Experiment experiment) {
     return experiment.keys().stream().anyMatch(key -> key.key().equals(Keys.EVALUATION.name()))
-        && LearningCurve.METRICS.stream().anyMatch(experiment.figures()::contains);
+        && TrialCurve.METRICS.stream().anyMatch(experiment.figures()::contains);
   }
 
   /** Averages non-empty curves, and leaves out the positions at which a seed has no score. */
-  static List<Value> average(List<LearningCurve> seeds, LearnerFigure metric, Axis axis) {
+  static List<Value> average(List<TrialCurve> seeds, LearnerFigure metric, Axis axis) {
     double start = seeds.stream().mapToDouble(curve -> curve.start(axis)).max().orElse(0);
     double end = seeds.stream().mapToDouble(curve -> curve.end(axis)).min().orElse(0);
     if (end <= start) {
@@ -142,7 +142,7 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
     List<List<String>> lines = new ArrayList<>();
     Stream.of(Axis.values())
         .forEach(axis -> lines.add(List.of(CurveRows.FILE, axis.key(), axis.title())));
-    LearningCurve.METRICS.forEach(
+    TrialCurve.METRICS.forEach(
         metric -> lines.add(List.of(CurveRows.FILE, metric.column(), title(metric))));
     return CsvLog.text(lines) + ResultColumn.dictionary(FILE, COLUMNS);
   }

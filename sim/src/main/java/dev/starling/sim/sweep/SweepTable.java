@@ -17,13 +17,13 @@ public final class SweepTable {
 
   private final List<SweepResult> results;
   private final List<SweepKey> varied;
-  private final LearningRates rates;
+  private final DerivedRates rates;
   private final boolean hasPredictions;
   private final List<String> notes = new ArrayList<>();
   private final List<List<String>> cells = new ArrayList<>();
 
   public SweepTable(Experiment experiment, List<SweepResult> results) {
-    rates = new LearningRates(experiment);
+    rates = new DerivedRates(experiment);
     this.results = results;
     varied = settings(experiment, results);
     hasPredictions = results.stream().anyMatch(SweepResult::hasPrediction);
@@ -71,7 +71,7 @@ public final class SweepTable {
     return Double.isNaN(number) ? point.setting(key) : plain(number);
   }
 
-  public LearningRates learningRates() {
+  public DerivedRates learningRates() {
     return rates;
   }
 

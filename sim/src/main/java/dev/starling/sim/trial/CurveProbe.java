@@ -3,18 +3,18 @@ package dev.starling.sim.trial;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerScore;
 import dev.starling.sim.VirtualCluster;
-import dev.starling.sim.experiment.LearningCurve;
+import dev.starling.sim.experiment.TrialCurve;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 
 /**
- * Collects a {@link LearningCurve} from the evaluations that a run makes anyway, so it neither
- * costs time nor changes the run. Not thread-safe.
+ * Collects a {@link TrialCurve} from the evaluations that a run makes anyway, so it neither costs
+ * time nor changes the run. Not thread-safe.
  */
 final class CurveProbe {
   private final int stepsPerUpdate;
-  private final List<LearningCurve.Sample> samples = new ArrayList<>();
+  private final List<TrialCurve.Sample> samples = new ArrayList<>();
 
   CurveProbe(int stepsPerUpdate) {
     this.stepsPerUpdate = stepsPerUpdate;
@@ -33,7 +33,7 @@ final class CurveProbe {
         held.stream().mapToDouble(LearnerScore::loss).summaryStatistics();
     double updates = (double) cluster.counters().get(LearnerCounter.UPDATES) / cluster.size();
     samples.add(
-        new LearningCurve.Sample(
+        new TrialCurve.Sample(
             cluster.nowNs() / 1e9,
             updates * stepsPerUpdate,
             cluster.network().bytes() / 1e6,
@@ -41,7 +41,7 @@ final class CurveProbe {
   }
 
   /** Returns the curve; none if the run was evaluated only at its end. */
-  LearningCurve curve() {
-    return samples.size() < 2 ? LearningCurve.NONE : LearningCurve.thinned(samples);
+  TrialCurve curve() {
+    return samples.size() < 2 ? TrialCurve.NONE : TrialCurve.thinned(samples);
   }
 }

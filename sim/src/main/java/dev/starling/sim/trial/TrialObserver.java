@@ -19,7 +19,7 @@ import dev.starling.sim.VirtualCluster;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRunListener;
 import dev.starling.sim.experiment.LearnerFigure;
-import dev.starling.sim.experiment.LearningCurve;
+import dev.starling.sim.experiment.TrialCurve;
 import dev.starling.sim.experiment.TrialPlan;
 import dev.starling.summary.Settling;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
             : null;
     boolean scoresModels =
         plan.figures().stream()
-            .anyMatch(figure -> figure.needsTarget() || LearningCurve.METRICS.contains(figure));
+            .anyMatch(figure -> figure.needsTarget() || TrialCurve.METRICS.contains(figure));
     boolean evaluatesOften = run.measuring().evaluationSeconds() < Keys.EVALUATION.range().max();
     curve = scoresModels && evaluatesOften ? new CurveProbe(run.steps().perUpdate()) : null;
     followsDecay = plan.figures().contains(LearnerFigure.DECAY);
@@ -110,8 +110,8 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     }
   }
 
-  LearningCurve curve() {
-    return curve == null ? LearningCurve.NONE : curve.curve();
+  TrialCurve curve() {
+    return curve == null ? TrialCurve.NONE : curve.curve();
   }
 
   @Override

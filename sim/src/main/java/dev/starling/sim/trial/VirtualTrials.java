@@ -9,7 +9,7 @@ import dev.starling.sim.VirtualOptionsReader;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.experiment.LearnerFigure;
-import dev.starling.sim.experiment.LearningCurve;
+import dev.starling.sim.experiment.TrialCurve;
 import dev.starling.sim.experiment.TrialHost;
 import dev.starling.sim.experiment.TrialMeasurement;
 import dev.starling.sim.experiment.TrialPlan;
@@ -103,7 +103,7 @@ public final class VirtualTrials implements TrialHost {
   public TrialMeasurement run(TrialPlan plan, long seed) {
     double[] mean = new double[LearnerFigure.values().length];
     DecayProbe decay = new DecayProbe();
-    LearningCurve curve = LearningCurve.NONE;
+    TrialCurve curve = TrialCurve.NONE;
     Map<String, Double> custom = new HashMap<>();
     for (int k = 0; k < plan.repeats(); k++) {
       Measured one = run(plan, plan.seed(seed, k), decay);
@@ -188,7 +188,7 @@ public final class VirtualTrials implements TrialHost {
       double[] figures,
       double validationLoss,
       double testLoss,
-      LearningCurve curve,
+      TrialCurve curve,
       Map<String, Double> customMetrics) {}
 
   /** Runs {@code plan} without its metrics, whose probes can take longer than the training. */

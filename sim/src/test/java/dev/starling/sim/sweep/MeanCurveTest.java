@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.sim.experiment.LearnerFigure;
-import dev.starling.sim.experiment.LearningCurve;
-import dev.starling.sim.experiment.LearningCurve.Axis;
-import dev.starling.sim.experiment.LearningCurve.Sample;
+import dev.starling.sim.experiment.TrialCurve;
+import dev.starling.sim.experiment.TrialCurve.Axis;
+import dev.starling.sim.experiment.TrialCurve.Sample;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class MeanCurveTest {
 
   @Test
   void shouldAverageTheSeedsOverTheRangeThatAllCover() {
-    List<LearningCurve> seeds = List.of(curve(1, 10, 5, 50), curve(2, 22, 4, 42, 9, 99));
+    List<TrialCurve> seeds = List.of(curve(1, 10, 5, 50), curve(2, 22, 4, 42, 9, 99));
 
     List<MeanCurve.Value> values = MeanCurve.average(seeds, METRIC, Axis.SECONDS);
 
@@ -30,7 +30,7 @@ class MeanCurveTest {
 
   @Test
   void shouldLeaveOutThePositionsAtWhichASeedHasDiverged() {
-    List<LearningCurve> seeds = List.of(curve(0, 10, 1, 20, 2, Double.NaN));
+    List<TrialCurve> seeds = List.of(curve(0, 10, 1, 20, 2, Double.NaN));
 
     assertThat(MeanCurve.average(seeds, METRIC, Axis.SECONDS))
         .hasSize(25)
@@ -46,15 +46,15 @@ class MeanCurveTest {
   void shouldKeepTheFirstAndLastSampleOfALongRun() {
     List<Sample> samples = IntStream.range(0, 1000).mapToObj(i -> sample(i, 0)).toList();
 
-    assertThat(LearningCurve.thinned(samples).samples())
+    assertThat(TrialCurve.thinned(samples).samples())
         .hasSize(200)
         .startsWith(samples.get(0))
         .endsWith(samples.get(999));
   }
 
   /** Returns a curve without traffic from pairs of seconds and score. */
-  private static LearningCurve curve(double... pairs) {
-    return new LearningCurve(
+  private static TrialCurve curve(double... pairs) {
+    return new TrialCurve(
         IntStream.range(0, pairs.length / 2)
             .mapToObj(i -> sample(pairs[2 * i], pairs[2 * i + 1]))
             .toList());

@@ -4,7 +4,7 @@ import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.SweptFigure;
-import dev.starling.sim.sweep.LearningRates;
+import dev.starling.sim.sweep.DerivedRates;
 import dev.starling.sim.sweep.Ranking;
 import dev.starling.sim.sweep.SweepResult;
 import dev.starling.sim.sweep.SweepTable;
@@ -34,7 +34,7 @@ final class ResultsSection {
   static String of(
       Experiment experiment,
       List<SweepResult> results,
-      LearningRates rates,
+      DerivedRates rates,
       List<String> warnings,
       String command) {
     StringBuilder text = new StringBuilder("## ").append(experiment.name()).append("\n\n");
@@ -87,7 +87,7 @@ final class ResultsSection {
   }
 
   private static List<String> header(
-      Experiment experiment, List<SweepKey> settings, LearningRates rates) {
+      Experiment experiment, List<SweepKey> settings, DerivedRates rates) {
     List<String> cells = new ArrayList<>(List.of("arm"));
     settings.forEach(key -> cells.add(key.key()));
     experiment
@@ -104,7 +104,7 @@ final class ResultsSection {
   }
 
   private static List<String> row(
-      SweepPoint point, List<SweepKey> settings, LearningRates rates, List<SweepResult> results) {
+      SweepPoint point, List<SweepKey> settings, DerivedRates rates, List<SweepResult> results) {
     List<String> cells = new ArrayList<>(List.of(point.arm()));
     settings.forEach(key -> cells.add(SweepTable.setting(point, key)));
     results.forEach(result -> cells.add(cell(result)));

@@ -2,7 +2,7 @@ package dev.starling.ops.report.experiment;
 
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
-import dev.starling.sim.sweep.LearningRates;
+import dev.starling.sim.sweep.DerivedRates;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  *
  * @param ignored for each point, the swept keys that have no effect on it
  */
-record SeriesNotes(LearningRates rates, Map<SweepPoint, List<SweepKey>> ignored) {
+record SeriesNotes(DerivedRates rates, Map<SweepPoint, List<SweepKey>> ignored) {
   /** Returns the name with the learning rate, if the rates differ. */
   String withRate(String name, List<SweepPoint> series) {
     return name + rates.of(series).map(rate -> " (lr " + rate + ")").orElse("");

@@ -8,9 +8,9 @@ import dev.starling.ops.report.Chart;
 import dev.starling.ops.report.Chart.Series;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
+import dev.starling.sim.sweep.DerivedRates;
 import dev.starling.sim.sweep.FinishedSweep;
 import dev.starling.sim.sweep.IneffectiveKeys;
-import dev.starling.sim.sweep.LearningRates;
 import dev.starling.sim.sweep.SweepResult;
 import dev.starling.sim.sweep.SweepRows;
 import dev.starling.sim.sweep.SweepRunner;
@@ -101,8 +101,8 @@ class SweepChartTest {
     assertThat(SweepSummary.csv(experiment, results).lines())
         .map(line -> line.substring(line.lastIndexOf(',') + 1))
         .containsExactly("learning_rate", "0.3", "0.01");
-    assertThat(new LearningRates(open(arms, "sweep.steps.size=[0.1, 0.2]")).differ()).isFalse();
-    assertThat(new LearningRates(open("sweep.steps.batch=[2, 4]")).differ()).isFalse();
+    assertThat(new DerivedRates(open(arms, "sweep.steps.size=[0.1, 0.2]")).differ()).isFalse();
+    assertThat(new DerivedRates(open("sweep.steps.batch=[2, 4]")).differ()).isFalse();
   }
 
   @Test
@@ -170,7 +170,7 @@ class SweepChartTest {
     FinishedSweep sweep = rows.finish();
     results = SweepResult.all(sweep);
     SeriesNotes notes =
-        new SeriesNotes(new LearningRates(experiment), IneffectiveKeys.byPoint(sweep));
+        new SeriesNotes(new DerivedRates(experiment), IneffectiveKeys.byPoint(sweep));
     SweepChart chart = new SweepChart(experiment, experiment.figures().get(0), results, notes);
     assertThat(chart.plot("mine").toSvg()).doesNotContain("NaN");
     return chart.chart();

@@ -9,8 +9,8 @@ import java.util.stream.LongStream;
  *
  * @param samples in the order of time; empty if the run recorded no curve
  */
-public record LearningCurve(List<Sample> samples) {
-  public static final LearningCurve NONE = new LearningCurve(List.of());
+public record TrialCurve(List<Sample> samples) {
+  public static final TrialCurve NONE = new TrialCurve(List.of());
 
   private static final int MAX_SAMPLES = 200;
 
@@ -22,7 +22,7 @@ public record LearningCurve(List<Sample> samples) {
           LearnerFigure.MEAN_LOSS,
           LearnerFigure.WORST_LOSS);
 
-  public LearningCurve {
+  public TrialCurve {
     samples = List.copyOf(samples);
   }
 
@@ -73,11 +73,11 @@ public record LearningCurve(List<Sample> samples) {
   }
 
   /** Keeps at most {@value #MAX_SAMPLES} evenly spaced samples, with the first and the last. */
-  public static LearningCurve thinned(List<Sample> all) {
+  public static TrialCurve thinned(List<Sample> all) {
     if (all.size() <= MAX_SAMPLES) {
-      return new LearningCurve(all);
+      return new TrialCurve(all);
     }
-    return new LearningCurve(
+    return new TrialCurve(
         LongStream.range(0, MAX_SAMPLES)
             .mapToObj(k -> all.get((int) (k * (all.size() - 1) / (MAX_SAMPLES - 1))))
             .toList());

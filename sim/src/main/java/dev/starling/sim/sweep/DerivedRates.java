@@ -15,10 +15,10 @@ import java.util.Optional;
  * The learning rates of a sweep in which Starling has derived some, and not all are equal. The
  * points then differ in more than the experiment's file shows. Immutable.
  */
-public final class LearningRates {
+public final class DerivedRates {
   private final Map<SweepPoint, LearningRate> rates = new HashMap<>();
 
-  public LearningRates(Experiment experiment) {
+  public DerivedRates(Experiment experiment) {
     experiment
         .points()
         .forEach(point -> point.trial().learningRate().ifPresent(rate -> rates.put(point, rate)));
