@@ -166,7 +166,6 @@ final class RunRules {
   }
 
   private static Choice<Double> evaluation(Inputs in) {
-    // Sites of release 0.4 receive the resolved value, and cannot read auto.
     return in.sites().isPresent()
         ? Choice.of(EVALUATION_SECONDS, "all sites evaluate at the same interval")
         : Choice.of(EVALUATION_SECONDS, "longer where it would take over a twentieth of a lane")

@@ -8,7 +8,6 @@ import dev.starling.data.Target;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.model.ModelTraits;
-import dev.starling.stored.RunMigration;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -39,16 +38,6 @@ public final class SiteConfig {
   /** Files that the submitter reads, and sends as content. */
   private static final Set<String> FILES = Set.of(Keys.FROM.name(), Keys.SCHEMA.name());
 
-  /** Values that mean no more at a site than the defaults that have replaced them. */
-  private static final Map<String, String> FORMER_DEFAULTS =
-      Map.of(
-          "algorithm.warmup", "0",
-          "gossip.max-staleness", "0",
-          "run.stage-layers", "balanced",
-          "run.keep-best", "off",
-          "steps.schedule", "cosine",
-          "steps.weighting", "rate");
-
   /** Each site trains on its own table; the source only says that the data are one. */
   private static final Config FIXED =
       ConfigFactory.parseMap(
@@ -66,7 +55,7 @@ public final class SiteConfig {
    * @param rows training rows of all sites; 0 if unknown
    * @param columns the number of feature columns; 0 if unknown
    * @param isTabular whether the model is {@code tabular}, which has the defaults of any other run.
-   *     Other models keep to what sites of 0.4 can do: a paced clock, pushes and a fixed length
+   *     Other models have a paced clock, pushes and a fixed length
    */
   record Survey(
       int sites,
@@ -124,7 +113,9 @@ public final class SiteConfig {
     return RunConfig.of(List.of(ownKeys), Optional.empty());
   }
 
-  /** Refuses a value here, because sites of 0.4 to 0.6 do not know it. */
+  /**
+   * Refuses a value that needs the validation by steps, which sites make only for {@code tabular}.
+   */
   private void refuseValue(Key<String> key, String value) {
     if (settings.text(key.name()).equals(value)) {
       throw settings.refused(
@@ -142,24 +133,12 @@ public final class SiteConfig {
             .filter(known -> known.defaultText().equals(String.valueOf(value.unwrapped())))
             .isPresent();
     if (isDefault && Key.AUTO.equals(value.unwrapped())) {
-      // The same as unset, and an older site may not know auto for this key.
-      return false;
-    }
-    // The template of an earlier release states its own defaults.
-    boolean wasDefault = isFormerDefault(key, String.valueOf(value.unwrapped()));
-    if (wasDefault && RunMigration.keysOfStoredRuns().containsKey(key)) {
-      // Sites apply no version, and an older site refuses a number that it does not know.
+      // The same as unset.
       return false;
     }
     return layers.stream()
-        .filter(layer -> !((isDefault || wasDefault) && SettingLayers.listsEveryKey(layer)))
+        .filter(layer -> !(isDefault && SettingLayers.listsEveryKey(layer)))
         .anyMatch(layer -> SettingLayers.textIn(layer, key).isPresent());
-  }
-
-  /** Returns whether a value stands for a default of 0.4 or later that a change has replaced. */
-  public static boolean isFormerDefault(String key, String value) {
-    return RunMigration.keysOfStoredRuns().containsKey(key)
-        || value.equals(FORMER_DEFAULTS.get(key));
   }
 
   /** Returns the keys that the user has set for the run, which each site checks. */

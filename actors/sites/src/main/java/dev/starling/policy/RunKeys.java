@@ -3,7 +3,6 @@ package dev.starling.policy;
 import static dev.starling.policy.RefusedException.quote;
 
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.config.SiteConfig;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.util.List;
@@ -93,6 +92,16 @@ public final class RunKeys {
     return admitted;
   }
 
+  /**
+   * Returns the keys that a site applies of a request that it has stored. The others had their
+   * default when the site admitted the request, which a later release may have changed.
+   */
+  public static Map<String, String> ofStored(Map<String, String> keys) {
+    Map<String, String> allowed = new TreeMap<>(keys);
+    allowed.keySet().retainAll(ALLOWED);
+    return admit(allowed);
+  }
+
   /** Returns the keys that a run may set, in alphabetical order. */
   public static List<String> allowed() {
     return ALLOWED.stream().sorted().toList();
@@ -107,8 +116,7 @@ public final class RunKeys {
   }
 
   private static boolean isDefault(String key, String value) {
-    return SiteConfig.isFormerDefault(key, value)
-        || Keys.find(key).filter(declared -> declared.defaultText().equals(value)).isPresent();
+    return Keys.find(key).filter(declared -> declared.defaultText().equals(value)).isPresent();
   }
 
   private static void requireSafe(String key, String value) {

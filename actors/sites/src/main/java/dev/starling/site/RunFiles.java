@@ -55,7 +55,7 @@ final class RunFiles {
   record Header(String submitter, SiteRequest request, byte[] ticket) {
 
     RunDescription describe() {
-      return request.describe(RunKeys.admit(request.keys()));
+      return request.describe(RunKeys.ofStored(request.keys()));
     }
 
     ModelDescription describeModel(String version) {

@@ -1,6 +1,7 @@
 package dev.starling.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,8 +13,11 @@ class RunKeysTest {
   }
 
   @Test
-  void shouldIgnoreTheVersionsOfOlderSubmitters() {
-    assertThat(RunKeys.admit(Map.of("run.behaviour", "6", "data.reading", "5"))).isEmpty();
-    assertThat(RunKeys.admit(Map.of("run.behaviour", "5", "data.reading", "4"))).isEmpty();
+  void shouldOpenAStoredRequestWithTheDefaultsOfAnotherRelease() {
+    Map<String, String> keys =
+        Map.of("run.behaviour", "6", "gossip.max-staleness", "0", "run.seed", "3");
+
+    assertThat(RunKeys.ofStored(keys)).isEqualTo(Map.of("run.seed", "3"));
+    assertThatThrownBy(() -> RunKeys.admit(keys)).hasMessageContaining("may not set");
   }
 }
