@@ -111,7 +111,9 @@ class TopologyCommandTest {
           Capture.of("topology", name, "--learners", learners, "--out", file.toString());
       assertThat(answer.exit()).as(answer.err()).isEqualTo(ExitCode.OK);
     }
-    assertThat(Files.readString(svg)).startsWith("<svg").contains("<circle", name + ", " + learners);
+    assertThat(Files.readString(svg))
+        .startsWith("<svg")
+        .contains("<circle", name + ", " + learners);
     assertThat(Files.readAllBytes(png)).startsWith(0x89, 'P', 'N', 'G');
   }
 }

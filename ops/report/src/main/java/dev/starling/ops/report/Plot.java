@@ -5,15 +5,10 @@ import java.awt.Dimension;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
-import javax.imageio.ImageIO;
-import javax.imageio.stream.ImageOutputStream;
-import javax.imageio.stream.MemoryCacheImageOutputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.apache.batik.svggen.SVGGeneratorContext;
@@ -98,13 +93,7 @@ public final class Plot {
     graphics.setRenderingHint(
         RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON);
     paint(graphics, width, height);
-    ByteArrayOutputStream png = new ByteArrayOutputStream();
-    try (ImageOutputStream inMemory = new MemoryCacheImageOutputStream(png)) {
-      ImageIO.write(image, "png", inMemory);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return png.toByteArray();
+    return PngEncoder.encode(image);
   }
 
   /** Renders the plot as SVG, usable standalone or inline in HTML. */
