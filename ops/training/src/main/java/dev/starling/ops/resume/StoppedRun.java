@@ -36,7 +36,7 @@ public final class StoppedRun {
     ResumeNote note = ResumeNote.read(directory);
     requireUnfinished(directory);
     RunConfig config = RunConfig.open(directory, storage.data());
-    RunDescription first = note.describe(config, directory);
+    RunDescription first = ResumedEncoding.restore(note.describe(config, directory));
     requireCheckpoints(directory, first);
     if (!first.churn().events().isEmpty()) {
       throw new IllegalArgumentException(
