@@ -87,7 +87,7 @@ class EvaluateEndToEndTest {
             "ROC curve",
             "Calibration",
             "Confusion matrix",
-            "increase in loss",
+            "The increase in the loss",
             "<h2>Gossip</h2>");
     assertThat(
             out.readMetrics().stream()
