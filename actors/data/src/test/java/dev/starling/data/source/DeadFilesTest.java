@@ -42,6 +42,7 @@ class DeadFilesTest {
         "dead|k=1|_delta_log/0.json|{'add':{'path':'k=1/$A','deletionVector':{}}}",
         "alive|k=a b|_delta_log/0.json|{'add':{'path':'k=a%20b/$A'}} {'add':{'path':'k=a%20b/$B'}}",
         "unknown|k=1|_delta_log/0.json|{'add':",
+        "dead|k=1|_delta_log/0.json|{'remove':{'path':'k=1/$A'}} {'add':",
         "unknown|k=1|.hoodie/hoodie.properties|x",
         "dead|data|metadata/v2.metadata.json|{'current-snapshot-id':5,'snapshots':[{'snapshot-id':5,'summary':{'total-data-files':'1'}}]}",
         "unknown|data/k=1|metadata/00001-a.metadata.json|{'current-snapshot-id':5,'snapshots':[{'snapshot-id':5,'summary':{'total-data-files':'2'}}]}",

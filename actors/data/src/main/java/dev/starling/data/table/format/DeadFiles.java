@@ -2,6 +2,7 @@ package dev.starling.data.table.format;
 
 import static dev.starling.data.table.format.PartFolder.nameOf;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.data.DataException;
@@ -241,13 +242,17 @@ public final class DeadFiles {
 
   /** Returns the JSON objects of a log, without the version line that a stream puts first. */
   private static List<JsonNode> entries(Path log) {
+    List<JsonNode> entries = new ArrayList<>();
     try (InputStream in = DataFile.open(log)) {
       String text =
           new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceFirst("^v\\d+", "");
-      return JSON.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll();
+      JSON.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll(entries);
+    } catch (JsonProcessingException torn) {
+      // A writer that has crashed leaves half an entry. The entries before it are still evidence.
     } catch (IOException error) {
       throw new UncheckedIOException(error);
     }
+    return entries;
   }
 
   private static String pathOf(JsonNode entry) {
