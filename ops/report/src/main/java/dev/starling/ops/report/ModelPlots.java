@@ -3,8 +3,8 @@ package dev.starling.ops.report;
 import dev.starling.data.Target;
 import dev.starling.data.text.TextCell;
 import dev.starling.model.RocCurve;
-import dev.starling.ops.results.LearningCurve;
-import dev.starling.ops.results.LearningCurve.Point;
+import dev.starling.ops.results.LossCurves;
+import dev.starling.ops.results.LossCurves.Point;
 import dev.starling.ops.results.ModelReport;
 import dev.starling.ops.results.RowPredictions;
 import dev.starling.summary.ClassifierMetrics;
@@ -27,29 +27,64 @@ final class ModelPlots {
   private ModelPlots() {}
 
   /** Returns empty if the curve has no point. */
-  static Optional<Plot> learningCurve(LearningCurve curve) {
+  static Optional<Plot> learningCurve(LossCurves curve) {
     if (curve.training().isEmpty() && curve.validation().isEmpty()) {
       return Optional.empty();
     }
-    Chart chart = new Chart(curve.xTitle(), "loss");
+    Chart chart = new Chart(curve.isOfSites() ? "updates per site" : "updates per learner", "loss");
     add(chart, "training loss", curve.training(), Pen.thin(Palette.ORANGE));
     add(chart, "validation loss", curve.validation(), Pen.bold(Palette.BLUE));
     Point best = curve.best();
     if (best != null) {
-      double[] at = {best.x()};
+      double[] at = {best.updates()};
       Pen point = Pen.fill(Palette.GREEN).withPoints(SeriesMarkers.CIRCLE, 10);
-      chart
-          .series("", at, new double[] {best.loss()}, point)
-          .vertical(
-              "%s: %s at %s"
-                  .formatted(
-                      curve.bestName(),
-                      NumberFormats.precise(best.loss()),
-                      NumberFormats.count(Math.round(best.x()))),
-              best.x(),
-              Pen.dotted(Palette.GREEN));
+      String mark =
+          "%s: %s at %s"
+              .formatted(
+                  bestName(curve),
+                  NumberFormats.precise(best.loss()),
+                  NumberFormats.fixed(best.updates(), 0));
+      chart.series("", at, new double[] {best.loss()}, point);
+      chart.vertical(mark, best.updates(), Pen.dotted(Palette.GREEN));
     }
-    return Optional.of(chart.plot("learning-curve", curve.caption()));
+    return Optional.of(chart.plot("learning-curve", meaning(curve) + savedModel(curve)));
+  }
+
+  private static String bestName(LossCurves curve) {
+    return switch (curve.saved()) {
+      case LAST, EARLY_STOPPED, START -> "lowest validation loss";
+      case BEST_OF_LEARNERS -> "best model (saved)";
+      case MEAN_OF_SITES, NO_MEAN_OF_SITES -> "best model";
+    };
+  }
+
+  private static String meaning(LossCurves curve) {
+    if (curve.isOfSites()) {
+      String anneal = " The anneal of the learning rate began after %s updates.";
+      return "The validation loss of the sites' models during training, pooled over the sites that released theirs."
+          + (curve.anneal().isPresent()
+              ? anneal.formatted(NumberFormats.count(curve.anneal().fromUpdates()))
+              : "");
+    }
+    String training =
+        " The training loss is the mean over their mini-batches, with any dropout and weights.";
+    return "The validation loss is the median over the learners."
+        + (curve.training().isEmpty() ? "" : training);
+  }
+
+  private static String savedModel(LossCurves curve) {
+    return switch (curve.saved()) {
+      case LAST -> " The saved model is from the end of the run.";
+      case EARLY_STOPPED -> " Early stopping restored each learner's best model.";
+      case START -> " The saved model is the start model, from before these updates.";
+      case BEST_OF_LEARNERS ->
+          " The best model was chosen among all learners in separate validations, so it can lie off the curve.";
+      case MEAN_OF_SITES ->
+          curve.best() == null
+              ? ""
+              : " The shared model is the mean of the sites' models at the mark.";
+      case NO_MEAN_OF_SITES -> "";
+    };
   }
 
   /** Returns the ROC and calibration curves of a classifier, or the errors of a regression. */
@@ -73,7 +108,7 @@ final class ModelPlots {
   private static void add(Chart chart, String name, List<Point> points, Pen pen) {
     chart.series(
         name,
-        points.stream().mapToDouble(Point::x).toArray(),
+        points.stream().mapToDouble(Point::updates).toArray(),
         points.stream().mapToDouble(Point::loss).toArray(),
         pen);
   }

@@ -8,6 +8,7 @@ import dev.starling.data.Target;
 import dev.starling.data.text.TextCell;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.ops.report.HtmlPage.Role;
+import dev.starling.ops.results.LossCurves;
 import dev.starling.ops.results.ModelReport;
 import dev.starling.ops.results.NamedScore;
 import dev.starling.ops.text.FactTable;
@@ -104,7 +105,12 @@ public final class ModelSections {
     importances(page);
   }
 
-  static void addLearningCurve(HtmlPage page, Plot curve) {
+  /** Adds the section of the learning curve on its own, unless the curves have no point. */
+  static void addLearningCurve(HtmlPage page, LossCurves curves) {
+    ModelPlots.learningCurve(curves).ifPresent(plot -> addLearningCurve(page, plot));
+  }
+
+  private static void addLearningCurve(HtmlPage page, Plot curve) {
     page.section("Learning curve").figure(curve, 960, 400);
   }
 

@@ -12,6 +12,7 @@ import dev.starling.federation.Verdict;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.ops.predict.PermutationImportance;
 import dev.starling.ops.report.HtmlPage.Role;
+import dev.starling.ops.results.LossCurves;
 import dev.starling.ops.results.ModelReport;
 import dev.starling.ops.results.NamedScore;
 import dev.starling.ops.results.RowPredictions;
@@ -69,7 +70,7 @@ final class SitePage {
     } else {
       String reason = report.note().isEmpty() ? "." : ": " + report.note() + ".";
       page.section("Scores").paragraph("The site has no test scores" + reason);
-      SitePageParts.curveSection(page, results.curve(), results.isAgreed());
+      curves().ifPresent(curves -> ModelSections.addLearningCurve(page, curves));
     }
     page.section("Warnings", warnings());
     return page.finish();
@@ -144,11 +145,7 @@ final class SitePage {
     return ModelReport.of(target, "the site's test set", scores)
         .withNotes(
             List.of("The local-only baseline was trained on this site's rows alone. " + scope))
-        .withCurve(
-            results
-                .curve()
-                .map(curve -> SitePageParts.curve(curve, results.isAgreed()))
-                .orElse(null))
+        .withCurve(curves().orElse(null))
         .withImportances(results.test().flatMap(this::importances).orElse(null), command())
         .withPredictions(
             results
@@ -156,6 +153,10 @@ final class SitePage {
                 .filter(any -> first.score().classes() != null || first.score().rmse() != null)
                 .map(test -> RowPredictions.of(results.model().spec(), models.shared(), test))
                 .orElse(null));
+  }
+
+  private Optional<LossCurves> curves() {
+    return results.curve().map(curve -> LossCurves.ofSites(curve, results.isAgreed()));
   }
 
   /** Returns those of the final model; empty if they would take too long. */
@@ -191,7 +192,7 @@ final class SitePage {
         .test()
         .filter(any -> theta.length > 0)
         .map(test -> new EvaluationSet(test, target).evaluate(results.model().spec(), theta))
-        .orElseGet(() -> SitePageParts.score(recorded, target));
+        .orElseGet(() -> SubmitterPage.score(recorded, target));
   }
 
   private List<String> warnings() {

@@ -7,10 +7,12 @@ import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteReportJson;
 import dev.starling.federation.TestScore;
 import dev.starling.ops.report.HtmlPage.Role;
+import dev.starling.ops.results.LossCurves;
 import dev.starling.ops.results.ModelReport;
 import dev.starling.ops.results.NamedScore;
 import dev.starling.ops.results.ReleasedResults;
 import dev.starling.ops.text.SiteScores;
+import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.ModelScore;
 import dev.starling.summary.NumberFormats;
 import java.util.ArrayList;
@@ -53,7 +55,10 @@ final class SubmitterPage {
     page.paragraph(Role.FACTS, results.model() + mean);
     model.ifPresent(sections -> sections.write(page));
     sites(page);
-    SitePageParts.curveSection(page, results.curve(), hasModel);
+    results
+        .curve()
+        .ifPresent(
+            curve -> ModelSections.addLearningCurve(page, LossCurves.ofSites(curve, hasModel)));
     if (model.isPresent() && Double.isFinite(together.rocAuc())) {
       page.section("ROC curve").group("half", () -> page.figure(roc(), 560, 440));
     }
@@ -64,8 +69,7 @@ final class SubmitterPage {
 
   private ModelReport model() {
     List<NamedScore> scores =
-        new ArrayList<>(
-            List.of(new NamedScore("shared model", SitePageParts.score(together, target))));
+        new ArrayList<>(List.of(new NamedScore("shared model", score(together, target))));
     List<String> notes = new ArrayList<>();
     if (reports.stream().allMatch(site -> site.alone().rows() == site.together().rows())) {
       TestScore alone = all.alone();
@@ -104,7 +108,18 @@ final class SubmitterPage {
             0.5,
             Double.NaN,
             ScoreHistogram.NONE);
-    return new NamedScore("constant prediction", SitePageParts.score(score, target));
+    return new NamedScore("constant prediction", score(score, target));
+  }
+
+  /** Converts recorded scores, which have nothing per class. */
+  static ModelScore score(TestScore score, Target target) {
+    ClassifierMetrics metrics =
+        target.classes().size() == 2 && Double.isFinite(score.rocAuc())
+            ? new ClassifierMetrics(
+                target.classes().get(1), score.rocAuc(), null, null, score.loss(), null)
+            : null;
+    return new ModelScore(
+        score.rows(), score.loss(), score.accuracy(), score.rmse(), null, null, metrics);
   }
 
   private void sites(HtmlPage page) {

@@ -3,10 +3,11 @@ package dev.starling.ops.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.data.Target;
+import dev.starling.learning.settings.Anneal;
 import dev.starling.model.RocCurve;
 import dev.starling.ops.predict.ColumnImportances;
-import dev.starling.ops.results.LearningCurve;
-import dev.starling.ops.results.LearningCurve.Point;
+import dev.starling.ops.results.LossCurves;
+import dev.starling.ops.results.LossCurves.Point;
 import dev.starling.ops.results.ModelReport;
 import dev.starling.ops.results.NamedScore;
 import dev.starling.ops.results.RowPredictions;
@@ -111,9 +112,9 @@ class ModelSectionsTest {
                 report
                     .withPredictions(new RowPredictions(new float[1], new float[1]))
                     .withCurve(
-                        new LearningCurve(
-                            "steps", List.of(), List.of(only), only, "best", "One point."))))
-        .contains("Residuals against", "One point.")
+                        new LossCurves(
+                            List.of(), List.of(only), only, LossCurves.Saved.LAST, Anneal.NONE))))
+        .contains("Residuals against", "from the end of the run")
         .doesNotContain("NaN");
     assertThat(
             render(

@@ -25,7 +25,7 @@ public record ModelReport(
     String rowsName,
     List<NamedScore> scores,
     List<String> notes,
-    LearningCurve curve,
+    LossCurves curve,
     RowPredictions predictions,
     ColumnImportances importances,
     String importanceCommand) {
@@ -56,7 +56,7 @@ public record ModelReport(
         target, rowsName, scores, sentences, curve, predictions, importances, importanceCommand);
   }
 
-  public ModelReport withCurve(LearningCurve losses) {
+  public ModelReport withCurve(LossCurves losses) {
     return new ModelReport(
         target, rowsName, scores, notes, losses, predictions, importances, importanceCommand);
   }

@@ -49,10 +49,10 @@ final class SavedModelReport {
     boolean isRealTime = outcome.measured().host().isRealTime();
     boolean keepsBest = BestModel.isKeptIn(run);
     boolean isStartSaved = summary.start() != null && summary.start().saved();
-    RunCurve.Saved origin =
+    LossCurves.Saved origin =
         isStartSaved
-            ? RunCurve.Saved.START
-            : keepsBest ? RunCurve.Saved.EARLY_STOPPED : RunCurve.Saved.LAST;
+            ? LossCurves.Saved.START
+            : keepsBest ? LossCurves.Saved.EARLY_STOPPED : LossCurves.Saved.LAST;
     List<NamedScore> scores = new ArrayList<>(List.of(saved));
     if (summary.start() != null) {
       scores.add(new NamedScore("start model", summary.start().test()));
@@ -61,7 +61,8 @@ final class SavedModelReport {
     ModelReport report =
         ModelReport.of(assembly.data().schema().target(), "the test set", scores)
             .withNotes(notes(summary))
-            .withCurve(RunCurve.of(rows, summary.validation(), origin, keepsBest && isRealTime));
+            .withCurve(
+                LossCurves.ofRun(rows, summary.validation(), origin, keepsBest && isRealTime));
     if (run.privacy().isEnabled()) {
       return report;
     }

@@ -8,6 +8,7 @@ import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.RunFailedException;
+import dev.starling.ops.text.FactList;
 import dev.starling.run.RunDescription;
 import dev.starling.site.Answer;
 import dev.starling.site.PooledValidation;
@@ -31,7 +32,7 @@ final class SitesText {
 
   /** Returns another party's text without control characters. */
   static String plain(String text) {
-    return text.replaceAll("\\p{Cntrl}", "?");
+    return FactList.printable(text);
   }
 
   /**

@@ -86,7 +86,7 @@ public final class FactList {
   }
 
   /** Replaces the line breaks and the escape characters, with which a text could forge others. */
-  static String printable(String line) {
+  public static String printable(String line) {
     return CONTROL.matcher(line).replaceAll("?");
   }
 
