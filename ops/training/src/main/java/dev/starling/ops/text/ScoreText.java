@@ -124,7 +124,7 @@ public final class ScoreText {
             importances.columns(),
             "columns; evaluate --importance --format json lists all")
         .names("column", ColumnImportances.Column::name)
-        .figures("mean", column -> fixed(column.mean(), decimals))
+        .figures("increase in loss", column -> fixed(column.mean(), decimals))
         .figures("std", column -> fixed(column.std(), decimals));
   }
 
