@@ -65,9 +65,7 @@ class MessageFuzzTest {
             SerializationExtension.get(Adapter.toClassic(member.system()))
                 .serializerByIdentity()
                 .apply(StarlingKryoSerializer.IDENTIFIER);
-    Registry registry = new Registry(new ActorRefs(null));
-    new ClusterRegistrations().register(registry);
-    types = registry.typesById().values();
+    types = new Registry(new ClusterRegistrations().messages()).types();
     // Each rejected draw fills in two stack traces, which are short outside JUnit's thread.
     samples = CompletableFuture.supplyAsync(MessageFuzzTest::drawSamples).join();
   }

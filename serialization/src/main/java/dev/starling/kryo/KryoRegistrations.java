@@ -1,13 +1,17 @@
 package dev.starling.kryo;
 
+import java.util.List;
+
 /**
- * Registers the message types of one module. An implementation needs a no-argument constructor and
- * must be listed in {@code starling.kryo.registrations}; it is instantiated once per ActorSystem.
+ * Lists the message types of one module. An implementation needs a no-argument constructor and must
+ * be listed in {@code starling.kryo.registrations}; it is instantiated once per ActorSystem.
  */
 public interface KryoRegistrations {
 
   /**
-   * Registers every message type, with ids that are the same on every node and in every version.
+   * Returns the records, enums and interfaces that are sent as messages. The types of their
+   * components need no entry. An interface stands for the subtypes that it permits, or else for
+   * those that are declared in its file.
    */
-  void register(Registry registry);
+  List<Class<?>> messages();
 }

@@ -39,15 +39,15 @@ public final class StarlingKryoSerializer extends JSerializer {
   /**
    * Called by Akka.
    *
-   * @throws IllegalArgumentException if a registration is invalid or two registrations conflict
+   * @throws IllegalArgumentException if a listed message cannot be serialized
    */
   public StarlingKryoSerializer(ExtendedActorSystem system) {
-    registry = new Registry(new ActorRefs(system));
-    for (String className : registrations(system)) {
-      instantiate(className, system).register(registry);
-    }
-    registry.seal();
-    kryos = ThreadLocal.withInitial(registry::newKryo);
+    registry =
+        new Registry(
+            registrations(system).stream()
+                .flatMap(className -> instantiate(className, system).messages().stream())
+                .toList());
+    kryos = ThreadLocal.withInitial(() -> registry.newKryo(new ActorRefs(system)));
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class StarlingKryoSerializer extends JSerializer {
   public byte[] toBinary(Object message) {
     if (!registry.isMessage(message)) {
       throw new IllegalArgumentException(
-          "%s is not registered: add it, with a new id, to a KryoRegistrations that %s names"
+          "%s is not registered: add it to a KryoRegistrations that %s names"
               .formatted(message == null ? null : message.getClass().getName(), REGISTRATIONS));
     }
     Output output = new Output(INITIAL_BYTES, MAX_MESSAGE_BYTES);

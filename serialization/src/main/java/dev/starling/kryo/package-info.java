@@ -1,13 +1,13 @@
 /**
  * The wire format of control plane messages: an Akka serializer built on Kryo.
  *
- * <p>Only registered types are written or read, each under an id that never changes. A module
- * registers its messages in a class, which the configuration lists:
+ * <p>Only registered types are written or read. A module names its messages in a class, which the
+ * configuration lists:
  *
  * <pre>
  *   public final class ClusterMessages implements KryoRegistrations {
- *     public void register(Registry registry) {
- *       registry.record(32, Start.class).record(33, Started.class).enumeration(34, Stop.class);
+ *     public List&lt;Class&lt;?&gt;&gt; messages() {
+ *       return List.of(Request.class, Reply.class);
  *     }
  *   }
  *
@@ -22,8 +22,8 @@
  *   <li>primitives and their boxes, {@code String}, {@code byte[]}, {@code int[]}, {@code long[]},
  *       {@code float[]}, {@code double[]};
  *   <li>enums;
- *   <li>{@code ActorRef<…>} of Akka Typed, and records that are registered as text;
- *   <li>registered records, or an interface that registered records and enums implement;
+ *   <li>{@code ActorRef<…>} of Akka Typed;
+ *   <li>records, or an interface that records and enums implement;
  *   <li>a {@code List} of any of these.
  * </ul>
  *

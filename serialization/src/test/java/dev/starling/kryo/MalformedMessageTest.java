@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MalformedMessageTest {
   private static final long SEED = 20_260_002;
   private static final int INPUTS = 50_000;
-  private static final int PING_ID = 32;
 
   /** The first free id after those of Kryo, the arrays and lists. */
   private static final int ACTOR_REF_ID = 15;
@@ -58,23 +57,23 @@ class MalformedMessageTest {
         "ff ff ff ff 0f; unregistered class ID: -3",
         "ff ff ff ff 07; unregistered class ID: 2147483645",
         // A Pong's text, a Vectors' doubles, and the messages of a Lists.
-        "23 01 ff ff ff ff 07; a length of 2147483646 at 1 bytes or more each, with 0 bytes left",
-        "23 01 ff ff ff ff 0f; a length of -2",
-        "23 01 03 61; a length of 2 at 1 bytes or more each, with 1 bytes left",
-        "25 01 01 01 81 80 80 01 00; a length of 2097152 at 8 bytes or more each, with 1 bytes left",
-        "26 10 80 80 80 80 04; a length of 1073741824",
-        "23 01 01 00; 1 bytes are left over after a",
-        "23 00; holds null where a java.lang.String belongs",
-        "26 10 01 03 01 10 00 10 00 10 00; holds a java.lang.String where a",
-        "27 03 01; type mismatch",
-        "ca 01 00; a value, and no message",
-        "ca 01 03; Invalid ordinal",
-        "ca 01 ff ff ff ff 0f; Invalid ordinal",
-        "28 00 00 00 00 00 00 00 40; share must be in [0, 1], was 2.0",
-        "28 00; no message"
+        "Pong 01 ff ff ff ff 07; a length of 2147483646 at 1 bytes or more each, with 0 bytes left",
+        "Pong 01 ff ff ff ff 0f; a length of -2",
+        "Pong 01 03 61; a length of 2 at 1 bytes or more each, with 1 bytes left",
+        "Vectors 01 01 01 81 80 80 01 00; a length of 2097152 at 8 bytes or more each, with 1 bytes left",
+        "Lists 10 80 80 80 80 04; a length of 1073741824",
+        "Pong 01 01 00; 1 bytes are left over after a",
+        "Pong 00; holds null where a java.lang.String belongs",
+        "Lists 10 01 03 01 10 00 10 00 10 00; holds a java.lang.String where a",
+        "Nested 03 01; type mismatch",
+        "Order 00; a value, and no message",
+        "Order 03; Invalid ordinal",
+        "Order ff ff ff ff 0f; Invalid ordinal",
+        "Share 00 00 00 00 00 00 00 40; share must be in [0, 1], was 2.0",
+        "Share 00; no message"
       })
-  void shouldSayWhatIsWrongWithTheBytes(String hex, String message) {
-    byte[] bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
+  void shouldSayWhatIsWrongWithTheBytes(String hex, String message) throws ClassNotFoundException {
+    byte[] bytes = bytes(hex);
 
     assertThatThrownBy(() -> serializer.fromBinary(bytes))
         .isInstanceOf(MalformedMessageException.class)
@@ -92,7 +91,7 @@ class MalformedMessageTest {
       })
   void shouldRefuseAReferenceThatLeadsNowhere(String path) {
     Output ping = new Output(256);
-    ping.writeVarInt(PING_ID + 2, true);
+    ping.writeVarInt(Registry.idOf(SampleMessages.Ping.class) + 2, true);
     // The components travel in the order of their names: count, replyTo.
     ping.writeInt(3);
     ping.writeVarInt(ACTOR_REF_ID + 2, true);
@@ -106,8 +105,11 @@ class MalformedMessageTest {
 
   @Test
   void shouldRefuseNestingWithoutEnd() {
-    byte[] bytes = new byte[1_000_000];
-    Arrays.fill(bytes, (byte) 0x27);
+    Output nested = new Output(1_000_000);
+    while (nested.position() < 900_000) {
+      nested.writeVarInt(Registry.idOf(SampleMessages.Nested.class) + 2, true);
+    }
+    byte[] bytes = nested.toBytes();
 
     assertThatThrownBy(() -> serializer.fromBinary(bytes))
         .isInstanceOf(MalformedMessageException.class)
@@ -166,5 +168,19 @@ class MalformedMessageTest {
   private byte changedByte() {
     return (byte)
         (random.nextInt(2) == 0 ? EDGES[random.nextInt(EDGES.length)] : random.nextInt(256));
+  }
+
+  /** Parses bytes in hexadecimal, where the name of a sample message stands for its id. */
+  private static byte[] bytes(String words) throws ClassNotFoundException {
+    Output bytes = new Output(256);
+    for (String word : words.split(" ", -1)) {
+      if (word.length() > 2) {
+        bytes.writeVarInt(
+            Registry.idOf(Class.forName(SampleMessages.class.getName() + "$" + word)) + 2, true);
+      } else {
+        bytes.writeBytes(HexFormat.of().parseHex(word));
+      }
+    }
+    return bytes.toBytes();
   }
 }

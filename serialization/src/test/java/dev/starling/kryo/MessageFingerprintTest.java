@@ -22,15 +22,13 @@ class MessageFingerprintTest {
                 MessageFingerprint.of(one(Turned.class)),
                 MessageFingerprint.of(one(Listed.class)),
                 MessageFingerprint.of(one(OtherConstants.class)),
-                MessageFingerprint.of(registry -> registry.record(501, Plain.class)),
-                MessageFingerprint.of(
-                    one(Plain.class), registry -> registry.record(502, Turned.class)),
+                MessageFingerprint.of(() -> List.of(Plain.class, Turned.class)),
                 BASE))
         .doesNotHaveDuplicates();
   }
 
   private static KryoRegistrations one(Class<? extends Record> type) {
-    return registry -> registry.record(500, type);
+    return () -> List.of(type);
   }
 
   private enum Colour {

@@ -1,18 +1,17 @@
 package dev.starling.kryo;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.kryo.SampleMessages.Nested;
 import dev.starling.kryo.SampleMessages.Order;
 import dev.starling.kryo.SampleMessages.Pong;
-import dev.starling.kryo.SampleMessages.Share;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RegistryTest {
-  private final Registry registry = new Registry(new ActorRefs(null));
 
   record Maybe(Optional<String> value) {}
 
@@ -25,39 +24,10 @@ class RegistryTest {
   record Grid(long[][] cells) {}
 
   @Test
-  void shouldRefuseAnIdThatIsTaken() {
-    registry.record(40, Pong.class);
-
-    assertThatThrownBy(() -> registry.record(40, Share.class))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("id 40 is given to both")
-        .hasMessageContaining("Pong")
-        .hasMessageContaining("Share");
-  }
-
-  @Test
-  void shouldRefuseATypeThatHasAnIdAlready() {
-    registry.enumeration(40, Order.class);
-
-    assertThatThrownBy(() -> registry.enumeration(41, Order.class))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("registered twice, with ids 40 and 41");
-  }
-
-  @Test
-  void shouldRefuseAnIdOutOfRange() {
-    for (int id : new int[] {-1, 0, Registry.FIRST_ID - 1, Registry.LAST_ID + 1}) {
-      assertThatThrownBy(() -> registry.record(id, Pong.class))
-          .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("is not in 32 to 16000");
-    }
-  }
-
-  @Test
   void shouldNameTheComponentThatCannotTravel() {
     List<Class<? extends Record>> types = List.of(Maybe.class, RawList.class, Grid.class);
     for (Class<? extends Record> type : types) {
-      assertThatThrownBy(new Registry(new ActorRefs(null)).record(40, type)::seal)
+      assertThatThrownBy(() -> new Registry(List.of(type)))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("component " + type.getRecordComponents()[0].getName())
           .hasMessageContaining(type.getName())
@@ -67,7 +37,7 @@ class RegistryTest {
 
   @Test
   void shouldNameTheComponentForWhichNothingIsRegistered() {
-    assertThatThrownBy(registry.record(40, Table.class)::seal)
+    assertThatThrownBy(() -> new Registry(List.of(Table.class)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("component values of record")
         .hasMessageContaining(
@@ -75,8 +45,10 @@ class RegistryTest {
   }
 
   @Test
-  void shouldAcceptAnInterfaceThatARegisteredTypeImplements() {
-    registry.record(40, Nested.class).seal();
+  void shouldRegisterTheTypesOfComponentsButNoLocalMessage() {
+    assertThat(new Registry(List.of(Nested.class)).types())
+        .contains(Nested.class, Pong.class, Order.class, SampleMessages.Shape.class)
+        .doesNotContain(SampleMessages.Unregistered.class);
   }
 
   @Test

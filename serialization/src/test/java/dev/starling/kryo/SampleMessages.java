@@ -1,5 +1,6 @@
 package dev.starling.kryo;
 
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.ActorRef;
 import java.util.Arrays;
 import java.util.List;
@@ -76,19 +77,11 @@ final class SampleMessages implements KryoRegistrations {
     }
   }
 
-  record Unregistered(int count) implements Sample {}
+  record Unregistered(int count) implements Sample, NoSerializationVerificationNeeded {}
 
   @Override
-  public void register(Registry registry) {
-    registry
-        .record(32, Ping.class)
-        .record(33, Pong.class)
-        .record(34, Numbers.class)
-        .record(35, Vectors.class)
-        .record(36, Lists.class)
-        .record(37, Nested.class)
-        .record(38, Share.class)
-        .enumeration(200, Order.class);
+  public List<Class<?>> messages() {
+    return List.of(Sample.class);
   }
 
   static List<Sample> all(ActorRef<Pong> replyTo) {

@@ -173,7 +173,11 @@ public final class GroupNode implements AutoCloseable {
             SystemNanoClock.INSTANCE,
             RandomStream.named(random.nextLong(), "member", 0),
             joined);
-    finder = new PeerFinder(settings, self.address());
+    finder =
+        new PeerFinder(
+            settings,
+            self.address(),
+            (node, timeout) -> BuildGreeter.compare(system, node, Build.current(), timeout));
     Secret secret =
         settings.tls().isPresent()
             ? new Secret(SystemEpochClock.INSTANCE.time(), RunSecret.draw())

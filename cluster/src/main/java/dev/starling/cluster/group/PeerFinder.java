@@ -11,6 +11,7 @@ import java.net.UnknownHostException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
@@ -53,6 +55,7 @@ final class PeerFinder implements AutoCloseable {
   private static final int MAX_SILENCES = 3;
 
   private final GroupSettings settings;
+  private final BiConsumer<HostPort, Duration> compareBuilds;
   private final Set<String> remembered = ConcurrentHashMap.newKeySet();
   private final Set<String> warned = new HashSet<>();
   private final Map<String, Integer> silences = new HashMap<>();
@@ -63,8 +66,11 @@ final class PeerFinder implements AutoCloseable {
 
   /**
    * @param own this member's address
+   * @param compareBuilds throws a {@link NodeException} if the node answers within the time that it
+   *     runs another build, whose heartbeats may be unreadable
    */
-  PeerFinder(GroupSettings settings, String own) {
+  PeerFinder(GroupSettings settings, String own, BiConsumer<HostPort, Duration> compareBuilds) {
+    this.compareBuilds = compareBuilds;
     this.settings = settings;
     connected = Set.of(own);
   }
@@ -94,6 +100,7 @@ final class PeerFinder implements AutoCloseable {
           if (!warned.contains(address) && !open(List.of(node)).isEmpty()) {
             try {
               JoinProbe.require(node, settings.tls(), CONNECT_MILLIS);
+              compareBuilds.accept(node, Duration.ofMillis(CONNECT_MILLIS));
               if (silences.merge(address, 1, Integer::sum) < MAX_SILENCES) {
                 return;
               }

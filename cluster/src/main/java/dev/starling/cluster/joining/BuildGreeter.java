@@ -116,6 +116,19 @@ public final class BuildGreeter extends AbstractActor {
     return found.node();
   }
 
+  /**
+   * Compares the build of the node at a canonical address with this program's, if the node answers.
+   *
+   * @throws NodeException with a one-line message if the builds differ
+   */
+  public static void compare(ActorSystem<?> system, HostPort node, Build own, Duration timeout) {
+    CompletableFuture<Found> found = new CompletableFuture<>();
+    ask(system, node, own, timeout, found).exceptionally(silent -> null).join();
+    if (found.isDone()) {
+      requireFit(found.join(), own);
+    }
+  }
+
   private static CompletableFuture<Void> ask(
       ActorSystem<?> system,
       HostPort node,

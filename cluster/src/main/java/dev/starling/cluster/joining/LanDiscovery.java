@@ -1,9 +1,9 @@
 package dev.starling.cluster.joining;
 
+import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +39,7 @@ public final class LanDiscovery implements AutoCloseable {
   private final JmDNS dns;
   private final NanoClock clock;
   private final BlockingQueue<ServiceInfo> answers = new LinkedBlockingQueue<>(MAX_ANSWERS);
-  private final TreeSet<Node> found = new TreeSet<>(byAddress());
+  private final TreeSet<HostPort> found = new TreeSet<>(SeedList.ORDER);
 
   private LanDiscovery(String cluster, JmDNS dns, NanoClock clock) {
     this.cluster = cluster;
@@ -47,14 +47,6 @@ public final class LanDiscovery implements AutoCloseable {
     this.clock = clock;
     dns.addServiceListener(TYPE, new Answers());
   }
-
-  /**
-   * A node that has announced itself.
-   *
-   * @param host the host name or address that the node was started with
-   * @param port the node's control-plane port
-   */
-  public record Node(String host, int port) {}
 
   /**
    * Starts listening on the network of a local address.
@@ -84,7 +76,7 @@ public final class LanDiscovery implements AutoCloseable {
    *
    * @throws NodeException if the announcement does not come back within 10 s
    */
-  public void announce(Node node) throws InterruptedException {
+  public void announce(HostPort node) throws InterruptedException {
     try {
       dns.registerService(
           ServiceInfo.create(
@@ -104,7 +96,7 @@ public final class LanDiscovery implements AutoCloseable {
   }
 
   /** Hashed because a DNS label is limited to 63 bytes; the TXT record carries cluster and host. */
-  private String label(Node node) {
+  private String label(HostPort node) {
     return "starling-%08x-%d".formatted(Objects.hash(cluster, node.host()), node.port());
   }
 
@@ -113,12 +105,12 @@ public final class LanDiscovery implements AutoCloseable {
    *
    * @return all nodes discovered so far, including those announced here, lowest address first
    */
-  public List<Node> lookUp(long timeoutMs) throws InterruptedException {
+  public List<HostPort> lookUp(long timeoutMs) throws InterruptedException {
     listen(timeoutMs, Optional.empty());
     return List.copyOf(found);
   }
 
-  private void listen(long timeoutMs, Optional<Node> until) throws InterruptedException {
+  private void listen(long timeoutMs, Optional<HostPort> until) throws InterruptedException {
     long deadlineNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     long leftNs = deadlineNs - clock.nanoTime();
     while (leftNs > 0 && until.filter(found::contains).isEmpty()) {
@@ -134,8 +126,8 @@ public final class LanDiscovery implements AutoCloseable {
    * Returns the seed nodes in the order that decides which one forms the cluster. All nodes that
    * have discovered the same set get the same order.
    */
-  public static List<Node> seeds(Node self, List<Node> found) {
-    TreeSet<Node> all = new TreeSet<>(byAddress());
+  public static List<HostPort> seeds(HostPort self, List<HostPort> found) {
+    TreeSet<HostPort> all = new TreeSet<>(SeedList.ORDER);
     all.addAll(found);
     all.add(self);
     return List.copyOf(all);
@@ -152,25 +144,12 @@ public final class LanDiscovery implements AutoCloseable {
     }
   }
 
-  private Optional<Node> node(ServiceInfo answer) {
+  private Optional<HostPort> node(ServiceInfo answer) {
     String host = answer.getPropertyString(HOST);
     boolean ours = cluster.equals(answer.getPropertyString(CLUSTER));
     return ours && host != null && host.matches(HOST_PATTERN) && answer.getPort() > 0
-        ? Optional.of(new Node(host, answer.getPort()))
+        ? Optional.of(new HostPort(host, answer.getPort()))
         : Optional.empty();
-  }
-
-  /** Orders by host, with digits compared as numbers (10.0.0.9 before 10.0.0.10), then by port. */
-  private static Comparator<Node> byAddress() {
-    return Comparator.comparing((Node node) -> sortable(node.host())).thenComparing(Node::port);
-  }
-
-  private static String sortable(String host) {
-    StringBuilder padded = new StringBuilder();
-    for (String part : host.split("(?<=\\D)|(?=\\D)", -1)) {
-      padded.append(part.matches("[0-9]{1,9}") ? "0".repeat(9 - part.length()) + part : part);
-    }
-    return padded.toString();
   }
 
   /** Called on a JmDNS thread. */

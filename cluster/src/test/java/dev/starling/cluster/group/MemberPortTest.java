@@ -73,7 +73,7 @@ class MemberPortTest {
   void shouldFindAMemberAtTheLastPortInTheFirstSearch() throws IOException {
     int last = GroupSettings.ports(BIND.port())[63];
     try (ServerSocket member = new ServerSocket(last, 1, InetAddress.getByName(BIND.host()));
-        PeerFinder finder = new PeerFinder(SETTINGS, BIND.toString())) {
+        PeerFinder finder = new PeerFinder(SETTINGS, BIND.toString(), (node, timeout) -> {})) {
       assertThat(finder.search()).containsExactly(BIND.host() + ":" + last);
     }
   }

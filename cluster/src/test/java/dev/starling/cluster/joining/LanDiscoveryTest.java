@@ -3,8 +3,8 @@ package dev.starling.cluster.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
-import dev.starling.cluster.joining.LanDiscovery.Node;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.InetAddress;
@@ -31,8 +31,8 @@ class LanDiscoveryTest {
   @Test
   void shouldFindTheNodesOfItsOwnCluster() throws Exception {
     String host = addressWithMulticast();
-    Node first = new Node(host, 41_001);
-    Node second = new Node(host, 41_002);
+    HostPort first = new HostPort(host, 41_001);
+    HostPort second = new HostPort(host, 41_002);
     String name = "t" + ProcessHandle.current().pid();
     try (LanDiscovery one = LanDiscovery.open(name, host, SystemNanoClock.INSTANCE);
         LanDiscovery two = LanDiscovery.open(name, host, SystemNanoClock.INSTANCE);
@@ -40,7 +40,7 @@ class LanDiscoveryTest {
       CompletableFuture.allOf(
               announced(one, first),
               announced(two, second),
-              announced(other, new Node(host, 41_003)))
+              announced(other, new HostPort(host, 41_003)))
           .join();
       assertThat(foundBy(two, 2)).containsExactly(first, second);
       assertThat(LanDiscovery.seeds(first, foundBy(one, 2)))
@@ -50,9 +50,9 @@ class LanDiscoveryTest {
 
   @Test
   void shouldLetTheLowestAddressFormTheClusterWhoeverLooks() {
-    Node nine = new Node("10.0.0.9", 25_520);
-    Node ten = new Node("10.0.0.10", 25_520);
-    Node tenToo = new Node("10.0.0.10", 25_522);
+    HostPort nine = new HostPort("10.0.0.9", 25_520);
+    HostPort ten = new HostPort("10.0.0.10", 25_520);
+    HostPort tenToo = new HostPort("10.0.0.10", 25_522);
     assertThat(LanDiscovery.seeds(ten, List.of(tenToo, nine))).containsExactly(nine, ten, tenToo);
     assertThat(LanDiscovery.seeds(nine, List.of(ten, tenToo, nine)))
         .containsExactly(nine, ten, tenToo);
@@ -69,15 +69,16 @@ class LanDiscoveryTest {
   }
 
   /** Returns the discovered nodes once there are {@code nodes} of them, or after the timeout. */
-  private static List<Node> foundBy(LanDiscovery discovery, int nodes) throws InterruptedException {
-    List<Node> found = discovery.lookUp(TIMEOUT_MS);
+  private static List<HostPort> foundBy(LanDiscovery discovery, int nodes)
+      throws InterruptedException {
+    List<HostPort> found = discovery.lookUp(TIMEOUT_MS);
     for (int looked = 1; looked < MAX_LOOKED && found.size() < nodes; looked++) {
       found = discovery.lookUp(TIMEOUT_MS);
     }
     return found;
   }
 
-  private static CompletableFuture<Void> announced(LanDiscovery discovery, Node node) {
+  private static CompletableFuture<Void> announced(LanDiscovery discovery, HostPort node) {
     return CompletableFuture.runAsync(
         () -> {
           try {

@@ -28,12 +28,8 @@ public final class NearbyNodes implements AutoCloseable {
     console.result().flush();
     LanDiscovery discovery = LanDiscovery.open(name, self.host(), SystemNanoClock.INSTANCE);
     try {
-      LanDiscovery.Node own = new LanDiscovery.Node(self.host(), self.port());
-      discovery.announce(own);
-      List<HostPort> seeds =
-          LanDiscovery.seeds(own, discovery.lookUp(LOOK_UP_MILLIS)).stream()
-              .map(node -> new HostPort(node.host(), node.port()))
-              .toList();
+      discovery.announce(self);
+      List<HostPort> seeds = LanDiscovery.seeds(self, discovery.lookUp(LOOK_UP_MILLIS));
       console
           .result()
           .println(
