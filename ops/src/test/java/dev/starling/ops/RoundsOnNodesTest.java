@@ -104,16 +104,11 @@ class RoundsOnNodesTest {
     words.addAll(
         List.of(
             "--data", "digits", "--model", "softmax", "--updates", "24", "--step-size", "0.05"));
+    if (AlgorithmRegistry.get(algorithm).setting("sync-period").isPresent()) {
+      words.addAll(List.of("--set", "algorithm.sync-period=4"));
+    }
     words.addAll(
-        List.of(
-            "--set",
-            "algorithm.sync-period=4",
-            "--set",
-            "output.report=false",
-            "--no-bounds",
-            "--quiet",
-            "--out",
-            out.toString()));
+        List.of("--set", "output.report=false", "--no-bounds", "--quiet", "--out", out.toString()));
     Capture run = Capture.of(words.toArray(String[]::new));
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     return out;
