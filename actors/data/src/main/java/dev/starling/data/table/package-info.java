@@ -12,10 +12,10 @@
  * <h2>The path of a table</h2>
  *
  * <p>{@code TableKeys} adds the {@code data} keys to {@code data.source} as options. The result is
- * a {@code SourceSpec}, which a run's description holds, and which travels between nodes as its
- * text. On each machine, a {@code DataSource} finds the files, and determines once their format and
- * whether they are one table, part files or the tables of clients. {@code DataSources} then reads
- * them:
+ * a {@code SourceSpec}, which a run's description holds, and which travels between nodes as a
+ * record. On each machine, a {@code DataSource} finds the files, and determines once their format
+ * and whether they are one table, part files or the tables of clients. {@code DataSources} then
+ * reads them:
  *
  * <pre>
  *   CSV, JSON lines, ARFF, Parquet, part files, the tables of clients
