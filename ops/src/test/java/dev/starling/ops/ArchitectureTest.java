@@ -13,6 +13,8 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.keys.Keys;
 import dev.starling.learning.Learner;
 import dev.starling.measure.StalenessGrid;
@@ -110,6 +112,20 @@ class ArchitectureTest {
           .accessField(Keys.class, "READING")
           .orShould()
           .accessField(Keys.class, "SPLIT_BINS");
+
+  /**
+   * TableKeys passes on the version that the migration has set. The others follow a stored schema,
+   * or the order of rows on which a site's stored runs depend.
+   */
+  @ArchTest
+  static final ArchRule onlyStoredDataShouldSelectAReadingVersion =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*[.](ReadingVersion|TableKeys|MappedTable|PartFolder)")
+          .should()
+          .callConstructor(ReadingVersion.class, int.class)
+          .orShould()
+          .callMethod(ReadingVersion.class, "before", ReadingRule.class);
 
   @ArchTest static final ArchRule paramsShouldSeeOnlyThePlatform = mayOnlySee("params", "platform");
 

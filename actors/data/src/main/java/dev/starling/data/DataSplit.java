@@ -11,14 +11,18 @@ import java.util.Objects;
  * @param notes what was inferred about the data and how they were preprocessed, one line each
  * @param clients the client of each training and test sample; without names if the data have no
  *     clients
+ * @param setOfRow the set of each sample of a table or LIBSVM file, in the file's order: 0 for
+ *     training, 1 for validation and 2 for test; empty for other data. Must not be modified.
  */
+@SuppressWarnings("ArrayRecordComponent") // Splits are never compared.
 public record DataSplit(
     DataSet train,
     DataSet validation,
     DataSet test,
     DataSchema schema,
     List<String> notes,
-    Clients clients) {
+    Clients clients,
+    byte[] setOfRow) {
   public DataSplit {
     notes = List.copyOf(notes);
     Objects.requireNonNull(schema, "schema");
@@ -33,7 +37,7 @@ public record DataSplit(
   /** Creates a split without clients. */
   public DataSplit(
       DataSet train, DataSet validation, DataSet test, DataSchema schema, List<String> notes) {
-    this(train, validation, test, schema, notes, Clients.NONE);
+    this(train, validation, test, schema, notes, Clients.NONE, new byte[0]);
   }
 
   /** Creates a split without notes. */
@@ -52,15 +56,15 @@ public record DataSplit(
   }
 
   public DataSplit withNotes(List<String> newNotes) {
-    return new DataSplit(train, validation, test, schema, newNotes, clients);
+    return new DataSplit(train, validation, test, schema, newNotes, clients, setOfRow);
   }
 
   public DataSplit withTrain(DataSet newTrain) {
-    return new DataSplit(newTrain, validation, test, schema, notes, clients);
+    return new DataSplit(newTrain, validation, test, schema, notes, clients, setOfRow);
   }
 
   public DataSplit withHeldOut(DataSet newValidation, DataSet newTest) {
-    return new DataSplit(train, newValidation, newTest, schema, notes, clients);
+    return new DataSplit(train, newValidation, newTest, schema, notes, clients, setOfRow);
   }
 
   private static void requireAlike(DataSet train, DataSet part) {

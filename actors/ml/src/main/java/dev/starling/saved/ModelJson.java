@@ -58,6 +58,11 @@ public final class ModelJson {
     }
   }
 
+  /** Returns the description of a model that has a schema, and no name or layers. */
+  static String writeSchema(DataSchema schema) {
+    return write(new ModelDescription("", "", 0, List.of(), List.of(), "", schema));
+  }
+
   private static int formatOf(ModelDescription model) {
     if (!model.embeddings().isEmpty()) {
       return FORMAT;

@@ -26,8 +26,8 @@ import dev.starling.run.DataPlacement;
 import dev.starling.run.NamedTopology;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
-import dev.starling.run.local.LocalPlan;
 import dev.starling.run.shard.TablePlan;
+import dev.starling.saved.DataPlan;
 import dev.starling.topology.Topology;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -154,7 +154,7 @@ final class DescriptionReader {
         settings.get(Keys.CLASS_WEIGHTS).equals("balanced"),
         "",
         TablePlan.NONE,
-        LocalPlan.NONE,
+        DataPlan.NONE,
         settings.unlessAuto(Keys.DATA_SEED).stream().toList(),
         "",
         settings.get(Keys.SPLIT_BINS));

@@ -7,13 +7,14 @@ import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.data.table.encoding.FrequentCategories;
 import dev.starling.data.table.format.TableOptions;
+import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.EmbeddingFit;
 import dev.starling.model.ModelTraits;
-import dev.starling.run.local.LocalPlan;
 import dev.starling.run.local.OwnSummary;
 import dev.starling.run.shard.TablePlan;
 import dev.starling.run.shard.TableTask;
 import dev.starling.run.shard.TableWorkers;
+import dev.starling.saved.DataPlan;
 import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,7 +51,7 @@ public final class LocalSurvey {
     this.warnings = warnings;
   }
 
-  /** Returns whether a run gets a {@link LocalPlan}, which it needs again to be resumed. */
+  /** Returns whether a run takes its schema and embeddings from a survey. */
   public static boolean plans(RunDescription run) {
     return run.data().placement().isLocal()
         && ModelTraits.of(run.model()).embedsColumns()
@@ -84,7 +85,7 @@ public final class LocalSurvey {
     } else {
       warnOfUnknownCategories(schema);
     }
-    RunAssembly surveyed = plans(run) ? heldOut.withPlan(plan(schema), notes) : heldOut;
+    RunAssembly surveyed = plans(run) ? heldOut.withPlan(plan(schema, notes)) : heldOut;
     for (String node : silentNodes) {
       warnings.accept(
           "node %s did not summarize its data, so %s; see the node's log"
@@ -133,16 +134,25 @@ public final class LocalSurvey {
     return new DataSchema(columns, schema.target(), schema.units());
   }
 
-  private LocalPlan plan(DataSchema schema) {
+  private DataPlan plan(DataSchema schema, List<String> notes) {
     // The nodes count scaled values, which float32 holds more exactly than a time or a large id.
     DataSchema alreadyScaled =
         schema.scaled(Collections.nCopies(schema.features(), Scale.NONE), Scale.NONE);
     return ask(OwnSummary.HISTOGRAMS, schema).values().stream()
         .map(OwnSummary::readHistograms)
         .reduce(TableHistograms::plus)
-        .map(merged -> LocalPlan.of(schema, EmbeddingFit.of(alreadyScaled, merged)))
+        .map(merged -> sendable(schema, EmbeddingFit.of(alreadyScaled, merged), notes))
         // Nodes that cannot read their data refuse the run, and then give the reason.
-        .orElseGet(() -> LocalPlan.of(heldOut.data().schema(), heldOut.embeddings()));
+        .orElseGet(() -> sendable(heldOut.data().schema(), heldOut.embeddings(), notes));
+  }
+
+  private static DataPlan sendable(
+      DataSchema schema, List<ColumnEmbedding> embeddings, List<String> notes) {
+    DataPlan plan = DataPlan.of(schema, embeddings, notes);
+    plan.columns()
+        .requireSendable(
+            "the nodes' tables have too many columns and categories (their compressed description exceeds 3 MiB); add a lower max-categories=N to the data source, or exclude columns with --without");
+    return plan;
   }
 
   private void warnOfUnknownCategories(DataSchema schema) {
@@ -184,7 +194,7 @@ public final class LocalSurvey {
             run.data().source(),
             run.dataSeed(),
             TablePlan.NONE,
-            new TableTask.SummarizeOwn(summary, LocalPlan.of(schema, List.of())));
+            new TableTask.SummarizeOwn(summary, sendable(schema, List.of(), List.of())));
     List<String> asked =
         nodes.keySet().stream().filter(name -> !silentNodes.contains(name)).toList();
     Iterator<Optional<byte[]>> results =

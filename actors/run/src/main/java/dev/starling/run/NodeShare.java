@@ -90,8 +90,8 @@ record NodeShare(
   }
 
   private List<ColumnEmbedding> fitEmbeddings(RunDescription run) {
-    if (run.data().localPlan().isPresent()) {
-      return run.data().localPlan().embeddings();
+    if (run.data().dataPlan().columns().isPresent()) {
+      return run.data().dataPlan().embeddings();
     }
     if (run.data().placement().isLocal()) {
       // Without a survey, the held-out rows are the only ones that all nodes share.
@@ -175,7 +175,10 @@ record NodeShare(
 
     DataSplit data =
         RunInput.DATA.open(
-            run, () -> DataSources.open(source(run, node), run.dataSeed(), known.orElse(null)));
+            run,
+            () ->
+                DataSources.open(
+                    source(run, node), run.dataSeed(), known.orElse(null), setOfRow(run)));
     Partitions partitions =
         RunInput.SPLIT.open(
             run, () -> partitioner(run).partition(data, run.learners(), run.dataSeed()));
@@ -214,7 +217,9 @@ record NodeShare(
       RunDescription run, NodeData node, Optional<DataSchema> known) {
 
     return RunInput.DATA.open(
-        run, () -> HeldOutData.open(source(run, node), run.dataSeed(), known.orElse(null)));
+        run,
+        () ->
+            HeldOutData.open(source(run, node), run.dataSeed(), known.orElse(null), setOfRow(run)));
   }
 
   private static DataSet own(RunDescription run, NodeData node, HeldOutData heldOut) {
@@ -234,6 +239,10 @@ record NodeShare(
     } catch (DataException fault) {
       throw new DataException("node " + node.node() + ": " + fault.getMessage(), fault);
     }
+  }
+
+  private static byte[] setOfRow(RunDescription run) {
+    return run.data().dataPlan().setOfRow();
   }
 
   private static DataSource source(RunDescription run, NodeData node) {

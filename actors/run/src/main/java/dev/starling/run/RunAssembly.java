@@ -34,8 +34,8 @@ import dev.starling.privacy.DpSgdTask;
 import dev.starling.privacy.NoiseSource;
 import dev.starling.privacy.StepAccount;
 import dev.starling.random.RandomStream;
-import dev.starling.run.local.LocalPlan;
 import dev.starling.run.shard.LearnerRows;
+import dev.starling.saved.DataPlan;
 import dev.starling.saved.SavedModel;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
@@ -251,33 +251,40 @@ public final class RunAssembly {
         known.isPresent()
             ? NodeShare.of(description, node, known)
             : NodeShare.scaledForModel(description, node);
-    String fingerprint =
-        DataFingerprint.of(share.data(), !description.data().placement().isLocal())
-            + (share.shards().isPresent()
-                ? ", files %08x".formatted(share.plan().digest().hashCode())
-                : "")
-            + StartingModel.fingerprint(from)
-            + RunInput.MODEL.open(description, () -> modelFingerprint(description.model()));
-    requireSame(description.data().fingerprint(), fingerprint, node);
+    String fingerprint = fingerprintOf(description, share, from);
+    String expected = description.data().fingerprint();
+    DataPlan plan = description.data().dataPlan();
+    if (plan.columns().isPresent() && from.isEmpty() && !fits(expected, fingerprint)) {
+      // A schema takes a held-out 7.0 for its category 7, which the run that fitted it did not.
+      share = NodeShare.scaledForModel(description, node);
+      fingerprint = fingerprintOf(description, share, from);
+    }
+    requireSame(expected, fingerprint, node);
     return new RunAssembly(
         description.withData(
             description.data().withFingerprint(fingerprint).withPlan(share.plan())),
-        share.withEmbeddings(description, from),
+        (plan.columns().isPresent() ? share.withNotes(plan.notes()) : share)
+            .withEmbeddings(description, from),
         from);
   }
 
+  private static String fingerprintOf(
+      RunDescription run, NodeShare share, Optional<SavedModel> from) {
+    return DataFingerprint.of(share.data(), !run.data().placement().isLocal())
+        + (share.shards().isPresent()
+            ? ", files %08x".formatted(share.plan().digest().hashCode())
+            : "")
+        + StartingModel.fingerprint(from)
+        + RunInput.MODEL.open(run, () -> modelFingerprint(run.model()));
+  }
+
   private static Optional<DataSchema> schemaOf(RunDescription run, Optional<SavedModel> from) {
-    LocalPlan plan = run.data().localPlan();
-    return plan.isPresent()
-        ? Optional.of(plan.schema())
-        : from.map(model -> model.description().data());
+    return run.data().dataPlan().schema().or(() -> from.map(model -> model.description().data()));
   }
 
   /** Reads the held-out data again under a plan, and so gives the run another fingerprint. */
-  RunAssembly withPlan(LocalPlan plan, List<String> notes) {
-    RunAssembly planned =
-        open(description.withData(description.data().withLocalPlan(plan).withFingerprint("")));
-    return new RunAssembly(planned.description, planned.share.withNotes(notes), from);
+  RunAssembly withPlan(DataPlan plan) {
+    return open(description.withData(description.data().withDataPlan(plan).withFingerprint("")));
   }
 
   private boolean hasDataOf(RunDescription run) {
@@ -295,8 +302,12 @@ public final class RunAssembly {
     return fingerprint.isEmpty() ? "" : ", network " + fingerprint;
   }
 
+  private static boolean fits(String known, String read) {
+    return known.isEmpty() || known.equals(read);
+  }
+
   private static void requireSame(String known, String read, NodeData node) {
-    if (!known.isEmpty() && !known.equals(read)) {
+    if (!fits(known, read)) {
       throw ShareableText.attach(
           new DataException(
               "%sthe data are not those of the run: %s here, and %s where it was submitted"

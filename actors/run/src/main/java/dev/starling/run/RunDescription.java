@@ -4,6 +4,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.check.Check;
+import dev.starling.data.Deflated;
 import dev.starling.data.Fnv;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.source.DataSource;
@@ -20,10 +21,11 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.model.ModelTraits;
-import dev.starling.run.local.LocalPlan;
 import dev.starling.run.shard.TablePlan;
+import dev.starling.saved.DataPlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The complete specification of a run, as plain values. The submitter creates it, every node
@@ -263,7 +265,8 @@ public record RunDescription(
    * @param fingerprint of the data that all nodes read ({@link dev.starling.data.DataFingerprint});
    *     "" until they have been read
    * @param plan {@link TablePlan#NONE} unless the data are a sharded table that has been surveyed
-   * @param localPlan {@link LocalPlan#NONE} unless a {@link LocalSurvey} has fitted the embeddings
+   * @param dataPlan {@link DataPlan#NONE} unless the run is a stored one, keeps the split of its
+   *     start model, or has had a {@link LocalSurvey}
    * @param seed one value, or none to follow the run's seed; see {@link RunDescription#dataSeed}
    * @param sender the {@code HOST:PORT} of a submitter that sends the files to the nodes; "" for
    *     none
@@ -278,7 +281,7 @@ public record RunDescription(
       boolean areClassesBalanced,
       String fingerprint,
       TablePlan plan,
-      LocalPlan localPlan,
+      DataPlan dataPlan,
       List<Long> seed,
       String sender,
       boolean splitsWideBins)
@@ -306,6 +309,14 @@ public record RunDescription(
       return source.has(SourceSpec.SHARDED);
     }
 
+    /** Returns whether the plans are small enough to be sent to the nodes. */
+    public boolean fitsMessage() {
+      return Stream.of(plan.packed(), dataPlan.columns(), dataPlan.split())
+              .mapToLong(part -> part.bytes().length)
+              .sum()
+          <= Deflated.MAX_SENT_BYTES;
+    }
+
     /** Returns whether the run is among sites. */
     public boolean isAtSites() {
       return source.equals(SITES) && placement.isLocal();
@@ -320,7 +331,7 @@ public record RunDescription(
           false,
           "",
           TablePlan.NONE,
-          LocalPlan.NONE,
+          DataPlan.NONE,
           List.of(),
           "",
           true);

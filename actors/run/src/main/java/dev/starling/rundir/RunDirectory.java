@@ -165,6 +165,16 @@ public final class RunDirectory {
     return root.resolve("split.txt");
   }
 
+  /** Returns the path of the description of the {@link StoredSplit}. */
+  public Path splitDescription() {
+    return root.resolve("split.json");
+  }
+
+  /** Returns the path of the file that says which rows are for training, validation and test. */
+  public Path splitRows() {
+    return root.resolve("split.bin");
+  }
+
   /** Returns the path of the model with the median validation accuracy. */
   public Path model() {
     return root.resolve("model.npy");

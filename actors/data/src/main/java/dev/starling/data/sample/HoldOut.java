@@ -33,13 +33,13 @@ public final class HoldOut {
   }
 
   /**
-   * Assigns each of {@code size} evaluation-only samples to a set: 0 for validation, 1 for test.
+   * Assigns each of {@code size} evaluation-only samples to a set: 1 for validation, 2 for test.
    */
   public static byte[] evaluationParts(String name, int size, long seed) {
     if (size < 2) {
       throw new DataException(name + " has 1 sample; at least 2 are needed to validate and test");
     }
-    return marked(size, seed, rank -> rank < share(size, EVALUATION_VALIDATION_SHARE) ? 0 : 1);
+    return marked(size, seed, rank -> rank < share(size, EVALUATION_VALIDATION_SHARE) ? 1 : 2);
   }
 
   /** Splits {@code size} rows and returns the training rows, then the validation rows. */

@@ -1,5 +1,6 @@
 package dev.starling.data.sample;
 
+import dev.starling.data.Clients;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -147,16 +148,17 @@ public final class SampleReader {
   /**
    * Splits evaluation-only samples into validation and test sets.
    *
+   * @param partOf see {@link HoldOut#evaluationParts}
    * @param known the preprocessing to apply; null to fit one on all samples
    */
   public static DataSplit evaluationSets(
-      SampleFile file, long seed, DataSchema known, boolean isScaled, List<String> notes) {
-    SampleReader reader =
-        new SampleReader(file, HoldOut.evaluationParts(file.name(), file.size(), seed), 2, ALL);
+      SampleFile file, byte[] partOf, DataSchema known, boolean isScaled, List<String> notes) {
+    SampleReader reader = new SampleReader(file, partOf, 3, ALL);
     DataSchema schema = reader.read(known, isScaled);
-    DataSet validation = reader.part(0, " validation", schema);
+    DataSet validation = reader.part(1, " validation", schema);
     List<String> all = known == null ? withScalingNotes(notes, schema) : List.of();
-    return new DataSplit(validation, validation, reader.part(1, " test", schema), schema, all);
+    return new DataSplit(
+        validation, validation, reader.part(2, " test", schema), schema, all, Clients.NONE, partOf);
   }
 
   /** Reads all samples, encoded according to {@code schema}. */

@@ -26,12 +26,11 @@ public final class SampleWeights {
    * Returns the sets of {@link SampleReader#evaluationSets} with the weights of their file, if it
    * has usable ones.
    */
-  public static DataSplit ofEvaluationSets(DataSplit sets, SampleFile file, long seed) {
-    byte[] partOf = HoldOut.evaluationParts(file.name(), file.size(), seed);
+  public static DataSplit ofEvaluationSets(DataSplit sets, SampleFile file) {
     try {
       return sets.withHeldOut(
-          ofHeldOut(sets.validation(), file, partOf, (byte) 0),
-          ofHeldOut(sets.test(), file, partOf, (byte) 1));
+          ofHeldOut(sets.validation(), file, sets.setOfRow(), StratifiedHoldOut.VALIDATION),
+          ofHeldOut(sets.test(), file, sets.setOfRow(), StratifiedHoldOut.TEST));
     } catch (DataException fault) {
       return sets.withNotes(
           Stream.concat(sets.notes().stream(), Stream.of(unusable(fault))).toList());

@@ -98,11 +98,21 @@ public final class DataSources {
    * @throws DataException also if the data do not match the schema; the message describes both
    */
   public static DataSplit open(DataSource source, long seed, DataSchema known) {
+    return open(source, seed, known, new byte[0]);
+  }
+
+  /**
+   * Loads the data of a source with the schema and the split of a stored run.
+   *
+   * @param setOfRow see {@link DataSplit#setOfRow}. The split is drawn instead if there is no
+   *     schema, or if the source has another number of samples, which a fingerprint then shows.
+   */
+  public static DataSplit open(DataSource source, long seed, DataSchema known, byte[] setOfRow) {
     if (known == null) {
       return PREVIEWS.take(source, seed, () -> read(source, seed));
     }
     return source.kind().hasRows()
-        ? FileSplit.read(source, seed, known)
+        ? FileSplit.read(source, seed, known, setOfRow)
         : SchemaChange.of(read(source, seed), known);
   }
 

@@ -10,6 +10,7 @@ import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.libsvm.LibsvmSamples;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.preprocessing.Scaling;
+import dev.starling.data.sample.HoldOut;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
 import dev.starling.data.sample.SampleWeights;
@@ -85,7 +86,7 @@ final class FileSamples {
   static DataSplit split(DataSource source, long seed) {
     DataSchema declared = declared(source.spec());
     if (declared != null || !isFirstReading(source.spec())) {
-      return FileSplit.read(source, seed, declared);
+      return FileSplit.read(source, seed, declared, new byte[0]);
     }
     requireOneFile(source);
     List<String> notes = new ArrayList<>();
@@ -98,8 +99,9 @@ final class FileSamples {
    * Reads an evaluation-only file. The result's training set is the same as its validation set.
    *
    * @param known the preprocessing to apply; null for the declared one, or else to fit one
+   * @param stored the set of each sample; drawn instead if there is another number of samples
    */
-  static DataSplit evaluationSets(DataSource source, long seed, DataSchema known) {
+  static DataSplit evaluationSets(DataSource source, long seed, DataSchema known, byte[] stored) {
     SourceSpec spec = source.spec();
     DataSchema schema = known == null ? declared(spec) : known;
     if (schema == null) {
@@ -114,9 +116,13 @@ final class FileSamples {
             schema,
             files -> {
               SampleFile file = files.samples(notes);
-              DataSplit sets = SampleReader.evaluationSets(file, seed, schema, isScaled, notes);
+              byte[] parts =
+                  FileSplit.fits(stored, file)
+                      ? stored
+                      : HoldOut.evaluationParts(file.name(), file.size(), seed);
+              DataSplit sets = SampleReader.evaluationSets(file, parts, schema, isScaled, notes);
               return ReadingVersion.of(spec).has(ReadingRule.WEIGHTED_TEST)
-                  ? SampleWeights.ofEvaluationSets(sets, file, seed)
+                  ? SampleWeights.ofEvaluationSets(sets, file)
                   : sets;
             });
     return scalesAfterwards ? Scaling.applyToEvaluationSets(spec, data) : data;

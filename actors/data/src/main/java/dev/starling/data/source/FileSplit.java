@@ -70,13 +70,19 @@ final class FileSplit {
    * Reads and splits {@code source}.
    *
    * @param known the preprocessing to apply; null to fit one on the training set
+   * @param stored the set of each sample; drawn instead if there is another number of samples
    */
-  static DataSplit read(DataSource source, long seed, DataSchema known) {
+  static DataSplit read(DataSource source, long seed, DataSchema known, byte[] stored) {
     return FileSamples.read(
-        source, known, files -> new FileSplit(source.spec(), files, seed, known).read());
+        source, known, files -> new FileSplit(source.spec(), files, seed, known).read(stored));
   }
 
-  private DataSplit read() {
+  /** Returns whether a stored split has a set for each sample of a file. */
+  static boolean fits(byte[] stored, SampleFile file) {
+    return stored.length > 0 && stored.length == file.size();
+  }
+
+  private DataSplit read(byte[] stored) {
     HoldOutColumn heldBy = HoldOutColumn.parse(source.option(HOLDOUT_BY));
     open(heldBy.name());
     Optional<double[]> times =
@@ -89,7 +95,7 @@ final class FileSplit {
     }
     List<String> clients =
         clientColumn().isEmpty() ? List.of() : filledCells(clientColumn(), "--split by");
-    byte[] parts = parts(clients, heldBy, times);
+    byte[] parts = fits(stored, file) ? stored : parts(clients, heldBy, times);
     if (known == null && isStratified()) {
       file = file.withCategoriesOf(row -> parts[row] == StratifiedHoldOut.TRAIN, notes);
     }
@@ -108,7 +114,7 @@ final class FileSplit {
       data = data.withHeldOut(data.validation(), weighted);
     }
     return annotated(
-        data, Clients.of(select(clients, parts, StratifiedHoldOut.TRAIN), testClients));
+        data, Clients.of(select(clients, parts, StratifiedHoldOut.TRAIN), testClients), parts);
   }
 
   /** Returns the column of clients; "" if there is none. */
@@ -280,7 +286,7 @@ final class FileSplit {
   }
 
   /** Adds the clients, and warnings about the split. */
-  private DataSplit annotated(DataSplit data, Clients clients) {
+  private DataSplit annotated(DataSplit data, Clients clients, byte[] parts) {
     List<String> all = new ArrayList<>(known == null ? data.notes() : Note.lines(files.warnings()));
     all.addAll(heldOutWarnings);
     Set<String> trained = new HashSet<>(clients.names());
@@ -307,6 +313,7 @@ final class FileSplit {
         all.addAll(SplitWarnings.ofRows(data, drawsTest ? "test" : "validation"));
       }
     }
-    return new DataSplit(data.train(), data.validation(), data.test(), data.schema(), all, clients);
+    return new DataSplit(
+        data.train(), data.validation(), data.test(), data.schema(), all, clients, parts);
   }
 }

@@ -41,13 +41,18 @@ public final class HeldOutData {
    *     message then describes both
    */
   public static HeldOutData open(DataSource source, long seed, DataSchema known) {
+    return open(source, seed, known, new byte[0]);
+  }
+
+  /** Loads the held-out data with a stored split; see {@link DataSources#open}. */
+  public static HeldOutData open(DataSource source, long seed, DataSchema known, byte[] setOfRow) {
     if (source.kind() == SourceKind.SYNTHETIC) {
       throw new DataException(
           "data '%s': synthetic data cannot be the held-out set for node-local data; specify a file or folder"
               .formatted(source.spec()));
     }
     if (source.kind().hasRows()) {
-      DataSplit sets = FileSamples.evaluationSets(source, seed, known);
+      DataSplit sets = FileSamples.evaluationSets(source, seed, known, setOfRow);
       return new HeldOutData(source.spec(), sets, sets.schema());
     }
     DataSplit images =
@@ -72,11 +77,11 @@ public final class HeldOutData {
             IdxFolder.TEST_LABELS,
             source.whole("classes", 0, 2));
     byte[] partOf = HoldOut.evaluationParts(all.name(), all.size(), seed);
-    DataSet validation = all.subset(all.name() + " validation", HoldOut.rowsOf(0, partOf));
+    DataSet validation = all.subset(all.name() + " validation", HoldOut.rowsOf(1, partOf));
     return new DataSplit(
         validation,
         validation,
-        all.subset(all.name() + " test", HoldOut.rowsOf(1, partOf)),
+        all.subset(all.name() + " test", HoldOut.rowsOf(2, partOf)),
         IdxFolder.pixels(all.features(), IdxFolder.BRIGHTEST, all.classes()));
   }
 

@@ -329,8 +329,8 @@ public final class ShardedTable {
   }
 
   /** Reads all rows of one set. */
-  public DataSet readSet(int wanted, DataSchema schema) {
-    TableScan scan = scanOf(wanted, points(), schema);
+  public DataSet readSet(int wanted, SplitPoints cuts, DataSchema schema) {
+    TableScan scan = scanOf(wanted, cuts, schema);
     DataSetBuilder rows =
         new DataSetBuilder(
             scan.name(),

@@ -1,9 +1,11 @@
 package dev.starling.run.shard;
 
 import dev.starling.data.DataSchema;
+import dev.starling.data.Deflated;
 import dev.starling.data.sample.SplitPoints;
 import dev.starling.data.sample.StratifiedHoldOut;
-import dev.starling.data.schema.PackedSchema;
+import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.source.DataSource;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.data.table.ScanSurvey;
@@ -15,7 +17,7 @@ import java.util.stream.Collectors;
  * The facts about a sharded table that a node needs to read its rows.
  *
  * @param digest see {@link ShardedTable#digest}
- * @param packed the {@link #schema}, with the {@link #rowsOfFeatures} as its appendix
+ * @param packed the {@link #schema}, as in {@code schema.json}, and the {@link #rowsOfFeatures}
  * @param rowsOfSets the samples of the training, validation and test set
  * @param rowsOfClasses the samples of each class; empty for regression
  * @param isSchemaKnown whether the schema is that of a model that the run continues
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
  */
 public record TablePlan(
     String digest,
-    PackedSchema packed,
+    Deflated packed,
     List<Long> rowsOfSets,
     List<Long> rowsOfClasses,
     boolean isSchemaKnown,
@@ -33,12 +35,19 @@ public record TablePlan(
   public static final TablePlan NONE =
       new TablePlan(
           "",
-          PackedSchema.NONE,
+          Deflated.NONE,
           List.of(),
           List.of(),
           false,
           SplitPoints.allIn(StratifiedHoldOut.TRAIN),
           0);
+
+  /**
+   * The part of a plan that a run directory stores beside the schema. The digest is left out,
+   * because nodes hand sampled rows to anyone who knows it.
+   */
+  public record Counts(
+      SplitPoints points, List<Long> rowsOfSets, List<Long> rowsOfClasses, double meanWeight) {}
 
   public TablePlan {
     rowsOfSets = List.copyOf(rowsOfSets);
@@ -49,7 +58,7 @@ public record TablePlan(
   static TablePlan beforeSurvey(ShardedTable table) {
     return new TablePlan(
         table.digest(),
-        table.known().map(schema -> pack(table, schema, new int[0])).orElse(PackedSchema.NONE),
+        table.known().map(schema -> pack(table, schema, new int[0])).orElse(Deflated.NONE),
         List.of(),
         List.of(),
         table.known().isPresent(),
@@ -69,6 +78,24 @@ public record TablePlan(
         survey.meanWeight());
   }
 
+  /** Returns the plan of a stored run, which has its embeddings and so needs no feature counts. */
+  public static TablePlan restore(
+      DataSource source, long seed, DataSchema schema, boolean isSchemaKnown, Counts counts) {
+    ShardedTable table = ShardedTable.open(source, seed, isSchemaKnown ? schema : null);
+    return new TablePlan(
+        table.digest(),
+        pack(table, schema, new int[0]),
+        counts.rowsOfSets(),
+        counts.rowsOfClasses(),
+        isSchemaKnown,
+        counts.points(),
+        counts.meanWeight());
+  }
+
+  public Counts counts() {
+    return new Counts(points, rowsOfSets, rowsOfClasses, meanWeight);
+  }
+
   /**
    * Opens the files on this machine, which must be the submitter's; see {@link ShardedTable#open}.
    */
@@ -76,23 +103,26 @@ public record TablePlan(
     return ShardedTable.open(source, seed, isSchemaKnown ? schema() : null).requireDigest(digest);
   }
 
-  private static PackedSchema pack(ShardedTable table, DataSchema schema, int[] rowsOfFeatures) {
-    return PackedSchema.of(
-        schema,
-        Arrays.stream(rowsOfFeatures).mapToObj(Integer::toString).collect(Collectors.joining("\n")),
-        table.name()
-            + " has too many columns and categories to be sharded (their compressed schema exceeds 3 MiB); add a lower max-categories=N to the data source, or use --set data.sharded=off");
+  private static Deflated pack(ShardedTable table, DataSchema schema, int[] rowsOfFeatures) {
+    return Deflated.ofTexts(
+            SchemaJson.write(AgreedSchema.of(schema)),
+            Arrays.stream(rowsOfFeatures)
+                .mapToObj(Integer::toString)
+                .collect(Collectors.joining("\n")))
+        .requireSendable(
+            table.name()
+                + " has too many columns and categories to be sharded (their compressed schema exceeds 3 MiB); add a lower max-categories=N to the data source, or use --set data.sharded=off");
   }
 
   public DataSchema schema() {
-    return packed.schema();
+    return SchemaJson.read(packed.texts()[0]).data();
   }
 
   /**
    * Returns for each one-hot feature the training rows in which it is 1, and 0 for other features.
    */
   public int[] rowsOfFeatures() {
-    return packed.appendix().lines().mapToInt(Integer::parseInt).toArray();
+    return packed.texts()[1].lines().mapToInt(Integer::parseInt).toArray();
   }
 
   public long trainingRows() {

@@ -9,8 +9,8 @@ import dev.starling.data.source.ShardedTable;
 import dev.starling.data.table.ScanSurvey;
 import dev.starling.data.table.TableScan;
 import dev.starling.model.ColumnEmbedding;
-import dev.starling.run.local.LocalPlan;
 import dev.starling.run.local.OwnSummary;
+import dev.starling.saved.DataPlan;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -37,7 +37,7 @@ public record TableTask(SourceSpec source, long seed, TablePlan plan, Work work)
    *
    * @param columns has the schema under which the node reads its table
    */
-  public record SummarizeOwn(OwnSummary summary, LocalPlan columns) implements Work {}
+  public record SummarizeOwn(OwnSummary summary, DataPlan columns) implements Work {}
 
   /**
    * Does the work on one chunk, and returns at least one byte; blocks.
@@ -52,7 +52,8 @@ public record TableTask(SourceSpec source, long seed, TablePlan plan, Work work)
       return own.summary()
           .of(
               folder,
-              HeldOutData.open(DataSource.in(folder, source), seed, own.columns().schema()));
+              HeldOutData.open(
+                  DataSource.in(folder, source), seed, own.columns().schema().orElseThrow()));
     }
     if (work instanceof KeepSample sample) {
       plan.open(DataSource.in(folder, source), seed)

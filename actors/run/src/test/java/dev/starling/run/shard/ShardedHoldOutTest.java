@@ -103,8 +103,8 @@ class ShardedHoldOutTest {
   private List<List<Integer>> sets(TablePlan plan) {
     return List.of(
         ofLearners(plan).stream().flatMap(set -> numbers(set).stream()).sorted().toList(),
-        numbers(table().readSet(StratifiedHoldOut.VALIDATION, plan.schema())),
-        numbers(table().readSet(StratifiedHoldOut.TEST, plan.schema())));
+        numbers(table().readSet(StratifiedHoldOut.VALIDATION, plan.points(), plan.schema())),
+        numbers(table().readSet(StratifiedHoldOut.TEST, plan.points(), plan.schema())));
   }
 
   @ParameterizedTest

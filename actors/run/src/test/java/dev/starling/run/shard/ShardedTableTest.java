@@ -81,7 +81,7 @@ class ShardedTableTest {
         .usingRecursiveComparison()
         .ignoringFields("columns.scales", "columns.imputedValue")
         .isEqualTo(whole);
-    DataSet train = table().readSet(StratifiedHoldOut.TRAIN, plan().schema());
+    DataSet train = table().readSet(StratifiedHoldOut.TRAIN, plan().points(), plan().schema());
     Long[] ofClasses = {0L, 0L, 0L};
     IntStream.range(0, train.size()).forEach(row -> ofClasses[(int) train.target(row)]++);
     assertThat(plan().rowsOfClasses()).containsExactly(ofClasses);
@@ -95,8 +95,8 @@ class ShardedTableTest {
         List.of(
             rows.load(0, new LoadProgress()).join(),
             rows.load(1, new LoadProgress()).join(),
-            table().readSet(StratifiedHoldOut.VALIDATION, schema),
-            table().readSet(StratifiedHoldOut.TEST, schema));
+            table().readSet(StratifiedHoldOut.VALIDATION, plan().points(), schema),
+            table().readSet(StratifiedHoldOut.TEST, plan().points(), schema));
 
     List<Float> xs =
         sets.stream()
@@ -145,7 +145,7 @@ class ShardedTableTest {
 
   @Test
   void shouldScoreEachTestRowOnce() {
-    DataSet test = table().readSet(StratifiedHoldOut.TEST, plan().schema());
+    DataSet test = table().readSet(StratifiedHoldOut.TEST, plan().points(), plan().schema());
     float[] theta = new float[3 * (test.features() + 1)];
     theta[0] = 1;
     ModelScore whole =
@@ -250,7 +250,7 @@ class ShardedTableTest {
   void shouldCountTheTrainingRowsOfEachCategory() throws IOException {
     Files.writeString(part(5), Files.readString(part(5)) + "6000,1,s1,1972-01-01,\n".repeat(9));
     source += "&without=id,x,day&categorical=shop&max-categories=2";
-    DataSet train = table().readSet(StratifiedHoldOut.TRAIN, plan().schema());
+    DataSet train = table().readSet(StratifiedHoldOut.TRAIN, plan().points(), plan().schema());
     int[] expected = new int[train.features()];
     IntStream.range(0, train.size()).forEach(row -> expected[(int) train.storedRows()[row]]++);
 

@@ -10,6 +10,7 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
 import dev.starling.data.drift.DriftCheck;
 import dev.starling.data.frozen.ReadingVersion;
+import dev.starling.data.sample.SplitPoints;
 import dev.starling.data.source.DataSource;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
@@ -18,6 +19,10 @@ import dev.starling.model.Models;
 import dev.starling.ops.options.TrainKeyOption;
 import dev.starling.ops.results.TrainedData;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TablePlan;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.StoredSplit;
+import dev.starling.saved.DataPlan;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelFinder;
 import dev.starling.saved.SavedModel;
@@ -101,23 +106,33 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
       return ofOtherData(wanted, run, model);
     }
     requireUnmoved(own, config.get());
+    Optional<StoredSplit> stored =
+        StoredSplit.read(RunDirectory.at(config.get().getParent()))
+            .filter(split -> wanted.seed() == null || split.isAskedFor(run));
+    byte[] setOfRow = stored.map(StoredSplit::plan).orElse(DataPlan.NONE).setOfRow();
+    DataPart part = wanted.partOrTest();
     if (run.data().placement().isLocal()) {
-      return new EvaluatedModel(model, heldOut(run, wanted.partOrTest(), known));
+      return new EvaluatedModel(model, heldOut(run, part, known, setOfRow));
     }
-    Optional<ShardedTable> sharded =
-        run.data().isSharded()
-            ? Optional.of(
-                ShardedTable.open(own, run.dataSeed(), run.from().isEmpty() ? null : known))
-            : Optional.empty();
-    DataSplit split =
-        sharded
-            .map(table -> table.readSample(table.points(), known))
-            .orElseGet(() -> DataSources.open(own, run.dataSeed(), known));
+    DataSplit split;
+    DataSet samples;
+    if (run.data().isSharded()) {
+      ShardedTable table =
+          ShardedTable.open(own, run.dataSeed(), run.from().isEmpty() ? null : known);
+      SplitPoints points =
+          stored
+              .flatMap(StoredSplit::shards)
+              .map(TablePlan.Counts::points)
+              .orElseGet(table::points);
+      split = table.readSample(points, known);
+      samples = table.readSet(part.set(), points, known);
+    } else {
+      split = DataSources.open(own, run.dataSeed(), known, setOfRow);
+      samples = part.of(split);
+    }
     return new EvaluatedModel(
         model,
-        sharded
-            .map(table -> table.readSet(wanted.partOrTest().set(), known))
-            .orElseGet(() -> wanted.partOrTest().of(split)),
+        samples,
         // No warning with an explicit seed: that user knows it draws a different split.
         wanted.seed() == null
             ? TrainedData.change(config.get().resolveSibling(VERSIONS), split).stream().toList()
@@ -174,8 +189,9 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
         .formatted(table, CONFIG);
   }
 
-  private static DataSet heldOut(RunDescription run, DataPart part, DataSchema known) {
-    DataSplit sets = HeldOutData.open(run.data().here(), run.dataSeed(), known).sets();
+  private static DataSet heldOut(
+      RunDescription run, DataPart part, DataSchema known, byte[] setOfRow) {
+    DataSplit sets = HeldOutData.open(run.data().here(), run.dataSeed(), known, setOfRow).sets();
     if (part == DataPart.TRAIN) {
       throw new IllegalArgumentException(
           "--part train: each node trained on its own local data, which is not available here");

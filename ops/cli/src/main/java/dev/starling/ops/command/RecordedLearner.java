@@ -7,6 +7,7 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.StoredSplit;
 import dev.starling.summary.NumberFormats;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -38,7 +39,8 @@ final class RecordedLearner {
                             + " is a real-time run without a recording: replay needs a"
                             + " run of 'starling train --record LEARNER' or 'starling"
                             + " simulate'"));
-    InputReplay.Result result = replay(recording, config.describe(runId));
+    InputReplay.Result result =
+        replay(recording, StoredSplit.restore(directory, config.describe(runId)));
     console
         .result()
         .println(

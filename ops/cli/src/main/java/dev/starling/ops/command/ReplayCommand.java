@@ -13,6 +13,7 @@ import dev.starling.ops.training.VirtualTrainer;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.StoredSplit;
 import dev.starling.sim.VirtualOptions;
 import dev.starling.sim.VirtualOptionsReader;
 import dev.starling.sim.VirtualOutcome;
@@ -104,7 +105,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private VirtualOutcome again(RunDirectory directory, RunIdentity first) {
     RunConfig config = RunConfig.open(directory);
-    RunDescription run = config.describe(first.id());
+    RunDescription run = StoredSplit.restore(directory, config.describe(first.id()));
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), run);
     interruption.note();
     try (WorkProgress view = WorkProgress.on(console, "replay", quiet)) {

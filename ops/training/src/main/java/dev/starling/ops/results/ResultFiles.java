@@ -32,7 +32,6 @@ public final class ResultFiles {
   private final Split split;
   private final MetricsSeries metrics;
   private final Outcome outcome;
-  private final ModelFiles model;
   private final RunEvaluator evaluator;
 
   /** Null for a single learner. */
@@ -46,7 +45,6 @@ public final class ResultFiles {
       Outcome outcome,
       Split split,
       MetricsSeries metrics,
-      ModelFiles model,
       RunEvaluator evaluator) {
     this.request = request;
     this.directory = directory;
@@ -54,7 +52,6 @@ public final class ResultFiles {
     this.metrics = metrics;
     this.outcome = outcome;
     this.evaluator = evaluator;
-    this.model = model;
     detail = StalenessDetail.of(outcome.measured());
   }
 
@@ -63,7 +60,6 @@ public final class ResultFiles {
     directory.write(directory.config(), request.config().render());
     directory.write(directory.split(), split.text() + "\n");
     directory.write(directory.versions(), versions());
-    model.writeJson();
     List<String> clients = split.table() == null ? List.of() : split.table().clients();
     if (!clients.isEmpty()) {
       directory.writeClients(clients);
@@ -158,6 +154,8 @@ public final class ResultFiles {
       Files.deleteIfExists(directory.metrics());
       Files.deleteIfExists(directory.metricsColumns());
       Files.deleteIfExists(directory.resume());
+      Files.deleteIfExists(directory.splitDescription());
+      Files.deleteIfExists(directory.splitRows());
       Files.deleteIfExists(directory.modelDescription());
       Files.deleteIfExists(directory.config());
       Files.deleteIfExists(directory.lock());

@@ -2,11 +2,16 @@ package dev.starling.ops.results;
 
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSplit;
+import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.StoredSplit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +42,33 @@ public final class TrainedData {
     } catch (IOException noRecord) {
       return false;
     }
+  }
+
+  /**
+   * Opens a new run with {@code run.from}. On the data of the start model's run, and with its seed
+   * and hold-out options, the run keeps that run's split, so that no test row has been trained on.
+   */
+  public static RunAssembly openAsStartModelDid(
+      RunDescription run, Function<RunDescription, RunAssembly> opener) {
+    Optional<RunDirectory> earlier =
+        Optional.of(Path.of(run.from())).filter(Files::exists).flatMap(WarmStart::directoryOf);
+    Optional<RunDescription.Data> withSplit =
+        earlier
+            .flatMap(StoredSplit::read)
+            .filter(split -> split.isAskedFor(run))
+            .map(split -> run.data().withDataPlan(split.plan()))
+            .filter(RunDescription.Data::fitsMessage);
+    if (withSplit.isEmpty()) {
+      return opener.apply(run);
+    }
+    RunAssembly assembly = opener.apply(run.withData(withSplit.get()));
+    byte[] stored = withSplit.get().dataPlan().setOfRow();
+    // Other data with as many rows have been given the split too.
+    boolean isMisapplied =
+        stored.length > 0
+            && stored.length == assembly.data().setOfRow().length
+            && !isSame(earlier.orElseThrow().versions(), assembly.dataFingerprint());
+    return isMisapplied ? opener.apply(run) : assembly;
   }
 
   /**

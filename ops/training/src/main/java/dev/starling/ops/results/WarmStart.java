@@ -52,7 +52,7 @@ final class WarmStart {
   }
 
   /** A renamed model or an archive may lie beside the files of another run. */
-  private static Optional<RunDirectory> directoryOf(Path from) {
+  static Optional<RunDirectory> directoryOf(Path from) {
     return ModelFinder.of(from)
         .description()
         .map(Path::toAbsolutePath)

@@ -6,17 +6,11 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import dev.starling.config.RunConfig;
 import dev.starling.ops.process.Versions;
-import dev.starling.run.LocalSurvey;
 import dev.starling.run.RunDescription;
-import dev.starling.run.local.LocalPlan;
 import dev.starling.rundir.RunDirectory;
-import dev.starling.saved.IoErrors;
-import dev.starling.saved.ModelDescription;
-import dev.starling.saved.ModelJson;
+import dev.starling.rundir.StoredSplit;
 import dev.starling.summary.ResumeSummary;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -86,29 +80,12 @@ public record ResumeNote(
   }
 
   /**
-   * Returns the run as it was first submitted. A run that has surveyed its nodes keeps the result,
-   * because the checkpoints fit no other categories or knots.
+   * Returns the run as it was first submitted, with the schema, knots and split of that time.
    *
-   * @throws IllegalArgumentException if that result is missing or damaged
+   * @throws IllegalArgumentException if those are missing or damaged
    */
   RunDescription describe(RunConfig config, RunDirectory directory) {
-    RunDescription run = config.describe(id).withDataFingerprint(data);
-    if (!LocalSurvey.plans(run)) {
-      return run;
-    }
-    Path file = directory.modelDescription();
-    try {
-      ModelDescription model = ModelJson.read(Files.readString(file));
-      return run.withData(run.data().withLocalPlan(LocalPlan.of(model.data(), model.embeddings())));
-    } catch (IOException | IllegalArgumentException fault) {
-      throw new IllegalArgumentException(
-          "%s cannot be resumed: %s, which holds the knots and categories of the nodes' data, cannot be read: %s"
-              .formatted(
-                  directory.root(),
-                  file.getFileName(),
-                  fault instanceof IOException io ? IoErrors.reason(io) : fault.getMessage()),
-          fault);
-    }
+    return StoredSplit.restoreForNodes(directory, config.describe(id).withDataFingerprint(data));
   }
 
   public void write(RunDirectory directory) {

@@ -18,6 +18,7 @@ import dev.starling.ops.results.ReportWriter;
 import dev.starling.ops.results.ResultFiles;
 import dev.starling.ops.results.RunEvaluator;
 import dev.starling.ops.results.Split;
+import dev.starling.ops.results.TrainedData;
 import dev.starling.ops.resume.EarlierRun;
 import dev.starling.ops.resume.ResumeNote;
 import dev.starling.ops.terminal.Console;
@@ -28,16 +29,19 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.RunLock;
+import dev.starling.rundir.StoredSplit;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunEnd;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -117,8 +121,12 @@ public final class TrainingRun {
     if (run.isStaged() && !(trainer instanceof VirtualTrainer)) {
       requireFitForStagesOnNodes();
     }
+    Function<RunDescription, RunAssembly> opener =
+        hostsAllLearners() ? RunAssembly::openForAllLearners : RunAssembly::open;
     RunAssembly assembly =
-        hostsAllLearners() ? RunAssembly.openForAllLearners(run) : RunAssembly.open(run);
+        run.from().isEmpty() || request.isResumed()
+            ? opener.apply(run)
+            : TrainedData.openAsStartModelDid(run, opener);
     requireClassesToReachAnAccuracy(assembly);
     return assembly;
   }
@@ -250,13 +258,16 @@ public final class TrainingRun {
   }
 
   /** Saves what a later resume or reattach needs, in case this process dies. */
-  private void prepareToGoOn(RunDescription submitted, RunDirectory directory) {
+  private void prepareToGoOn(RunAssembly assembly, RunDirectory directory) {
+    if (!Files.exists(directory.splitDescription())) {
+      model.writeJson();
+    }
+    if (!request.isResumed()) {
+      StoredSplit.write(directory, assembly);
+    }
     if (run.checkpoints().isOn() || trainer.outlivesClient()) {
       directory.write(directory.config(), request.config().render());
-      if (LocalSurvey.plans(run)) {
-        model.writeJson();
-      }
-      ResumeNote.of(submitted, request.resumed()).write(directory);
+      ResumeNote.of(assembly.description(), request.resumed()).write(directory);
     }
   }
 
@@ -408,7 +419,7 @@ public final class TrainingRun {
 
   private void train(RunAssembly assembly, RunDirectory directory, Split split, RunDisplay page)
       throws InterruptedException {
-    prepareToGoOn(assembly.description(), directory);
+    prepareToGoOn(assembly, directory);
     if (trainer.outlivesClient()) {
       interruption.detachOnHangUp();
     }
@@ -442,7 +453,7 @@ public final class TrainingRun {
             }
             outcome = result;
             MetricsSeries series = new MetricsSeries(request.name(), rows);
-            results = new ResultFiles(request, directory, result, split, series, model, evaluator);
+            results = new ResultFiles(request, directory, result, split, series, evaluator);
             results.writeNumbers();
           });
     }
