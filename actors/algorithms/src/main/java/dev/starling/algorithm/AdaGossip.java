@@ -52,15 +52,10 @@ public final class AdaGossip extends ChocoSgd {
     forgotten = 1;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putDouble(forgotten);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    forgotten = in.getDouble();
+  protected void checkpoint(StateFields state) {
+super.checkpoint(state);
+forgotten = state.field(forgotten);
   }
 }

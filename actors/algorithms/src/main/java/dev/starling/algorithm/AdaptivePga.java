@@ -98,17 +98,10 @@ public final class AdaptivePga extends RoundAlgorithm {
     firstLoss = 0;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putDouble(losses);
-    out.putInt(batches);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    losses = in.getDouble();
-    batches = in.getInt();
+  protected void checkpoint(StateFields state) {
+    losses = state.field(losses);
+    batches = state.field(batches);
   }
 }

@@ -153,15 +153,9 @@ public class ChocoSgd extends RoundAlgorithm {
     Kernels.axpy((float) -step, own, theta);
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putInt(draw);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    draw = in.getInt();
+  protected void checkpoint(StateFields state) {
+    draw = state.field(draw);
   }
 }

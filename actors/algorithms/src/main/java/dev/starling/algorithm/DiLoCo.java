@@ -72,14 +72,8 @@ public final class DiLoCo extends RoundAlgorithm {
       int at = part;
       int from = (int) ((long) setup.parameters() * part / count);
       int to = (int) ((long) setup.parameters() * (part + 1) / count);
-      parts.add(
-          List.of(
-              new RoundMixing(
-                  RoundMixing.Among.EVERYBODY,
-                  (theta, offered) -> offered.copyFrom(theta),
-                  (theta, offered, mixed) -> take(theta, mixed, at, from, to),
-                  from,
-                  to)));
+      RoundMixing mean = RoundMixing.ofModels(RoundMixing.Among.EVERYBODY, (theta, mixed) -> take(theta, mixed, at, from, to));
+parts.add(List.of(mean.within(from, to)));
     }
   }
 
@@ -161,19 +155,15 @@ public final class DiLoCo extends RoundAlgorithm {
     Arrays.fill(isCommon, isNew);
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putInt(isNew ? 1 : 0);
-  }
 
   /**
    * Treats G as no longer shared, because a restored learner restarts the rounds with its peers.
    */
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    isNew = in.getInt() == 1;
-    restart(false);
+  protected void checkpoint(StateFields state) {
+isNew = state.field(isNew);
+if (state.isRestoring()) {
+restart(false);
+}
   }
 }

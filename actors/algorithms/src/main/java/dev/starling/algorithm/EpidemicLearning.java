@@ -24,12 +24,10 @@ public final class EpidemicLearning extends RoundAlgorithm {
           "Fraction of the other learners that get the model in a round; at least one does.");
 
   private final AlgorithmSettings settings;
-  private final long seed;
 
   public EpidemicLearning(AlgorithmSetup setup) {
     super(setup);
     settings = setup.settings();
-    seed = setup.seed();
   }
 
   @Override
@@ -39,7 +37,7 @@ public final class EpidemicLearning extends RoundAlgorithm {
 
   @Override
   public MixingRounds graph(MixingRounds chosen, int place) {
-    return drawGraph(chosen.size(), settings, seed);
+    return drawGraph(chosen.size(), settings, seed());
   }
 
   /** Returns the random graph of a run with that seed. */
@@ -57,13 +55,7 @@ public final class EpidemicLearning extends RoundAlgorithm {
     @Override
     public int[] of(int sender, long round) {
       RandomStream random = RandomStream.named(seed, "epidemic", round * size + sender);
-      // Floyd's sampling algorithm: a uniformly random subset, without rejection.
-      BitSet drawn = new BitSet(size);
-      for (int last = size - 1 - count; last < size - 1; last++) {
-        int offset = random.nextInt(last + 1);
-        drawn.set(drawn.get(offset) ? last : offset);
-      }
-      return drawn.stream().map(offset -> (sender + 1 + offset) % size).toArray();
+      return NeighbourDraw.subset(size - 1, count, random).map(offset -> (sender + 1 + offset) % size).toArray();
     }
   }
 }

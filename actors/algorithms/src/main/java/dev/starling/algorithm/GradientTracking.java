@@ -95,19 +95,11 @@ public final class GradientTracking extends RoundAlgorithm {
     isTracking = false;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putInt(steps);
-    out.putDouble(size);
-    out.putInt(isTracking ? 1 : 0);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    steps = in.getInt();
-    size = in.getDouble();
-    isTracking = in.getInt() == 1;
+  protected void checkpoint(StateFields state) {
+    steps = state.field(steps);
+    size = state.field(size);
+    isTracking = state.field(isTracking);
   }
 }

@@ -34,12 +34,10 @@ public final class ImplicitGossip extends RoundAlgorithm {
   private static final SharedDraws<int[]> DRAWN = new SharedDraws<>();
 
   private final AlgorithmSettings settings;
-  private final long seed;
 
   public ImplicitGossip(AlgorithmSetup setup) {
     super(setup);
     settings = setup.settings();
-    seed = setup.seed();
   }
 
   @Override
@@ -53,7 +51,7 @@ public final class ImplicitGossip extends RoundAlgorithm {
         chosen.size(),
         settings.getDouble(MIN_PARTICIPATION),
         settings.getDouble(PARTICIPATION),
-        seed);
+        seed());
   }
 
   private record Reached(int size, double first, double last, long seed) implements MixingRounds {

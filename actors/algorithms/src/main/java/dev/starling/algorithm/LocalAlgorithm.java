@@ -19,13 +19,16 @@ public abstract class LocalAlgorithm implements Optimizer {
   private final Attack attack;
   private final boolean isRobust;
   private final int parameters;
+  private final long seed;
   private final List<ParameterVector> vectors = new ArrayList<>();
+  private final List<SavedPart> parts = new ArrayList<>();
   private boolean isUnderWay;
 
   protected LocalAlgorithm(AlgorithmSetup setup) {
     local = setup.local();
     parameters = setup.parameters();
-    attack = Attacks.parse(setup.settings().attack(), parameters, setup.seed());
+    seed = setup.seed();
+    attack = Attacks.parse(setup.settings().attack(), parameters, seed);
     isRobust = RobustRules.isRobust(setup.settings().mixing());
   }
 
@@ -70,11 +73,22 @@ public abstract class LocalAlgorithm implements Optimizer {
     return parameters;
   }
 
+  /** Returns the run's seed, which all learners share. */
+  protected final long seed() {
+    return seed;
+  }
+
   /** Allocates a zero vector as long as θ, owned by this algorithm. */
   protected final ParameterVector vector() {
     ParameterVector fresh = ParameterVector.allocate(parameters);
     vectors.add(fresh);
     return fresh;
+  }
+
+  /** Registers {@code part} to be saved, restored and freed with the algorithm. */
+  protected final <T extends SavedPart> T saved(T part) {
+    parts.add(part);
+    return part;
   }
 
   @Override
@@ -99,25 +113,33 @@ public abstract class LocalAlgorithm implements Optimizer {
   }
 
   @Override
-  public void save(StateWriter out) {
-    out.putInt(isUnderWay ? 1 : 0);
-    local.save(out);
-    vectors.forEach(out::putParameters);
-    attack.save(out);
+  public final void save(StateWriter out) {
+    checkpointAll(new StateFields(out, null));
   }
 
   @Override
-  public void restore(StateReader in) {
-    isUnderWay = in.getInt() == 1;
-    local.restore(in);
-    vectors.forEach(in::getParameters);
-    attack.restore(in);
+  public final void restore(StateReader in) {
+    checkpointAll(new StateFields(null, in));
   }
+
+  private void checkpointAll(StateFields state) {
+    isUnderWay = state.field(isUnderWay);
+    state.part(local::save, local::restore);
+    vectors.forEach(state::vector);
+    state.part(attack::save, attack::restore);
+    parts.forEach(part -> part.checkpoint(state));
+    checkpoint(state);
+  }
+
+  /** Saves or restores what neither {@link #vector} nor {@link #saved} covers. */
+  protected void checkpoint(StateFields state) {}
+
 
   @Override
   public void close() {
     local.close();
     attack.close();
     vectors.forEach(ParameterVector::close);
+    parts.forEach(SavedPart::close);
   }
 }

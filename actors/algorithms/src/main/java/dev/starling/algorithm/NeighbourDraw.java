@@ -17,22 +17,27 @@ public final class NeighbourDraw {
    */
   public static int[] of(Topology topology, int self, long seed, long draw, int count) {
     int degree = topology.degree(self);
-    BitSet drawn = new BitSet(degree);
-    if (count == degree) {
-      drawn.set(0, degree);
-    }
     RandomStream random = RandomStream.named(seed, "targets", draw * topology.size() + self);
-    // Floyd's sampling algorithm: a uniformly random subset, without rejection.
-    for (int last = degree - count; drawn.cardinality() < count; last++) {
-      int index = random.nextInt(last + 1);
-      drawn.set(drawn.get(index) ? last : index);
-    }
-    int[] targets = drawn.stream().map(index -> topology.neighbour(self, index)).toArray();
+    int[] targets = subset(degree, count, random).map(index -> topology.neighbour(self, index)).toArray();
     // Start after self: if all senders began at the lowest index, that learner would suffer
     // incast.
     return IntStream.concat(
             Arrays.stream(targets).filter(target -> target > self),
             Arrays.stream(targets).filter(target -> target < self))
         .toArray();
+  }
+
+  /** Returns {@code count} distinct numbers below {@code size}, in ascending order. */
+  static IntStream subset(int size, int count, RandomStream random) {
+    if (count == size) {
+      return IntStream.range(0, size);
+    }
+    BitSet drawn = new BitSet(size);
+    // Floyd's sampling algorithm: a uniformly random subset, without rejection.
+    for (int last = size - count; last < size; last++) {
+      int index = random.nextInt(last + 1);
+      drawn.set(drawn.get(index) ? last : index);
+    }
+    return drawn.stream();
   }
 }

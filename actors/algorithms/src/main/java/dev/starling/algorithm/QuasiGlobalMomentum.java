@@ -28,10 +28,7 @@ public final class QuasiGlobalMomentum extends RoundAlgorithm {
   private final ParameterVector start = vector();
   private final List<RoundMixing> mixings =
       List.of(
-          new RoundMixing(
-              RoundMixing.Among.NEIGHBOURS,
-              (theta, offered) -> offered.copyFrom(theta),
-              (theta, offered, mixed) -> take(theta, mixed)));
+          RoundMixing.ofModels(RoundMixing.Among.NEIGHBOURS, this::take));
   private double moved;
 
   public QuasiGlobalMomentum(AlgorithmSetup setup) {
@@ -70,15 +67,9 @@ public final class QuasiGlobalMomentum extends RoundAlgorithm {
     moved = 0;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putDouble(moved);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    moved = in.getDouble();
+  protected void checkpoint(StateFields state) {
+    moved = state.field(moved);
   }
 }

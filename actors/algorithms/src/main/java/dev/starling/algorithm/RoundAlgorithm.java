@@ -34,7 +34,7 @@ import java.util.Optional;
  *   <li>{@code move} makes the local step, by default with the learner's optimizer. {@code begin}
  *       can copy the model before the update.
  *   <li>{@code vector()} allocates a model-sized vector that is checkpointed automatically. Other
- *       state goes into {@code save} and {@code restore}, in the same order.
+ *       state is listed in {@code checkpoint}.
  *   <li>{@code restart} reacts to a membership change.
  *   <li>{@code graph} replaces the graph of {@code --topology}. On {@code SendingRounds}, a learner
  *       averages its own model with all that it receives. Random targets must depend only on the

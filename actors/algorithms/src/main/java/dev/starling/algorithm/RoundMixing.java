@@ -1,5 +1,6 @@
 package dev.starling.algorithm;
 
+import java.util.function.BiConsumer;
 import dev.starling.params.ParameterVector;
 import java.util.function.DoubleConsumer;
 import java.util.function.DoubleSupplier;
@@ -41,10 +42,20 @@ public record RoundMixing(Among among, Offer offer, Take take, int from, int to,
 
   /** Returns an exchange that mixes the models: θ_i ← Σ w_ij·θ_j. */
   public static RoundMixing ofModels(Among among) {
+    return ofModels(among, ParameterVector::copyFrom);
+  }
+
+  /** Returns an exchange of the models, in which {@code take} gets θ and the weighted sum. */
+  static RoundMixing ofModels(Among among, BiConsumer<ParameterVector, ParameterVector> take) {
     return new RoundMixing(
         among,
         (theta, offered) -> offered.copyFrom(theta),
-        (theta, offered, mixed) -> theta.copyFrom(mixed));
+        (theta, offered, mixed) -> take.accept(theta, mixed));
+  }
+
+  /** Returns a copy that sends only the elements from {@code first} to before {@code end}. */
+  RoundMixing within(int first, int end) {
+    return new RoundMixing(among, offer, take, first, end);
   }
 
   /** Returns an exchange that mixes one scalar per learner, with negligible traffic. */

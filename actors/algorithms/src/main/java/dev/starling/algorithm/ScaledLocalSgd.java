@@ -101,16 +101,12 @@ public final class ScaledLocalSgd extends RoundAlgorithm {
     rescale();
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putInt(isScaled ? 1 : 0);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    isScaled = in.getInt() == 1;
-    rescale();
+  protected void checkpoint(StateFields state) {
+isScaled = state.field(isScaled);
+if (state.isRestoring()) {
+rescale();
+}
   }
 }

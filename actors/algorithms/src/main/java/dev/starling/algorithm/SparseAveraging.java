@@ -26,23 +26,15 @@ public final class SparseAveraging extends RoundAlgorithm {
           "Fragments into which the model is cut; one is averaged after each update.");
 
   private final List<List<RoundMixing>> parts = new ArrayList<>();
-  private final long seed;
 
   public SparseAveraging(AlgorithmSetup setup) {
     super(setup);
-    seed = setup.seed();
     int count = Math.min(setup.settings().getInt(FRAGMENTS), setup.parameters());
     for (int part = 0; part < count; part++) {
       int from = (int) ((long) part * setup.parameters() / count);
       int to = (int) ((part + 1L) * setup.parameters() / count);
-      parts.add(
-          List.of(
-              new RoundMixing(
-                  RoundMixing.Among.EVERYBODY,
-                  (theta, offered) -> offered.copyFrom(theta),
-                  (theta, offered, mixed) -> take(theta, mixed, from, to),
-                  from,
-                  to)));
+      RoundMixing mean = RoundMixing.ofModels(RoundMixing.Among.EVERYBODY, (theta, mixed) -> take(theta, mixed, from, to));
+parts.add(List.of(mean.within(from, to)));
     }
   }
 
@@ -53,7 +45,7 @@ public final class SparseAveraging extends RoundAlgorithm {
 
   @Override
   public List<RoundMixing> mixings(long round) {
-    return parts.get(RandomStream.named(seed, "part", round).nextInt(parts.size()));
+    return parts.get(RandomStream.named(seed(), "part", round).nextInt(parts.size()));
   }
 
   private static void take(ParameterVector theta, ParameterVector mixed, int from, int to) {

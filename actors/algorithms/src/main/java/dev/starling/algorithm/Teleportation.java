@@ -31,7 +31,6 @@ public final class Teleportation extends RoundAlgorithm {
           "Fraction of the learners that hold a model in a round.");
 
   private final double share;
-  private final long seed;
 
   /** True after a restart, while the active models are still with their last holders. */
   private boolean isRestarted;
@@ -49,14 +48,13 @@ public final class Teleportation extends RoundAlgorithm {
   public Teleportation(AlgorithmSetup setup) {
     super(setup);
     share = setup.settings().getDouble(ACTIVE_FRACTION);
-    seed = setup.seed();
   }
 
   @Override
   public MixingRounds graph(MixingRounds chosen, int itsPlace) {
     place = itsPlace;
     int held = (int) Math.max(1, Math.round(share * chosen.size()));
-    ring = new MovingRings(chosen.size(), List.of(held), seed);
+    ring = new MovingRings(chosen.size(), List.of(held), seed());
     return ring;
   }
 
@@ -96,16 +94,13 @@ public final class Teleportation extends RoundAlgorithm {
     isHolder = false;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putInt((isRestarted ? isHolder : holdsNow()) ? 1 : 0);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    isHolder = in.getInt() == 1;
-    isRestarted = true;
+  protected void checkpoint(StateFields state) {
+boolean holds = state.field(isRestarted ? isHolder : holdsNow());
+if (state.isRestoring()) {
+isHolder = holds;
+isRestarted = true;
+}
   }
 }

@@ -30,7 +30,6 @@ public final class TeleportationSearch extends RoundAlgorithm {
           "search-rounds", 50, "[1, inf)", "T: rounds of each of the two phases of the search.");
 
   private final int length;
-  private final long seed;
   private final ParameterVector start = vector();
 
   /** The learner's model at the end of the first phase. */
@@ -68,7 +67,6 @@ public final class TeleportationSearch extends RoundAlgorithm {
   public TeleportationSearch(AlgorithmSetup setup) {
     super(setup);
     length = setup.settings().getInt(SEARCH_ROUNDS);
-    seed = setup.seed();
   }
 
   /** Returns 1, 2, 4, …, for as long as the sum is at most {@code learners}. */
@@ -81,8 +79,8 @@ public final class TeleportationSearch extends RoundAlgorithm {
   public MixingRounds graph(MixingRounds chosen, int itsPlace) {
     int size = chosen.size();
     place = itsPlace;
-    tried = new MovingRings(size, candidates(size), seed);
-    whole = new MovingRings(size, List.of(size), seed);
+    tried = new MovingRings(size, candidates(size), seed());
+    whole = new MovingRings(size, List.of(size), seed());
     best = whole;
     losses = new RingLosses(tried.rings().size() + 1);
     choice = new ArrayList<>(losses.findBest(place, size, this::choose));
@@ -130,7 +128,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
   private void choose(int ring) {
     isKept = ring < tried.rings().size();
     isHolder = !isKept || ring == keptRing;
-    best = isKept ? new MovingRings(whole.size(), List.of(tried.rings().get(ring)), seed) : whole;
+    best = isKept ? new MovingRings(whole.size(), List.of(tried.rings().get(ring)), seed()) : whole;
   }
 
   /** Returns whether nothing has been mixed since the restart, so the flags set then still hold. */
@@ -164,19 +162,16 @@ public final class TeleportationSearch extends RoundAlgorithm {
     isHolder = false;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putInt(keepsNow() ? 1 : 0);
-    out.putInt(holdsNow() ? 1 : 0);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    isKept = in.getInt() == 1;
-    isHolder = in.getInt() == 1;
-    isRestarted = true;
+  protected void checkpoint(StateFields state) {
+boolean keeps = state.field(keepsNow());
+boolean holds = state.field(holdsNow());
+if (state.isRestoring()) {
+isKept = keeps;
+isHolder = holds;
+isRestarted = true;
+}
   }
 
   /** The graph of each phase, according to this learner's search state. */

@@ -28,10 +28,7 @@ public final class VrlSgd extends RoundAlgorithm {
   private final List<RoundMixing> mixings =
       List.of(
           RoundMixing.ofNumber(RoundMixing.Among.EVERYBODY, this::ownGain, this::takeGain),
-          new RoundMixing(
-              RoundMixing.Among.EVERYBODY,
-              (theta, offered) -> offered.copyFrom(theta),
-              (theta, offered, mixed) -> takeMean(theta, mixed)));
+          RoundMixing.ofModels(RoundMixing.Among.EVERYBODY, this::takeMean));
 
   private double scale = 1;
 
@@ -98,17 +95,10 @@ public final class VrlSgd extends RoundAlgorithm {
     measuresDrift = isFirst;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putDouble(scale);
-    out.putDouble(rateSum);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    scale = in.getDouble();
-    rateSum = in.getDouble();
+  protected void checkpoint(StateFields state) {
+    scale = state.field(scale);
+    rateSum = state.field(rateSum);
   }
 }

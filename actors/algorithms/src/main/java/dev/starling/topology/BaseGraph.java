@@ -7,14 +7,8 @@ package dev.starling.topology;
  * SimpleBaseGraph}. Then the j-th members of all groups average by {@link HyperHypercube}, for all
  * j in parallel. The simple graph over all n is used instead if it is strictly shorter.
  */
-final class BaseGraph implements GroupRounds {
-  private final GroupRounds group;
-  private final GroupRounds across;
+record BaseGraph(GroupRounds group, GroupRounds across) implements GroupRounds {
 
-  private BaseGraph(GroupRounds group, GroupRounds across) {
-    this.group = group;
-    this.across = across;
-  }
 
   /**
    * Returns the schedule for any number of members.

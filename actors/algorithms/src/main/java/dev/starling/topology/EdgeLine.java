@@ -12,20 +12,12 @@ import java.util.stream.Stream;
  * attribute: {@code 0 1 {'weight': 0.5}}. Comments start with #, or with % at the beginning of a
  * line.
  */
-final class EdgeLine {
+record EdgeLine(String text, List<String> words, boolean hasAttribute) {
   private static final Pattern LINE = Pattern.compile("([^{#]*)(?:\\{(.*)\\})?.*", Pattern.DOTALL);
   private static final Pattern WEIGHT = Pattern.compile("['\"]weight['\"]\\s*:\\s*([^,}\\s]+)");
   private static final Pattern BETWEEN = Pattern.compile("[\\s,;\"']+");
 
-  private final String text;
-  private final List<String> words;
-  private final boolean hasAttribute;
 
-  private EdgeLine(String text, List<String> words, boolean hasAttribute) {
-    this.hasAttribute = hasAttribute;
-    this.text = text;
-    this.words = words;
-  }
 
   static EdgeLine of(String line) {
     Matcher parts = LINE.matcher(line.strip().startsWith("%") ? "" : line);

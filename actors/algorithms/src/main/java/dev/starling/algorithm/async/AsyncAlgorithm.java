@@ -34,10 +34,8 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
 
   private final Topology topology;
   private final int self;
-  private final long seed;
   private final double share;
   private final Ages ages;
-  private final List<SavedPart> parts = new ArrayList<>();
   private final Optional<SentCopies> copies;
   private final BitSet mixed = new BitSet();
   private final BitSet dropped = new BitSet();
@@ -46,7 +44,6 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
     super(setup);
     topology = setup.topology();
     self = setup.self();
-    seed = setup.seed();
     share = setup.settings().getDouble(FANOUT_FRACTION);
     ages = setup.ages();
     copies =
@@ -131,7 +128,7 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
 
   /** Samples {@code count} neighbours, independently for each {@code draw}. */
   protected final int[] drawn(long draw, int count) {
-    return NeighbourDraw.of(topology, self, seed, draw, count);
+    return NeighbourDraw.of(topology, self, seed(), draw, count);
   }
 
   /**
@@ -246,11 +243,6 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
     return saved(new PeerVectors(parameters()));
   }
 
-  /** Registers {@code part} to be saved, restored and freed with the algorithm. */
-  final <T extends SavedPart> T saved(T part) {
-    parts.add(part);
-    return part;
-  }
 
   /**
    * Returns whether received models are buffered, in which case {@link #mixed} reports when θ
@@ -296,21 +288,6 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
     return topology;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    parts.forEach(each -> each.save(out));
-  }
 
-  @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    parts.forEach(each -> each.restore(in));
-  }
 
-  @Override
-  public void close() {
-    super.close();
-    parts.forEach(SavedPart::close);
-  }
 }

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
@@ -62,16 +63,10 @@ public final class BufferedGossip extends AsyncAlgorithm {
     return true;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putInt(waited);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    waited = in.getInt();
+  protected void checkpoint(StateFields state) {
+    waited = state.field(waited);
   }
 
   private void mix(ParameterVector theta) {

@@ -10,7 +10,7 @@ import dev.starling.params.StateWriter;
  * each message makes up for any lost before it. A sum restarts at 0 with each incarnation of its
  * sender, and whenever its scalar reaches a multiple of {@value #SPAN}. Used by one thread.
  */
-public final class CumulativeSums implements SavedPart {
+public final class CumulativeSums {
   static final double SPAN = 1 << 16;
 
   /** Marks a sum of which an earlier incarnation of this learner may have consumed more. */
@@ -22,8 +22,8 @@ public final class CumulativeSums implements SavedPart {
   private final PeerVectors sums;
   private final boolean isBack;
 
-  CumulativeSums(AlgorithmSetup setup) {
-    sums = new PeerVectors(setup.parameters());
+  CumulativeSums(AlgorithmSetup setup, PeerVectors sums) {
+    this.sums = sums;
     isBack = setup.incarnation() > 0;
   }
 
@@ -71,18 +71,6 @@ public final class CumulativeSums implements SavedPart {
     return sums;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    sums.save(out);
-  }
 
-  @Override
-  public void restore(StateReader in) {
-    sums.restore(in);
-  }
 
-  @Override
-  public void close() {
-    sums.close();
-  }
 }

@@ -1,5 +1,7 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.SavedPart;
+import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -75,22 +77,14 @@ final class DelayGuard implements SavedPart {
     hasLooked = false;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    out.putInt(hasLooked ? 1 : 0);
-    out.putDouble(change);
-    out.putDouble(way);
-    out.putParameters(model);
-    out.putParameters(gradient);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    hasLooked = in.getInt() == 1;
-    change = in.getDouble();
-    way = in.getDouble();
-    in.getParameters(model);
-    in.getParameters(gradient);
+  public void checkpoint(StateFields state) {
+    hasLooked = state.field(hasLooked);
+    change = state.field(change);
+    way = state.field(way);
+    state.vector(model);
+    state.vector(gradient);
   }
 
   @Override

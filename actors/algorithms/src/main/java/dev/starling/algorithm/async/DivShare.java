@@ -33,11 +33,9 @@ public final class DivShare extends AsyncAlgorithm {
   private final BitSet adopted = new BitSet();
 
   private final int parts;
-  private final long seed;
 
   public DivShare(AlgorithmSetup setup) {
     super(setup);
-    seed = setup.seed();
     parts = Math.min(setup.settings().getInt(FRAGMENTS), setup.parameters());
     for (int part = 0; part < parts; part++) {
       means.add(saved(new RunningMean()));
@@ -70,7 +68,7 @@ public final class DivShare extends AsyncAlgorithm {
       System.arraycopy(targets(update * parts + part), 0, targets, part * fanOut, fanOut);
     }
     Arrays.setAll(order, index -> index);
-    RandomStream.named(seed, "order", update * topology().size() + self()).shuffle(order);
+    RandomStream.named(seed(), "order", update * topology().size() + self()).shuffle(order);
     for (int index : order) {
       out.add(targets[index], index / fanOut);
     }

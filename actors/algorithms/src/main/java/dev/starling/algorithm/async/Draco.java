@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
@@ -124,17 +125,10 @@ public final class Draco extends AsyncAlgorithm {
     accepted = 0;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putInt(accepted);
-    out.putInt(hasSteps ? 1 : 0);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    accepted = in.getInt();
-    hasSteps = in.getInt() == 1;
+  protected void checkpoint(StateFields state) {
+    accepted = state.field(accepted);
+    hasSteps = state.field(hasSteps);
   }
 }

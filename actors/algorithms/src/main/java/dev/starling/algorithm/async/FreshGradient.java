@@ -26,7 +26,7 @@ public final class FreshGradient extends NeighbourMixing {
 
   @Override
   protected void begin(ParameterVector theta) {
-    newest.mixInto(theta, this::mixed);
+    mixInto(theta);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
@@ -61,15 +62,9 @@ public final class GossipLearning extends AsyncAlgorithm {
     return true;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putDouble(age);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    age = in.getDouble();
+  protected void checkpoint(StateFields state) {
+    age = state.field(age);
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
@@ -49,7 +50,6 @@ public final class NoLoCo extends AsyncAlgorithm {
   private final int every;
   private final double size;
   private final double kept;
-  private final long seed;
   private boolean isStarted;
   private boolean isOpen;
 
@@ -61,7 +61,6 @@ public final class NoLoCo extends AsyncAlgorithm {
     every = setup.settings().getInt(SYNC_PERIOD);
     size = setup.settings().getDouble(OUTER_LR);
     kept = setup.settings().getDouble(OUTER_MOMENTUM);
-    seed = setup.seed();
   }
 
   /** Rejects outer-step settings with which the differences between learners would grow. */
@@ -163,19 +162,13 @@ public final class NoLoCo extends AsyncAlgorithm {
     hasSent = false;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putInt((isStarted ? 1 : 0) + (isOpen ? 2 : 0) + (hasSent ? 4 : 0));
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    int flags = in.getInt();
-    isStarted = (flags & 1) != 0;
-    isOpen = (flags & 2) != 0;
-    hasSent = (flags & 4) != 0;
+  protected void checkpoint(StateFields state) {
+int flags = state.field((isStarted ? 1 : 0) + (isOpen ? 2 : 0) + (hasSent ? 4 : 0));
+isStarted = (flags & 1) != 0;
+isOpen = (flags & 2) != 0;
+hasSent = (flags & 4) != 0;
   }
 
   /**
@@ -184,7 +177,7 @@ public final class NoLoCo extends AsyncAlgorithm {
    */
   private int partner(long update) {
     int learners = topology().size();
-    int sum = RandomStream.named(seed, "pairs", update / every).nextInt(learners);
+    int sum = RandomStream.named(seed(), "pairs", update / every).nextInt(learners);
     return Math.floorMod(sum - self(), learners);
   }
 

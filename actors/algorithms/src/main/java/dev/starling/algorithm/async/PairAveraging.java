@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
@@ -36,7 +37,7 @@ public final class PairAveraging extends AsyncAlgorithm {
 
   public PairAveraging(AlgorithmSetup setup) {
     super(setup);
-    paid = saved(new CumulativeSums(setup));
+    paid = new CumulativeSums(setup, peerVectors());
   }
 
   @Override
@@ -98,16 +99,10 @@ public final class PairAveraging extends AsyncAlgorithm {
     paid.markUnsure();
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putInt(waitUpdates);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    waitUpdates = in.getInt();
+  protected void checkpoint(StateFields state) {
+    waitUpdates = state.field(waitUpdates);
   }
 
   /** Sets θ ← θ + e and {@code sum} ← {@code sum} + e. Overwrites {@code other}. */

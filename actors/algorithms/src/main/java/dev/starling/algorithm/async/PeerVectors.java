@@ -1,5 +1,8 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.SavedPart;
+import java.util.List;
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.Ages;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -54,28 +57,21 @@ final class PeerVectors implements SavedPart {
     }
   }
 
-  @Override
-  public void save(StateWriter out) {
-    out.putInt(all.size());
-    for (Kept each : all.values()) {
-      out.putInt(each.learner);
-      out.putDouble(each.number);
-      out.putLong(each.version);
-      out.putInt(each.life);
-      out.putParameters(each.vector);
-    }
-  }
 
   @Override
-  public void restore(StateReader in) {
-    close();
-    for (int left = in.getInt(); left > 0; left--) {
-      Kept each = of(in.getInt());
-      each.number = in.getDouble();
-      each.version = in.getLong();
-      each.life = in.getInt();
-      in.getParameters(each.vector);
-    }
+  public void checkpoint(StateFields state) {
+List<Integer> learners = List.copyOf(all.keySet());
+if (state.isRestoring()) {
+close();
+}
+int count = state.field(learners.size());
+for (int index = 0; index < count; index++) {
+Kept each = of(state.field(state.isRestoring() ? 0 : learners.get(index)));
+each.number = state.field(each.number);
+each.version = state.field(each.version);
+each.life = state.field(each.life);
+state.vector(each.vector);
+}
   }
 
   /** Removes all peers and pools their vectors. */

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
@@ -57,7 +58,7 @@ public final class PushSum extends AsyncAlgorithm {
 
   public PushSum(AlgorithmSetup setup) {
     super(setup);
-    taken = saved(new CumulativeSums(setup));
+    taken = new CumulativeSums(setup, peerVectors());
     isLossy = setup.incarnation() > 0;
   }
 
@@ -144,20 +145,12 @@ public final class PushSum extends AsyncAlgorithm {
     taken.markUnsure();
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putDouble(weight);
-    out.putInt(poorFor);
-    out.putInt(isLossy ? 1 : 0);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    weight = in.getDouble();
-    poorFor = in.getInt();
-    isLossy = in.getInt() == 1;
+  protected void checkpoint(StateFields state) {
+    weight = state.field(weight);
+    poorFor = state.field(poorFor);
+    isLossy = state.field(isLossy);
   }
 
   /** Moves a share of the model and weight into {@code sum}; {@code scratch} is as long as θ. */

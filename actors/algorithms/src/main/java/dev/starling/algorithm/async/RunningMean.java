@@ -1,5 +1,7 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.SavedPart;
+import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -25,13 +27,9 @@ final class RunningMean implements SavedPart {
     weights = 1;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    out.putDouble(weights);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    weights = in.getDouble();
+  public void checkpoint(StateFields state) {
+    weights = state.field(weights);
   }
 }

@@ -1,5 +1,7 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.SavedPart;
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.compress.Compressor;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -107,16 +109,11 @@ final class SentCopies implements SavedPart {
     return copy;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    sent.save(out);
-    heard.save(out);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    sent.restore(in);
-    heard.restore(in);
+  public void checkpoint(StateFields state) {
+    sent.checkpoint(state);
+    heard.checkpoint(state);
   }
 
   @Override

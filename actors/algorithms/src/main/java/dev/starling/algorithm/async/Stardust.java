@@ -1,5 +1,7 @@
 package dev.starling.algorithm.async;
 
+import java.util.Arrays;
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
@@ -74,7 +76,7 @@ public final class Stardust extends NeighbourMixing {
 
   @Override
   protected void begin(ParameterVector theta) {
-    newest.mixInto(theta, this::mixed);
+    mixInto(theta);
     variance = SMOOTHING * variance + (1 - SMOOTHING) * varianceOfMoves();
   }
 
@@ -102,7 +104,7 @@ public final class Stardust extends NeighbourMixing {
     if (newest.has(source)) {
       ParameterVector move = moves.of(source).vector;
       move.copyFrom(message.vector());
-      Kernels.axpy(-1, newest.of(source), move);
+      Kernels.axpy(-1, newest.of(source).vector, move);
     }
     super.take(theta, source, message, out);
   }
@@ -139,24 +141,12 @@ public final class Stardust extends NeighbourMixing {
     steps = 0;
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    out.putDouble(variance);
-    out.putLong(steps);
-    for (double size : sizes) {
-      out.putDouble(size);
-    }
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    variance = in.getDouble();
-    steps = in.getLong();
-    for (int slot = 0; slot < sizes.length; slot++) {
-      sizes[slot] = in.getDouble();
-    }
+  protected void checkpoint(StateFields state) {
+variance = state.field(variance);
+steps = state.field(steps);
+Arrays.setAll(sizes, slot -> state.field(sizes[slot]));
   }
 
   /** Returns the relative variance of the neighbours' moves; 0 if fewer than two have moved. */

@@ -32,7 +32,7 @@ public final class Swift extends NeighbourMixing {
   @Override
   protected void finish(ParameterVector theta, long update) {
     if (update % every == 0) {
-      newest.mixInto(theta, this::mixed);
+      mixInto(theta);
       newest.clear();
     }
   }

@@ -8,16 +8,11 @@ import org.apache.commons.math3.util.ArithmeticUtils;
  * values are sent: 4·k bytes. Each value is chosen with probability k/d, and E‖C(x) − x‖² = (1 −
  * k/d)·‖x‖². The indices form an arithmetic progression modulo d, with a new random start and
  * stride for each message.
+ *
+ * @param share k/d
  */
-final class RandomK implements Compressor {
-  private final double share;
+record RandomK(double share) implements Compressor {
 
-  /**
-   * @param share k/d
-   */
-  RandomK(double share) {
-    this.share = share;
-  }
 
   static int count(double share, int values) {
     return (int) Math.max(1, Math.round(share * values));

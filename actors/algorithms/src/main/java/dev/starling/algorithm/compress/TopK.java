@@ -6,16 +6,11 @@ import org.apache.commons.math3.util.KthSelector;
 /**
  * Top-k sparsification: sends the k values of largest magnitude with their indices, 8·k bytes.
  * ‖C(x) − x‖² ≤ (1 − k/d)·‖x‖². Source: Stich, Cordonnier and Jaggi, "Sparsified SGD with memory".
+ *
+ * @param share k/d
  */
-final class TopK implements Compressor {
-  private final double share;
+record TopK(double share) implements Compressor {
 
-  /**
-   * @param share k/d
-   */
-  TopK(double share) {
-    this.share = share;
-  }
 
   @Override
   public int words(int values) {

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.registry;
 
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.Contents;
@@ -68,15 +69,9 @@ abstract class MessageAdapter<T extends CustomAlgorithm> extends AsyncAlgorithm 
     delegate.reset();
   }
 
-  @Override
-  public final void save(StateWriter out) {
-    super.save(out);
-    delegate.save(out);
-  }
 
   @Override
-  public final void restore(StateReader in) {
-    super.restore(in);
-    delegate.restore(in);
+  protected final void checkpoint(StateFields state) {
+state.part(delegate::save, delegate::restore);
   }
 }

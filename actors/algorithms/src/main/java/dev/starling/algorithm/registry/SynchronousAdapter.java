@@ -1,5 +1,6 @@
 package dev.starling.algorithm.registry;
 
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundMixing;
@@ -75,15 +76,9 @@ final class SynchronousAdapter extends RoundAlgorithm {
     delegate.reset();
   }
 
-  @Override
-  public void save(StateWriter out) {
-    super.save(out);
-    delegate.save(out);
-  }
 
   @Override
-  public void restore(StateReader in) {
-    super.restore(in);
-    delegate.restore(in);
+  protected void checkpoint(StateFields state) {
+state.part(delegate::save, delegate::restore);
   }
 }

@@ -10,14 +10,10 @@ import java.util.List;
  * is the coordinate-wise median. Source: Yin et al., "Byzantine-robust distributed learning:
  * towards optimal statistical rates".
  */
-final class TrimmedMean implements RobustRule {
+record TrimmedMean(int byzantine) implements RobustRule {
   private static final int BLOCK = 1024;
 
-  private final int byzantine;
 
-  TrimmedMean(int byzantine) {
-    this.byzantine = byzantine;
-  }
 
   static TrimmedMean median() {
     return new TrimmedMean(Integer.MAX_VALUE);

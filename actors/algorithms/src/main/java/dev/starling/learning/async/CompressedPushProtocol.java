@@ -17,7 +17,7 @@ import java.util.Arrays;
  * may queue for the link; they are written when they leave, so queueing does not make them stale. A
  * restarted learner measures its link again. Used by one thread.
  */
-public final class CompressedPushProtocol extends ClockedMessageProtocol {
+public final class CompressedPushProtocol extends MessageProtocol {
   /** Maximum number of queued pushes; further ticks count as busy. */
   private static final int MOST_WAITING = 6;
 
@@ -106,7 +106,7 @@ public final class CompressedPushProtocol extends ClockedMessageProtocol {
       }
     }
     leavingSinceNs = nowNs;
-    messages.onSent(outcome, nowNs, effects);
+    super.onSent(outcome, nowNs, effects);
   }
 
   private boolean isJammed() {

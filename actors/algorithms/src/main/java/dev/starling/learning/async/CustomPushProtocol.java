@@ -12,7 +12,7 @@ import dev.starling.learning.settings.LearnerSettings;
  * Push gossip whose messages a user's class writes and mixes. As in plain push gossip, one push is
  * under way at a time, and a tick that comes meanwhile counts as back-pressure. Used by one thread.
  */
-public final class CustomPushProtocol extends ClockedMessageProtocol {
+public final class CustomPushProtocol extends MessageProtocol {
   private long askedNs;
 
   public CustomPushProtocol(
@@ -29,10 +29,6 @@ public final class CustomPushProtocol extends ClockedMessageProtocol {
     return sender.isSending();
   }
 
-  @Override
-  public boolean isSending() {
-    return sender.isSending();
-  }
 
   @Override
   public void begin(int peer, long nowNs, LearnerEffects effects) {
@@ -44,7 +40,11 @@ public final class CustomPushProtocol extends ClockedMessageProtocol {
   @Override
   public boolean onUpdate(ModelCheck check, boolean isLast, long nowNs, LearnerEffects effects) {
     // The gossip clock keeps running after the last update, so the messages need no timer.
-    return messages.onUpdate(check, false, nowNs, effects);
+    if (!check.isSane()) {
+      return false;
+    }
+    share(nowNs, effects);
+    return !isBroken();
   }
 
   @Override
@@ -54,6 +54,6 @@ public final class CustomPushProtocol extends ClockedMessageProtocol {
     } else if (sender.leaving().isPush() && outcome == Offer.PEER_FULL) {
       model.gossip().onRefused();
     }
-    messages.onSent(outcome, nowNs, effects);
+    super.onSent(outcome, nowNs, effects);
   }
 }
