@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.ops.command.NodeCommand;
-import dev.starling.ops.process.Interruption;
-import dev.starling.ops.terminal.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +34,7 @@ class ContainersTest {
     for (String[] command : commands(Files.readString(FOLDER.resolve(file)))) {
       assertThat(command[0]).isEqualTo("node");
       // Throws where an option is unknown.
-      new CommandLine(new NodeCommand(new Console(null, null, 0), Interruption.none()))
+      new CommandLine(new NodeCommand())
           .setCaseInsensitiveEnumValuesAllowed(true)
           .parseArgs(Arrays.copyOfRange(command, 1, command.length));
       lists.add(command[Arrays.asList(command).indexOf("--join") + 1]);

@@ -1,8 +1,6 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 
 /**
  * AdaGossip: {@link ChocoSgd} with an adaptive consensus step size per parameter, larger where
@@ -52,10 +50,9 @@ public final class AdaGossip extends ChocoSgd {
     forgotten = 1;
   }
 
-
   @Override
   protected void checkpoint(StateFields state) {
-super.checkpoint(state);
-forgotten = state.field(forgotten);
+    super.checkpoint(state);
+    forgotten = state.field(forgotten);
   }
 }

@@ -1,7 +1,5 @@
 package dev.starling.algorithm;
 
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import dev.starling.topology.MixingRounds;
 import java.util.List;
 
@@ -97,7 +95,6 @@ public final class AdaptivePga extends RoundAlgorithm {
     next = first - 1L;
     firstLoss = 0;
   }
-
 
   @Override
   protected void checkpoint(StateFields state) {

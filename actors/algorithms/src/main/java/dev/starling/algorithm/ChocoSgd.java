@@ -5,8 +5,6 @@ import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.robust.RobustRule;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import dev.starling.topology.MixingRounds;
 import dev.starling.topology.Topologies;
 import java.util.Arrays;
@@ -152,7 +150,6 @@ public class ChocoSgd extends RoundAlgorithm {
     Kernels.axpy((float) step, sum, theta);
     Kernels.axpy((float) -step, own, theta);
   }
-
 
   @Override
   protected void checkpoint(StateFields state) {

@@ -1,8 +1,6 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -72,8 +70,10 @@ public final class DiLoCo extends RoundAlgorithm {
       int at = part;
       int from = (int) ((long) setup.parameters() * part / count);
       int to = (int) ((long) setup.parameters() * (part + 1) / count);
-      RoundMixing mean = RoundMixing.ofModels(RoundMixing.Among.EVERYBODY, (theta, mixed) -> take(theta, mixed, at, from, to));
-parts.add(List.of(mean.within(from, to)));
+      RoundMixing mean =
+          RoundMixing.ofModels(
+              RoundMixing.Among.EVERYBODY, (theta, mixed) -> take(theta, mixed, at, from, to));
+      parts.add(List.of(mean.within(from, to)));
     }
   }
 
@@ -155,15 +155,14 @@ parts.add(List.of(mean.within(from, to)));
     Arrays.fill(isCommon, isNew);
   }
 
-
   /**
    * Treats G as no longer shared, because a restored learner restarts the rounds with its peers.
    */
   @Override
   protected void checkpoint(StateFields state) {
-isNew = state.field(isNew);
-if (state.isRestoring()) {
-restart(false);
-}
+    isNew = state.field(isNew);
+    if (state.isRestoring()) {
+      restart(false);
+    }
   }
 }

@@ -2,7 +2,6 @@ package dev.starling.algorithm;
 
 import dev.starling.random.RandomStream;
 import dev.starling.topology.MixingRounds;
-import java.util.BitSet;
 
 /**
  * Epidemic Learning, local variant: in each round every learner sends its model to s randomly
@@ -55,7 +54,9 @@ public final class EpidemicLearning extends RoundAlgorithm {
     @Override
     public int[] of(int sender, long round) {
       RandomStream random = RandomStream.named(seed, "epidemic", round * size + sender);
-      return NeighbourDraw.subset(size - 1, count, random).map(offset -> (sender + 1 + offset) % size).toArray();
+      return NeighbourDraw.subset(size - 1, count, random)
+          .map(offset -> (sender + 1 + offset) % size)
+          .toArray();
     }
   }
 }

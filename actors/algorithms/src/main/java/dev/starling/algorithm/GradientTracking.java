@@ -2,8 +2,6 @@ package dev.starling.algorithm;
 
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import java.util.List;
 
 /**
@@ -94,7 +92,6 @@ public final class GradientTracking extends RoundAlgorithm {
   public void restart(boolean isFirst) {
     isTracking = false;
   }
-
 
   @Override
   protected void checkpoint(StateFields state) {

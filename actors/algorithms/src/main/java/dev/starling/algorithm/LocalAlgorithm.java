@@ -134,7 +134,6 @@ public abstract class LocalAlgorithm implements Optimizer {
   /** Saves or restores what neither {@link #vector} nor {@link #saved} covers. */
   protected void checkpoint(StateFields state) {}
 
-
   @Override
   public void close() {
     local.close();

@@ -18,7 +18,8 @@ public final class NeighbourDraw {
   public static int[] of(Topology topology, int self, long seed, long draw, int count) {
     int degree = topology.degree(self);
     RandomStream random = RandomStream.named(seed, "targets", draw * topology.size() + self);
-    int[] targets = subset(degree, count, random).map(index -> topology.neighbour(self, index)).toArray();
+    int[] targets =
+        subset(degree, count, random).map(index -> topology.neighbour(self, index)).toArray();
     // Start after self: if all senders began at the lowest index, that learner would suffer
     // incast.
     return IntStream.concat(

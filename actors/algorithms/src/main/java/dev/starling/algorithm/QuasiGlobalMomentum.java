@@ -2,8 +2,6 @@ package dev.starling.algorithm;
 
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import java.util.List;
 
 /**
@@ -27,8 +25,7 @@ public final class QuasiGlobalMomentum extends RoundAlgorithm {
   private final ParameterVector way = vector();
   private final ParameterVector start = vector();
   private final List<RoundMixing> mixings =
-      List.of(
-          RoundMixing.ofModels(RoundMixing.Among.NEIGHBOURS, this::take));
+      List.of(RoundMixing.ofModels(RoundMixing.Among.NEIGHBOURS, this::take));
   private double moved;
 
   public QuasiGlobalMomentum(AlgorithmSetup setup) {
@@ -66,7 +63,6 @@ public final class QuasiGlobalMomentum extends RoundAlgorithm {
     start.copyFrom(theta);
     moved = 0;
   }
-
 
   @Override
   protected void checkpoint(StateFields state) {

@@ -1,7 +1,7 @@
 package dev.starling.algorithm;
 
-import java.util.function.BiConsumer;
 import dev.starling.params.ParameterVector;
+import java.util.function.BiConsumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.DoubleSupplier;
 

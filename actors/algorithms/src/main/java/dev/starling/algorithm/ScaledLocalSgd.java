@@ -1,8 +1,6 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import java.util.Arrays;
 import java.util.List;
 
@@ -101,12 +99,11 @@ public final class ScaledLocalSgd extends RoundAlgorithm {
     rescale();
   }
 
-
   @Override
   protected void checkpoint(StateFields state) {
-isScaled = state.field(isScaled);
-if (state.isRestoring()) {
-rescale();
-}
+    isScaled = state.field(isScaled);
+    if (state.isRestoring()) {
+      rescale();
+    }
   }
 }

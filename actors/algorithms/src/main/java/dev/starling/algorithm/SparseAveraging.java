@@ -33,8 +33,10 @@ public final class SparseAveraging extends RoundAlgorithm {
     for (int part = 0; part < count; part++) {
       int from = (int) ((long) part * setup.parameters() / count);
       int to = (int) ((part + 1L) * setup.parameters() / count);
-      RoundMixing mean = RoundMixing.ofModels(RoundMixing.Among.EVERYBODY, (theta, mixed) -> take(theta, mixed, from, to));
-parts.add(List.of(mean.within(from, to)));
+      RoundMixing mean =
+          RoundMixing.ofModels(
+              RoundMixing.Among.EVERYBODY, (theta, mixed) -> take(theta, mixed, from, to));
+      parts.add(List.of(mean.within(from, to)));
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.starling.algorithm;
 
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import dev.starling.topology.MixingRounds;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -94,13 +92,12 @@ public final class Teleportation extends RoundAlgorithm {
     isHolder = false;
   }
 
-
   @Override
   protected void checkpoint(StateFields state) {
-boolean holds = state.field(isRestarted ? isHolder : holdsNow());
-if (state.isRestoring()) {
-isHolder = holds;
-isRestarted = true;
-}
+    boolean holds = state.field(isRestarted ? isHolder : holdsNow());
+    if (state.isRestoring()) {
+      isHolder = holds;
+      isRestarted = true;
+    }
   }
 }

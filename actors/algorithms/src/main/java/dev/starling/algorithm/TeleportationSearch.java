@@ -1,8 +1,6 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import dev.starling.topology.MixingRounds;
 import dev.starling.topology.MixingRow;
 import java.util.ArrayList;
@@ -162,16 +160,15 @@ public final class TeleportationSearch extends RoundAlgorithm {
     isHolder = false;
   }
 
-
   @Override
   protected void checkpoint(StateFields state) {
-boolean keeps = state.field(keepsNow());
-boolean holds = state.field(holdsNow());
-if (state.isRestoring()) {
-isKept = keeps;
-isHolder = holds;
-isRestarted = true;
-}
+    boolean keeps = state.field(keepsNow());
+    boolean holds = state.field(holdsNow());
+    if (state.isRestoring()) {
+      isKept = keeps;
+      isHolder = holds;
+      isRestarted = true;
+    }
   }
 
   /** The graph of each phase, according to this learner's search state. */

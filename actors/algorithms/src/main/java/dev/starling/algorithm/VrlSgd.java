@@ -2,8 +2,6 @@ package dev.starling.algorithm;
 
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import java.util.List;
 
 /**
@@ -94,7 +92,6 @@ public final class VrlSgd extends RoundAlgorithm {
     correction.fill(0);
     measuresDrift = isFirst;
   }
-
 
   @Override
   protected void checkpoint(StateFields state) {

@@ -9,7 +9,6 @@ package dev.starling.topology;
  */
 record BaseGraph(GroupRounds group, GroupRounds across) implements GroupRounds {
 
-
   /**
    * Returns the schedule for any number of members.
    *

@@ -17,8 +17,6 @@ record EdgeLine(String text, List<String> words, boolean hasAttribute) {
   private static final Pattern WEIGHT = Pattern.compile("['\"]weight['\"]\\s*:\\s*([^,}\\s]+)");
   private static final Pattern BETWEEN = Pattern.compile("[\\s,;\"']+");
 
-
-
   static EdgeLine of(String line) {
     Matcher parts = LINE.matcher(line.strip().startsWith("%") ? "" : line);
     if (!parts.matches()) {

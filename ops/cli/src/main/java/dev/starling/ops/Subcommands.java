@@ -3,6 +3,7 @@ package dev.starling.ops;
 import dev.starling.data.NearestName;
 import dev.starling.ops.command.AlgorithmsCommand;
 import dev.starling.ops.command.ApproveCommand;
+import dev.starling.ops.command.BaseCommand;
 import dev.starling.ops.command.BenchCommand;
 import dev.starling.ops.command.CertificateCommand;
 import dev.starling.ops.command.CompareCommand;
@@ -24,6 +25,7 @@ import dev.starling.ops.command.StatusCommand;
 import dev.starling.ops.command.StopCommand;
 import dev.starling.ops.command.TopologyCommand;
 import dev.starling.ops.command.TrainCommand;
+import dev.starling.ops.command.TrainingCommand;
 import dev.starling.ops.options.TrainHelp;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.Versions;
@@ -52,40 +54,42 @@ final class Subcommands {
   /** Prefix of an argument file, which has not been read yet and may name any command. */
   private static final String WORDS_OF_FILE = "@";
 
+  private final Console console;
+  private final Interruption interruption;
   private final List<Subcommand> all;
 
   Subcommands(Console console, Interruption interruption) {
+    this.console = console;
+    this.interruption = interruption;
+    // Lambdas, because a constructor reference would link a class whose libraries may be absent.
     all =
         List.of(
-            ofRuns(TrainCommand.class, () -> new TrainCommand(console, interruption)),
-            ofRuns(SimulateCommand.class, () -> new SimulateCommand(console, interruption)),
-            ofRuns(LocalCommand.class, () -> new LocalCommand(console, interruption)),
-            of(NodeCommand.class, () -> new NodeCommand(console, interruption)),
-            of(MemberCommand.class, () -> new MemberCommand(console, interruption)),
-            of(StatusCommand.class, () -> new StatusCommand(console, interruption)),
-            of(StopCommand.class, () -> new StopCommand(console)),
-            of(FetchCommand.class, () -> new FetchCommand(console)),
-            of(ApproveCommand.class, () -> new ApproveCommand(console)),
-            of(CertificateCommand.class, () -> new CertificateCommand(console)),
-            of(ReplayCommand.class, () -> new ReplayCommand(console, interruption)),
-            of(RunsCommand.class, () -> new RunsCommand(console, interruption)),
-            of(CompareCommand.class, () -> new CompareCommand(console)),
-            of(SchemaCommand.class, () -> new SchemaCommand(console)),
-            of(EvaluateCommand.class, () -> new EvaluateCommand(console)),
-            of(PredictCommand.class, () -> new PredictCommand(console, interruption)),
-            of(ExperimentCommand.class, () -> new ExperimentCommand(console)),
-            of(AlgorithmsCommand.class, () -> new AlgorithmsCommand(console)),
-            of(TopologyCommand.class, () -> new TopologyCommand(console)),
-            of(ConfigCommand.class, () -> new ConfigCommand(console)),
-            of(CompletionCommand.class, () -> new CompletionCommand(console)),
-            of(DoctorCommand.class, () -> new DoctorCommand(console)),
-            of(BenchCommand.class, () -> new BenchCommand(console)));
+            new Subcommand(TrainCommand.class, () -> new TrainCommand()),
+            new Subcommand(SimulateCommand.class, () -> new SimulateCommand()),
+            new Subcommand(LocalCommand.class, () -> new LocalCommand()),
+            new Subcommand(NodeCommand.class, () -> new NodeCommand()),
+            new Subcommand(MemberCommand.class, () -> new MemberCommand()),
+            new Subcommand(StatusCommand.class, () -> new StatusCommand()),
+            new Subcommand(StopCommand.class, () -> new StopCommand()),
+            new Subcommand(FetchCommand.class, () -> new FetchCommand()),
+            new Subcommand(ApproveCommand.class, () -> new ApproveCommand()),
+            new Subcommand(CertificateCommand.class, () -> new CertificateCommand()),
+            new Subcommand(ReplayCommand.class, () -> new ReplayCommand()),
+            new Subcommand(RunsCommand.class, () -> new RunsCommand()),
+            new Subcommand(CompareCommand.class, () -> new CompareCommand()),
+            new Subcommand(SchemaCommand.class, () -> new SchemaCommand()),
+            new Subcommand(EvaluateCommand.class, () -> new EvaluateCommand()),
+            new Subcommand(PredictCommand.class, () -> new PredictCommand()),
+            new Subcommand(ExperimentCommand.class, () -> new ExperimentCommand()),
+            new Subcommand(AlgorithmsCommand.class, () -> new AlgorithmsCommand()),
+            new Subcommand(TopologyCommand.class, () -> new TopologyCommand()),
+            new Subcommand(ConfigCommand.class, () -> new ConfigCommand()),
+            new Subcommand(CompletionCommand.class, () -> new CompletionCommand()),
+            new Subcommand(DoctorCommand.class, () -> new DoctorCommand()),
+            new Subcommand(BenchCommand.class, () -> new BenchCommand()));
   }
 
-  /**
-   * @param makesRuns whether the command takes the options that set a run's configuration keys
-   */
-  private record Subcommand(Class<?> type, boolean makesRuns, Supplier<?> command) {
+  private record Subcommand(Class<?> type, Supplier<BaseCommand> command) {
 
     String name() {
       return annotation().name();
@@ -97,10 +101,10 @@ final class Subcommands {
       return new CommandLine(spec);
     }
 
-    CommandLine whole() {
-      CommandLine line = new CommandLine(command.get());
+    CommandLine whole(Console console, Interruption interruption) {
+      CommandLine line = new CommandLine(command.get().attach(console, interruption));
       addStandardOptions(line);
-      if (makesRuns) {
+      if (TrainingCommand.class.isAssignableFrom(type)) {
         TrainHelp.addTo(line);
       }
       return line;
@@ -122,7 +126,8 @@ final class Subcommands {
             || words.stream().anyMatch(word -> word.startsWith(WORDS_OF_FILE));
     for (Subcommand each : all) {
       boolean isMeant = mayMeanAny || words.contains(each.name());
-      starling.addSubcommand(each.name(), isMeant ? each.whole() : each.outline());
+      starling.addSubcommand(
+          each.name(), isMeant ? each.whole(console, interruption) : each.outline());
     }
   }
 
@@ -160,9 +165,9 @@ final class Subcommands {
     command.getSubcommands().values().forEach(Subcommands::addStandardOptions);
   }
 
-  private static String nearestIfInstalled(String bare, Subcommand command) {
+  private String nearestIfInstalled(String bare, Subcommand command) {
     try {
-      return nearest(bare, command.whole());
+      return nearest(bare, command.whole(console, interruption));
     } catch (LinkageError lacksLibraries) {
       return "";
     }
@@ -183,13 +188,5 @@ final class Subcommands {
   /** Strips the leading dashes, which would otherwise count as matching characters. */
   private static String bare(String option) {
     return option.replaceFirst("^-+", "");
-  }
-
-  private static Subcommand ofRuns(Class<?> type, Supplier<?> command) {
-    return new Subcommand(type, true, command);
-  }
-
-  private static Subcommand of(Class<?> type, Supplier<?> command) {
-    return new Subcommand(type, false, command);
   }
 }

@@ -7,12 +7,8 @@ import dev.starling.algorithm.NeighbourDraw;
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import dev.starling.topology.Topology;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -243,7 +239,6 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
     return saved(new PeerVectors(parameters()));
   }
 
-
   /**
    * Returns whether received models are buffered, in which case {@link #mixed} reports when θ
    * includes them. If false, a model counts as mixed when {@link #take} returns.
@@ -287,7 +282,4 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
   protected final Topology topology() {
     return topology;
   }
-
-
-
 }

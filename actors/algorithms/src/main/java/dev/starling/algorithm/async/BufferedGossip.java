@@ -1,12 +1,10 @@
 package dev.starling.algorithm.async;
 
-import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
+import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 
 /**
  * Buffered gossip: keeps the newest model of each sender and mixes once K models are buffered.
@@ -62,7 +60,6 @@ public final class BufferedGossip extends AsyncAlgorithm {
   public boolean keepsForLater() {
     return true;
   }
-
 
   @Override
   protected void checkpoint(StateFields state) {

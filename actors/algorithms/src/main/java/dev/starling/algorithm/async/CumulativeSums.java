@@ -2,8 +2,6 @@ package dev.starling.algorithm.async;
 
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.params.Kernels;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 
 /**
  * Receiver state for messages that carry a sender's cumulative sum instead of an increment, so that
@@ -70,7 +68,4 @@ public final class CumulativeSums {
   PeerVectors all() {
     return sums;
   }
-
-
-
 }

@@ -4,8 +4,6 @@ import dev.starling.algorithm.SavedPart;
 import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 
 /**
  * Caps the learning rate to keep delayed gradient steps stable. Along a direction of curvature λ,
@@ -76,7 +74,6 @@ final class DelayGuard implements SavedPart {
     way = 0;
     hasLooked = false;
   }
-
 
   @Override
   public void checkpoint(StateFields state) {

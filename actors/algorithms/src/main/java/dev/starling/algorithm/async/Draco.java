@@ -1,12 +1,10 @@
 package dev.starling.algorithm.async;
 
-import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
+import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 
 /**
  * DRACO: learners send their local updates Δ since the previous send instead of their models.
@@ -124,7 +122,6 @@ public final class Draco extends AsyncAlgorithm {
     super.reset();
     accepted = 0;
   }
-
 
   @Override
   protected void checkpoint(StateFields state) {

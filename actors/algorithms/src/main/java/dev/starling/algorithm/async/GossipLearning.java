@@ -1,11 +1,9 @@
 package dev.starling.algorithm.async;
 
-import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
+import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 
 /**
  * Classic gossip learning, as in the field's simulators: a learner sends its model to one neighbour
@@ -61,7 +59,6 @@ public final class GossipLearning extends AsyncAlgorithm {
   public boolean keepsForLater() {
     return true;
   }
-
 
   @Override
   protected void checkpoint(StateFields state) {

@@ -1,21 +1,21 @@
 package dev.starling.algorithm.async;
 
-import java.util.stream.IntStream;
-import java.util.function.IntConsumer;
-import java.util.Optional;
-import java.util.List;
-import java.util.BitSet;
-import java.util.Arrays;
-import dev.starling.topology.MixingRow;
-import dev.starling.params.StateWriter;
-import dev.starling.params.StateReader;
-import dev.starling.params.Kernels;
-import dev.starling.algorithm.robust.RobustRules;
-import dev.starling.algorithm.robust.RobustRule;
 import dev.starling.algorithm.AlgorithmSetup;
+import dev.starling.algorithm.robust.RobustRule;
+import dev.starling.algorithm.robust.RobustRules;
+import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
+import dev.starling.topology.MixingRow;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
-/** Base class of algorithms that buffer each neighbour's newest model, and mix them later with the graph's weights w_ij. The weight of a missing neighbour goes to the local model. */
+/**
+ * Base class of algorithms that buffer each neighbour's newest model, and mix them later with the
+ * graph's weights w_ij. The weight of a missing neighbour goes to the local model.
+ */
 abstract class NeighbourMixing extends AsyncAlgorithm {
   final PeerVectors newest = peerVectors();
   private final MixingRow row;

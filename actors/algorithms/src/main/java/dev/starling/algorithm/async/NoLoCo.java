@@ -1,13 +1,11 @@
 package dev.starling.algorithm.async;
 
-import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
+import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import dev.starling.random.RandomStream;
 import java.util.Locale;
 
@@ -162,13 +160,12 @@ public final class NoLoCo extends AsyncAlgorithm {
     hasSent = false;
   }
 
-
   @Override
   protected void checkpoint(StateFields state) {
-int flags = state.field((isStarted ? 1 : 0) + (isOpen ? 2 : 0) + (hasSent ? 4 : 0));
-isStarted = (flags & 1) != 0;
-isOpen = (flags & 2) != 0;
-hasSent = (flags & 4) != 0;
+    int flags = state.field((isStarted ? 1 : 0) + (isOpen ? 2 : 0) + (hasSent ? 4 : 0));
+    isStarted = (flags & 1) != 0;
+    isOpen = (flags & 2) != 0;
+    hasSent = (flags & 4) != 0;
   }
 
   /**

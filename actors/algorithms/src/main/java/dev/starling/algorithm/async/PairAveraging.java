@@ -1,11 +1,9 @@
 package dev.starling.algorithm.async;
 
-import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
+import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 
 /**
  * AD-PSGD: after an update, learner i samples a neighbour j, and the two average their models while
@@ -98,7 +96,6 @@ public final class PairAveraging extends AsyncAlgorithm {
     owed.clear();
     paid.markUnsure();
   }
-
 
   @Override
   protected void checkpoint(StateFields state) {

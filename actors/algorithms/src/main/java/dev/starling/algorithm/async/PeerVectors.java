@@ -1,15 +1,13 @@
 package dev.starling.algorithm.async;
 
-import dev.starling.algorithm.SavedPart;
-import java.util.List;
-import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.Ages;
+import dev.starling.algorithm.SavedPart;
+import dev.starling.algorithm.StateFields;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -57,21 +55,20 @@ final class PeerVectors implements SavedPart {
     }
   }
 
-
   @Override
   public void checkpoint(StateFields state) {
-List<Integer> learners = List.copyOf(all.keySet());
-if (state.isRestoring()) {
-close();
-}
-int count = state.field(learners.size());
-for (int index = 0; index < count; index++) {
-Kept each = of(state.field(state.isRestoring() ? 0 : learners.get(index)));
-each.number = state.field(each.number);
-each.version = state.field(each.version);
-each.life = state.field(each.life);
-state.vector(each.vector);
-}
+    List<Integer> learners = List.copyOf(all.keySet());
+    if (state.isRestoring()) {
+      close();
+    }
+    int count = state.field(learners.size());
+    for (int index = 0; index < count; index++) {
+      Kept each = of(state.field(state.isRestoring() ? 0 : learners.get(index)));
+      each.number = state.field(each.number);
+      each.version = state.field(each.version);
+      each.life = state.field(each.life);
+      state.vector(each.vector);
+    }
   }
 
   /** Removes all peers and pools their vectors. */

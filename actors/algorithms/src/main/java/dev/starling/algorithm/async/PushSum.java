@@ -1,11 +1,9 @@
 package dev.starling.algorithm.async;
 
-import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
+import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 
 /**
  * Stochastic Gradient Push: learners push shares of their model and of a push-sum weight, which
@@ -144,7 +142,6 @@ public final class PushSum extends AsyncAlgorithm {
     given.clear();
     taken.markUnsure();
   }
-
 
   @Override
   protected void checkpoint(StateFields state) {

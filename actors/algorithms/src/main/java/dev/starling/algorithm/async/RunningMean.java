@@ -4,8 +4,6 @@ import dev.starling.algorithm.SavedPart;
 import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 
 /**
  * Online weighted mean of the local model, with weight 1, and the models received. The mean lives
@@ -26,7 +24,6 @@ final class RunningMean implements SavedPart {
   void reset() {
     weights = 1;
   }
-
 
   @Override
   public void checkpoint(StateFields state) {

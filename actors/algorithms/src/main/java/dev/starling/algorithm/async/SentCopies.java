@@ -4,8 +4,6 @@ import dev.starling.algorithm.SavedPart;
 import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.compress.Compressor;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 
 /**
  * Delta compression of models. Both ends of a link keep a copy x̂ of the sender's model. A message
@@ -108,7 +106,6 @@ final class SentCopies implements SavedPart {
     }
     return copy;
   }
-
 
   @Override
   public void checkpoint(StateFields state) {

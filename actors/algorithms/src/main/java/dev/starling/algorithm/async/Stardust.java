@@ -1,14 +1,12 @@
 package dev.starling.algorithm.async;
 
-import java.util.Arrays;
-import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.Setting;
+import dev.starling.algorithm.StateFields;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 
@@ -141,12 +139,11 @@ public final class Stardust extends NeighbourMixing {
     steps = 0;
   }
 
-
   @Override
   protected void checkpoint(StateFields state) {
-variance = state.field(variance);
-steps = state.field(steps);
-Arrays.setAll(sizes, slot -> state.field(sizes[slot]));
+    variance = state.field(variance);
+    steps = state.field(steps);
+    Arrays.setAll(sizes, slot -> state.field(sizes[slot]));
   }
 
   /** Returns the relative variance of the neighbours' moves; 0 if fewer than two have moved. */

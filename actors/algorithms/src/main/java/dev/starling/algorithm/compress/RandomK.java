@@ -13,7 +13,6 @@ import org.apache.commons.math3.util.ArithmeticUtils;
  */
 record RandomK(double share) implements Compressor {
 
-
   static int count(double share, int values) {
     return (int) Math.max(1, Math.round(share * values));
   }

@@ -11,7 +11,6 @@ import org.apache.commons.math3.util.KthSelector;
  */
 record TopK(double share) implements Compressor {
 
-
   @Override
   public int words(int values) {
     return 2 * RandomK.count(share, values);

@@ -1,15 +1,13 @@
 package dev.starling.algorithm.registry;
 
-import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.Contents;
 import dev.starling.algorithm.async.Outbox;
 import dev.starling.algorithm.custom.AlgorithmContext;
 import dev.starling.algorithm.custom.CustomAlgorithm;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import java.util.function.Function;
 
 /** The part of an adapter that the two kinds of users' classes without rounds share. */
@@ -69,9 +67,8 @@ abstract class MessageAdapter<T extends CustomAlgorithm> extends AsyncAlgorithm 
     delegate.reset();
   }
 
-
   @Override
   protected final void checkpoint(StateFields state) {
-state.part(delegate::save, delegate::restore);
+    state.part(delegate::save, delegate::restore);
   }
 }

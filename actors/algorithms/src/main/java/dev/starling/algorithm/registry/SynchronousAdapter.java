@@ -1,14 +1,12 @@
 package dev.starling.algorithm.registry;
 
-import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundMixing;
+import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.custom.AlgorithmContext;
 import dev.starling.algorithm.custom.SynchronousAlgorithm;
 import dev.starling.params.ParameterVector;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
 import java.util.List;
 import java.util.function.Function;
 
@@ -76,9 +74,8 @@ final class SynchronousAdapter extends RoundAlgorithm {
     delegate.reset();
   }
 
-
   @Override
   protected void checkpoint(StateFields state) {
-state.part(delegate::save, delegate::restore);
+    state.part(delegate::save, delegate::restore);
   }
 }

@@ -13,8 +13,6 @@ import java.util.List;
 record TrimmedMean(int byzantine) implements RobustRule {
   private static final int BLOCK = 1024;
 
-
-
   static TrimmedMean median() {
     return new TrimmedMean(Integer.MAX_VALUE);
   }

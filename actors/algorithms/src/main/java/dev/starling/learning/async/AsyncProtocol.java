@@ -1,30 +1,12 @@
 package dev.starling.learning.async;
 
 import dev.starling.algorithm.async.AsyncAlgorithm;
-import dev.starling.algorithm.async.Contents;
-import dev.starling.algorithm.async.CumulativeSums;
-import dev.starling.algorithm.async.Outbox;
-import dev.starling.learning.message.FrameKind;
-import dev.starling.learning.message.FrameValidator;
-import dev.starling.learning.message.FrameView;
-import dev.starling.learning.message.LearnerCounter;
-import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
-import dev.starling.learning.message.MessageOutbox;
-import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.SourceMetadata;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
-import dev.starling.learning.mixing.RoundTimeout;
 import dev.starling.learning.mixing.UpdateDrivenProtocol;
-import dev.starling.learning.mixing.WholeModel;
 import dev.starling.learning.settings.LearnerSettings;
-import dev.starling.params.Kernels;
-import dev.starling.params.StateReader;
-import dev.starling.params.StateWriter;
-import dev.starling.version.Version;
-import dev.starling.version.VersionVector;
 
 /**
  * The protocol for asynchronous (wait-free) algorithms. After each update the learner sends the

@@ -29,7 +29,6 @@ public final class CustomPushProtocol extends MessageProtocol {
     return sender.isSending();
   }
 
-
   @Override
   public void begin(int peer, long nowNs, LearnerEffects effects) {
     askedNs = nowNs;

@@ -1,6 +1,5 @@
 package dev.starling.learning.async;
 
-import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.Contents;
 import dev.starling.algorithm.async.CumulativeSums;
@@ -15,10 +14,10 @@ import dev.starling.learning.message.MessageOutbox;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.SourceMetadata;
 import dev.starling.learning.message.Wake;
+import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.learning.mixing.RoundTimeout;
-import dev.starling.learning.mixing.UpdateDrivenProtocol;
 import dev.starling.learning.mixing.WholeModel;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.params.Kernels;
@@ -82,14 +81,10 @@ abstract class MessageProtocol implements GossipProtocol {
     return sender.isBroken();
   }
 
-
-
   @Override
   public long sequence() {
     return sender.sequence();
   }
-
-
 
   @Override
   public boolean isSending() {
@@ -119,8 +114,6 @@ abstract class MessageProtocol implements GossipProtocol {
     timeout.hear(nowNs);
     askForWhole(nowNs, effects);
   }
-
-
 
   @Override
   public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
@@ -194,7 +187,6 @@ abstract class MessageProtocol implements GossipProtocol {
     sender.close();
   }
 
-
   /** Returns a limit with room for one message of each kind and one whole model per learner. */
   private int outboxLimit() {
     long most = (1L + algorithm.kinds()) * model.versions().origins().learners();
@@ -208,7 +200,6 @@ abstract class MessageProtocol implements GossipProtocol {
     kept.settle(effects);
     sender.sendNext(effects);
   }
-
 
   private Mixed takeFrame(FrameView frame, long nowNs, LearnerEffects effects) {
     IncomingMessage peerMessage = arriving.of(frame);

@@ -1,11 +1,8 @@
 package dev.starling.ops.command;
 
 import dev.starling.config.AlgorithmKeys;
-import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.text.AlgorithmsText;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -29,8 +26,7 @@ import picocli.CommandLine.Parameters;
       "  starling algorithms diloco",
       "  starling train --algorithm dsgd --topology exponential"
     })
-public final class AlgorithmsCommand implements Callable<Integer> {
-  private final Console console;
+public final class AlgorithmsCommand extends BaseCommand implements Runnable {
 
   @Parameters(
       arity = "0..1",
@@ -38,16 +34,11 @@ public final class AlgorithmsCommand implements Callable<Integer> {
       description = "Shows only this algorithm, which may be class:NAME.")
   private String name;
 
-  public AlgorithmsCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  public void run() {
     console.print(
         name == null
             ? AlgorithmsText.list()
             : AlgorithmsText.table(List.of(AlgorithmKeys.lookUp(name))));
-    return ExitCode.OK.number();
   }
 }

@@ -3,7 +3,6 @@ package dev.starling.ops.command;
 import dev.starling.data.text.TextCell;
 import dev.starling.federation.SiteRequest;
 import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.terminal.Console;
 import dev.starling.site.Approvals;
 import dev.starling.site.SiteDirectory;
 import dev.starling.site.SiteExports;
@@ -35,8 +34,7 @@ import picocli.CommandLine.Parameters;
       "  starling approve north",
       "  starling approve north 20261120-071500-seed7"
     })
-public final class ApproveCommand implements Callable<Integer> {
-  private final Console console;
+public final class ApproveCommand extends BaseCommand implements Callable<Integer> {
 
   @Parameters(index = "0", paramLabel = "DIR", description = "The site's directory.")
   private Path directory;
@@ -50,10 +48,6 @@ public final class ApproveCommand implements Callable<Integer> {
 
   @Option(names = "--deny", description = "Denies the request instead.")
   private boolean denies;
-
-  public ApproveCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public Integer call() throws IOException {

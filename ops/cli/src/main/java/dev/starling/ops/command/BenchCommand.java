@@ -2,7 +2,6 @@ package dev.starling.ops.command;
 
 import dev.starling.ops.bench.BenchRun;
 import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.terminal.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,10 +29,8 @@ import picocli.CommandLine.Parameters;
       ""
     },
     footer = {"", "Examples:", "  starling bench", "  starling bench virtual-time --rounds 9"})
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends BaseCommand implements Callable<Integer> {
   private static final String LIST = "list";
-
-  private final Console console;
 
   @Parameters(
       paramLabel = "NAME",
@@ -70,10 +67,6 @@ public final class BenchCommand implements Callable<Integer> {
           "Output directory for bench.txt, bench.csv and bench.svg. Default:" + " ${DEFAULT-VALUE}",
       defaultValue = "bench")
   private Path out;
-
-  public BenchCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public Integer call() throws IOException {

@@ -6,8 +6,6 @@ import dev.starling.cluster.tls.CertificateRequest;
 import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.Subject;
 import dev.starling.cluster.tls.TlsSettings;
-import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.terminal.Console;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,14 +37,8 @@ import picocli.CommandLine.Parameters;
       "  starling certificate sign north/tls.csr --authority ca \\",
       "      --name north --role site"
     })
-public final class CertificateCommand {
+public final class CertificateCommand extends BaseCommand {
   private static final int MAX_DAYS = 36_500;
-
-  private final Console console;
-
-  public CertificateCommand(Console console) {
-    this.console = console;
-  }
 
   static final class SubjectOptions {
     @Option(
@@ -72,7 +64,7 @@ public final class CertificateCommand {
       name = "authority",
       mixinStandardHelpOptions = true,
       header = "Creates a certificate authority: DIR/ca.key and DIR/ca.pem.")
-  int authority(
+  void authority(
       @Parameters(paramLabel = "DIR", description = "Directory of the new authority.")
           Path directory,
       @Option(
@@ -82,7 +74,7 @@ public final class CertificateCommand {
               description = "Validity in days. Default: ${DEFAULT-VALUE}.")
           int days) {
     CertificateAuthority.create(directory, now(), validity(days));
-    return say(
+    say(
         "wrote %s and %s; whoever has the key can admit sites, so keep it on this machine"
             .formatted(
                 directory.resolve(CertificateAuthority.KEY_FILE),
@@ -94,7 +86,7 @@ public final class CertificateCommand {
       mixinStandardHelpOptions = true,
       header = "Makes a key, DIR/tls.key, and a request to sign, DIR/tls.csr.",
       description = {"", "An existing key is kept, so the same command starts a renewal.", ""})
-  int request(
+  void request(
       @Parameters(paramLabel = "DIR", description = "Directory of the site or the submitter.")
           Path directory,
       @Mixin SubjectOptions options) {
@@ -102,7 +94,7 @@ public final class CertificateCommand {
     say(
         "wrote a request for %s, key fingerprint %s"
             .formatted(request.subject(), request.fingerprint()));
-    return say(
+    say(
         "send %s to the authority, and put the %s and %s that it returns into %s"
             .formatted(
                 directory.resolve(CertificateRequest.FILE),
@@ -121,7 +113,7 @@ public final class CertificateCommand {
             + " refused. Compare the printed fingerprint with the requester's.",
         ""
       })
-  int sign(
+  void sign(
       @Parameters(
               paramLabel = "FILE",
               description = "The request. For another name, such as a.csr, the result is a.pem.")
@@ -154,7 +146,7 @@ public final class CertificateCommand {
                 request.subject(),
                 LocalDate.ofInstant(expiry, ZoneOffset.UTC),
                 request.fingerprint()));
-    return say(
+    say(
         "return %s and %s to the requester"
             .formatted(certificate, file.resolveSibling(TlsSettings.AUTHORITY_FILE)));
   }
@@ -175,10 +167,5 @@ public final class CertificateCommand {
 
   private static Instant now() {
     return Instant.ofEpochMilli(SystemEpochClock.INSTANCE.time());
-  }
-
-  private int say(String line) {
-    console.println("starling: " + line);
-    return ExitCode.OK.number();
   }
 }

@@ -2,7 +2,6 @@ package dev.starling.ops.command;
 
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.options.ComparedRuns;
-import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.ComparisonPage;
 import dev.starling.ops.report.Plot;
 import dev.starling.ops.report.Plots;
@@ -13,26 +12,20 @@ import dev.starling.ops.runs.RunsTable;
 import dev.starling.ops.runs.SitesSummary;
 import dev.starling.ops.runs.SitesTable;
 import dev.starling.ops.runs.StoredRun;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.RunSummary;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code starling compare}: compares finished runs in a table and plots. */
 @Command(
@@ -56,17 +49,13 @@ import picocli.CommandLine.Spec;
       "  starling compare runs/a runs/b runs/c --x bytes --out comparison-of-three",
       "  starling compare runs/a runs/b --out a-and-b.html"
     })
-public final class CompareCommand implements Callable<Integer> {
+public final class CompareCommand extends BaseCommand implements Runnable {
   private static final int RUNS_MIN = 2;
 
   /** The most curves that a reader can distinguish in one plot. */
   private static final int RUNS_MAX = 8;
 
   private static final String PAGE = "comparison.html";
-
-  private final Console console;
-
-  @Spec private CommandSpec spec;
 
   @Parameters(
       paramLabel = "RUN",
@@ -101,12 +90,8 @@ public final class CompareCommand implements Callable<Integer> {
 
   private List<Path> folders;
 
-  public CompareCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  public void run() {
     if (typed.size() < RUNS_MIN || typed.size() > RUNS_MAX) {
       throw new ParameterException(
           spec.commandLine(),
@@ -152,7 +137,6 @@ public final class CompareCommand implements Callable<Integer> {
     if (!summaries.isEmpty()) {
       draw(summaries, series);
     }
-    return ExitCode.OK.number();
   }
 
   private void draw(List<RunSummary> summaries, List<MetricsSeries> series) {
@@ -163,11 +147,11 @@ public final class CompareCommand implements Callable<Integer> {
       plot = Plots.comparison(series, summaries.get(0).accuracy() != null, axis);
       if (plot.isPresent()) {
         String html = ComparisonPage.render(summaries, series, axis, command());
-        write(page, html.getBytes(StandardCharsets.UTF_8));
+        writeFile(page, html.getBytes(StandardCharsets.UTF_8));
       }
       if (plot.isPresent() && !alone) {
-        write(out.resolve(plot.get().name() + ".png"), plot.get().toPng());
-        write(
+        writeFile(out.resolve(plot.get().name() + ".png"), plot.get().toPng());
+        writeFile(
             out.resolve(plot.get().name() + ".svg"),
             plot.get().toSvg().getBytes(StandardCharsets.UTF_8));
       }
@@ -192,14 +176,5 @@ public final class CompareCommand implements Callable<Integer> {
         + String.join(" ", folders.stream().map(Path::toString).toList())
         + " --x "
         + axis.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static void write(Path file, byte[] bytes) {
-    try {
-      Files.createDirectories(file.getParent());
-      Files.write(file, bytes);
-    } catch (IOException fault) {
-      throw new UncheckedIOException("cannot write " + file + ": " + fault.getMessage(), fault);
-    }
   }
 }

@@ -1,10 +1,7 @@
 package dev.starling.ops.command;
 
 import dev.starling.config.ConfigReference;
-import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.text.AlgorithmsText;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /** {@code starling config}: prints every key that a configuration file or {@code --set} accepts. */
@@ -18,17 +15,11 @@ import picocli.CommandLine.Command;
           + " FILE', or set single keys with --set.",
       ""
     })
-public final class ConfigCommand implements Callable<Integer> {
-  private final Console console;
-
-  public ConfigCommand(Console console) {
-    this.console = console;
-  }
+public final class ConfigCommand extends BaseCommand implements Runnable {
 
   @Override
-  public Integer call() {
+  public void run() {
     console.print(ConfigReference.hocon());
     console.print(AlgorithmsText.configComments());
-    return ExitCode.OK.number();
   }
 }

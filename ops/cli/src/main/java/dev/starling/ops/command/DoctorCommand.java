@@ -24,7 +24,6 @@ import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.TlsOptions;
 import dev.starling.ops.options.TransportOptions;
 import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.platform.Platform;
 import java.nio.file.Path;
@@ -57,10 +56,8 @@ import picocli.CommandLine.Option;
       "  starling doctor --bind 192.168.1.10 --port 25520",
       "  starling doctor --bind 192.168.1.10 --join 192.168.1.11,192.168.1.12"
     })
-public final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand extends BaseCommand implements Callable<Integer> {
   private static final int MAX_PORT = 65_535;
-
-  private final Console console;
 
   @Option(
       names = "--bind",
@@ -128,16 +125,11 @@ public final class DoctorCommand implements Callable<Integer> {
       defaultValue = "text")
   private OutputFormat format;
 
-  public DoctorCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public Integer call() {
     Check.within("--port", port, 1, NodePorts.MAX_CONTROL);
-    if (lanes != null && (lanes < 1 || lanes > NodeSettings.MAX_LANES)) {
-      throw new IllegalArgumentException(
-          "--lanes must lie in [1, " + NodeSettings.MAX_LANES + "], was " + lanes);
+    if (lanes != null) {
+      Check.within("--lanes", lanes, 1, NodeSettings.MAX_LANES);
     }
     int udpPort = dataPort == null ? NodePorts.data(port) : dataPort;
     Check.within("--data-port", udpPort, 1, MAX_PORT);

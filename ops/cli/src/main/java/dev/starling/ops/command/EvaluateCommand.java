@@ -11,12 +11,10 @@ import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.ops.predict.PermutationImportance;
-import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.sites.SiteSelection;
 import dev.starling.ops.sites.SitesOutput;
 import dev.starling.ops.sites.SitesQueries;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.text.ScoreText;
 import dev.starling.saved.SavedModel;
@@ -30,13 +28,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code starling evaluate}: evaluates a saved model on a data set. */
 @Command(
@@ -58,8 +53,7 @@ import picocli.CommandLine.Spec;
       "  starling evaluate model.npy --data fashion-mini --model mlp:64 --part validation",
       "  starling evaluate together --cluster 10.0.0.1 --sites --tls alice"
     })
-public final class EvaluateCommand implements Callable<Integer> {
-  private final Console console;
+public final class EvaluateCommand extends BaseCommand implements Runnable {
 
   @Parameters(
       paramLabel = "MODEL",
@@ -143,17 +137,13 @@ public final class EvaluateCommand implements Callable<Integer> {
 
   @Mixin private ClusterOption cluster;
   @Mixin private SiteSelectionOptions selection;
-  @Spec private CommandSpec spec;
-
-  public EvaluateCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
-  public Integer call() {
+  public void run() {
     JvmFlags.require();
     if (isAtSites) {
-      return evaluateAtSites();
+      evaluateAtSites();
+      return;
     }
     SiteSelectionOptions.refuse(spec, "needs --sites", ClusterOption.NAMES);
     selection.requireUnused();
@@ -175,10 +165,9 @@ public final class EvaluateCommand implements Callable<Integer> {
     if (stepSize != null) {
       printCurvature(evaluated.model(), evaluated.samples());
     }
-    return ExitCode.OK.number();
   }
 
-  private int evaluateAtSites() {
+  private void evaluateAtSites() {
     SiteSelectionOptions.refuse(
         spec,
         "cannot be combined with --sites: each site reads its own test.csv under the model's schema",
@@ -199,7 +188,6 @@ public final class EvaluateCommand implements Callable<Integer> {
               sites, selected, new SitesOutput(console, format == OutputFormat.JSON, false))
           .evaluate(saved);
     }
-    return ExitCode.OK.number();
   }
 
   private void printScores(SavedModel saved, DataSet samples) {

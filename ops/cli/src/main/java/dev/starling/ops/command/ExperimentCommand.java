@@ -5,7 +5,6 @@ import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.experiment.ExperimentRun;
 import dev.starling.ops.report.experiment.ResultsPage;
 import dev.starling.ops.results.KernelRecord;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.ShellWord;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
@@ -107,12 +106,10 @@ import picocli.CommandLine.Parameters;
       "  starling experiment mine.conf --jobs 4",
       "  starling experiment all"
     })
-public final class ExperimentCommand implements Callable<Integer> {
+public final class ExperimentCommand extends BaseCommand implements Callable<Integer> {
   private static final String LIST = "list";
   private static final String ALL = "all";
   private static final String RUNS = "runs";
-
-  private final Console console;
 
   @Parameters(
       paramLabel = "NAME|FILE|list|all",
@@ -149,10 +146,6 @@ public final class ExperimentCommand implements Callable<Integer> {
           "Output directory. Default: runs/NAME; with 'all', one directory per experiment"
               + " in runs.")
   private Path out;
-
-  public ExperimentCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

@@ -5,7 +5,6 @@ import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.sites.SitesOutput;
 import dev.starling.ops.sites.SitesRun;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,8 +30,7 @@ import picocli.CommandLine.Parameters;
       "Example:",
       "  starling fetch 20261120-071500-seed7 --cluster 10.0.0.2 --tls alice"
     })
-public final class FetchCommand implements Callable<Integer> {
-  private final Console console;
+public final class FetchCommand extends BaseCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "RUN_ID",
@@ -53,10 +51,6 @@ public final class FetchCommand implements Callable<Integer> {
       description = "json: prints sites.json and nothing else on standard output.",
       defaultValue = "text")
   private OutputFormat format;
-
-  public FetchCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public Integer call() {

@@ -8,19 +8,12 @@ import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
 import dev.starling.ops.local.LocalCluster;
 import dev.starling.ops.local.LocalTrainer;
-import dev.starling.ops.options.TrainOptions;
-import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.resume.RunStorage;
-import dev.starling.ops.terminal.Console;
-import dev.starling.ops.training.TrainingRun;
-import dev.starling.ops.web.RunPage;
 import dev.starling.run.shard.TableWorkers;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code starling local}: trains one run on a temporary cluster of JVMs on this machine. */
@@ -41,13 +34,8 @@ import picocli.CommandLine.Option;
       "  starling local --jvms 3 --learners 48",
       "  starling local --jvms 2 --learners 32 --clock paced --update-rate 20 --seconds 30"
     })
-public final class LocalCommand implements Callable<Integer> {
+public final class LocalCommand extends TrainingCommand {
   private static final int MAX_JVMS = 64;
-
-  private final Console console;
-  private final Interruption interruption;
-
-  @Mixin private TrainOptions options;
 
   @Option(
       names = "--jvms",
@@ -55,11 +43,6 @@ public final class LocalCommand implements Callable<Integer> {
       defaultValue = "2",
       description = "Number of JVMs. Default: ${DEFAULT-VALUE}.")
   private int jvms;
-
-  public LocalCommand(Console console, Interruption interruption) {
-    this.console = console;
-    this.interruption = interruption;
-  }
 
   @Override
   public Integer call() throws InterruptedException {
@@ -85,14 +68,7 @@ public final class LocalCommand implements Callable<Integer> {
         LocalCluster.Plan.of(jvms, request.run(), config.lanes(), driverParent);
     plan.notes().forEach(console::note);
     try (LocalTrainer trainer = new LocalTrainer(plan, request, console, interruption)) {
-      return new TrainingRun(
-              request,
-              trainer,
-              () -> RunPage.open(request, console, interruption),
-              console,
-              interruption)
-          .execute()
-          .number();
+      return newRun(request, trainer).execute().number();
     }
   }
 }

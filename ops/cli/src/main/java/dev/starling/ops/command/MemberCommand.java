@@ -19,8 +19,6 @@ import dev.starling.ops.options.TransportOptions;
 import dev.starling.ops.options.WebOption;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Failure;
-import dev.starling.ops.process.Interruption;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.web.ClusterPage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,9 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code starling member}: the node of a training loop in another process. */
 @Command(
@@ -48,11 +44,9 @@ import picocli.CommandLine.Spec;
       ""
     },
     abbreviateSynopsis = true)
-public final class MemberCommand implements Callable<Integer> {
+public final class MemberCommand extends BaseCommand implements Callable<Integer> {
   private static final String AUTO = "auto";
 
-  private final Interruption interruption;
-  private final MemberEvents events;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private boolean hasJoined;
 
@@ -169,20 +163,15 @@ public final class MemberCommand implements Callable<Integer> {
       description = "Directory for the media driver's files. Default: /dev/shm.")
   private Path aeronDirectory = EmbeddedDriver.defaultParent();
 
-  @Spec private CommandSpec command;
   @Mixin private TransportOptions transport;
   @Mixin private WebOption web;
   @Mixin private TlsOptions tls;
 
-  public MemberCommand(Console console, Interruption interruption) {
-    this.interruption = interruption;
-    events = new MemberEvents(console.result());
-  }
-
   @Override
   public Integer call() throws IOException {
+    MemberEvents events = new MemberEvents(console.result());
     try {
-      serve(settings(), LayoutJson.read(System.in));
+      serve(settings(), LayoutJson.read(System.in), events);
       return ExitCode.OK.number();
     } catch (IOException | RuntimeException | LinkageError fault) {
       if (hasJoined) {
@@ -190,12 +179,12 @@ public final class MemberCommand implements Callable<Integer> {
       }
       // The trainer raises the error, so standard error does not repeat it.
       Failure failure = Failure.of(fault);
-      events.error(new Failure(failure.code(), OptionNames.in(failure.line(), command)));
+      events.error(new Failure(failure.code(), OptionNames.in(failure.line(), spec)));
       return failure.code().number();
     }
   }
 
-  private void serve(GroupSettings settings, TensorLayout layout) {
+  private void serve(GroupSettings settings, TensorLayout layout, MemberEvents events) {
     interruption.answerWith(() -> stopped.complete(null));
     ParentWatch.start(System.in, interruption);
     if (parent != null) {

@@ -38,10 +38,8 @@ import dev.starling.ops.options.TimelineOption;
 import dev.starling.ops.options.TlsOptions;
 import dev.starling.ops.options.TransportOptions;
 import dev.starling.ops.options.WebOption;
-import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.sites.RunningSite;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.TimelineOutput;
 import dev.starling.ops.web.ClusterPage;
 import dev.starling.site.SiteDirectory;
@@ -55,9 +53,7 @@ import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code starling node}: runs one node of a long-running cluster until it is stopped. */
 @Command(
@@ -87,7 +83,7 @@ import picocli.CommandLine.Spec;
       "Ctrl-C leaves the cluster gracefully and moves the node's learners to other"
           + " nodes. A second Ctrl-C exits immediately."
     })
-public final class NodeCommand implements Callable<Integer> {
+public final class NodeCommand extends BaseCommand implements Callable<Integer> {
   private static final List<String> IDLE_AT_A_SITE =
       List.of(
           "--data-port",
@@ -100,9 +96,6 @@ public final class NodeCommand implements Callable<Integer> {
           "--timeline",
           "--data-cache",
           "--data-cache-size");
-
-  private final Console console;
-  private final Interruption interruption;
 
   @Option(
       names = "--bind",
@@ -225,8 +218,6 @@ public final class NodeCommand implements Callable<Integer> {
               + " rejoin the larger. Default: ${DEFAULT-VALUE}.")
   private OnSplit onSplit;
 
-  @Spec private CommandSpec spec;
-
   @Mixin private TransportOptions transport;
 
   @Option(
@@ -269,11 +260,6 @@ public final class NodeCommand implements Callable<Integer> {
   private LocalParent.Entry localEntry;
 
   private final LocalParent parent = new LocalParent();
-
-  public NodeCommand(Console console, Interruption interruption) {
-    this.console = console;
-    this.interruption = interruption;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

@@ -13,9 +13,7 @@ import dev.starling.ops.predict.Predictions;
 import dev.starling.ops.predict.ResultStream;
 import dev.starling.ops.predict.Threshold;
 import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.StandardOutput;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.saved.SavedModel;
 import java.io.IOException;
@@ -58,11 +56,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Other programs can use the run's model.onnx instead."
     })
-public final class PredictCommand implements Callable<Integer> {
+public final class PredictCommand extends BaseCommand implements Callable<Integer> {
   private static final String STANDARD_INPUT = "-";
-
-  private final Console console;
-  private final Interruption interruption;
 
   @Parameters(
       index = "0",
@@ -122,11 +117,6 @@ public final class PredictCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description = "Character encoding of the file, if the detected one is wrong.")
   private String encoding = "";
-
-  public PredictCommand(Console console, Interruption interruption) {
-    this.interruption = interruption;
-    this.console = console;
-  }
 
   @Override
   public Integer call() throws IOException {

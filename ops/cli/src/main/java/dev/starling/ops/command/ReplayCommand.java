@@ -3,11 +3,9 @@ package dev.starling.ops.command;
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.results.KernelRecord;
 import dev.starling.ops.results.RunHashes;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.WorkProgress;
 import dev.starling.ops.training.VirtualTrainer;
 import dev.starling.run.RunAssembly;
@@ -46,23 +44,15 @@ import picocli.CommandLine.Parameters;
       "Exits with code 0 if everything matches, and 1 otherwise.",
       ""
     })
-public final class ReplayCommand implements Callable<Integer> {
+public final class ReplayCommand extends BaseCommand implements Callable<Integer> {
   private static final String VIRTUAL = "virtual";
   private static final String INTERRUPTED = "interrupted";
-
-  private final Console console;
-  private final Interruption interruption;
 
   @Parameters(paramLabel = "RUN_DIR", description = "The directory of a run.")
   private Path folder;
 
   @Option(names = "--quiet", description = "Prints the comparison only.")
   private boolean quiet;
-
-  public ReplayCommand(Console console, Interruption interruption) {
-    this.console = console;
-    this.interruption = interruption;
-  }
 
   @Override
   public Integer call() {

@@ -1,15 +1,12 @@
 package dev.starling.ops.command;
 
 import dev.starling.ops.options.WebOption;
-import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.process.Interruption;
 import dev.starling.ops.runs.RunStore;
 import dev.starling.ops.runs.RunsJson;
 import dev.starling.ops.runs.RunsTable;
 import dev.starling.ops.runs.SitesSummary;
 import dev.starling.ops.runs.SitesTable;
 import dev.starling.ops.runs.StoredRun;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.text.ProblemText;
 import dev.starling.ops.text.SummaryText;
@@ -27,7 +24,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,9 +52,7 @@ import picocli.CommandLine.ScopeType;
       "  starling runs rm 182433",
       "  starling compare plants 182433"
     })
-public final class RunsCommand implements Callable<Integer> {
-  private final Console console;
-  private final Interruption interruption;
+public final class RunsCommand extends BaseCommand implements Runnable {
 
   @Option(
       names = "--in",
@@ -74,14 +68,9 @@ public final class RunsCommand implements Callable<Integer> {
       description = "json: machine-readable output with the keys of summary.json.")
   private OutputFormat format = OutputFormat.TEXT;
 
-  public RunsCommand(Console console, Interruption interruption) {
-    this.interruption = interruption;
-    this.console = console;
-  }
-
   /** Lists the runs. */
   @Override
-  public Integer call() {
+  public void run() {
     List<StoredRun> runs = store().all();
     if (format == OutputFormat.JSON) {
       console.print(RunsJson.list(runs));
@@ -90,7 +79,6 @@ public final class RunsCommand implements Callable<Integer> {
     } else {
       console.print(RunsTable.of(runs));
     }
-    return ExitCode.OK.number();
   }
 
   /** Prints the results of one run as they were printed at its end. */
@@ -98,7 +86,7 @@ public final class RunsCommand implements Callable<Integer> {
       name = "show",
       mixinStandardHelpOptions = true,
       header = "Prints the summary of a stored run.")
-  int show(
+  void show(
       @Parameters(
               paramLabel = "RUN",
               arity = "0..1",
@@ -116,7 +104,8 @@ public final class RunsCommand implements Callable<Integer> {
         throw new IllegalArgumentException(
             directory + " is a run among sites, which has no metrics to serve: leave out --web");
       }
-      return show(stored, stored.amongSites().get());
+      show(stored, stored.amongSites().get());
+      return;
     }
     RunDirectory run = RunDirectory.open(directory);
     RunSummary summary = run.readSummary();
@@ -131,17 +120,15 @@ public final class RunsCommand implements Callable<Integer> {
     if (web.address().isPresent()) {
       serve(web.address().get(), run, summary);
     }
-    return ExitCode.OK.number();
   }
 
-  private int show(StoredRun run, SitesSummary sites) {
+  private void show(StoredRun run, SitesSummary sites) {
     if (format == OutputFormat.JSON) {
       console.println(sites.json().toPrettyString());
     } else {
       console.print(SitesTable.ofRun(run.name(), sites));
       console.println("results     " + run.directory());
     }
-    return ExitCode.OK.number();
   }
 
   private void serve(InetSocketAddress address, RunDirectory run, RunSummary summary)
@@ -163,7 +150,7 @@ public final class RunsCommand implements Callable<Integer> {
       name = "rm",
       mixinStandardHelpOptions = true,
       header = "Deletes runs, including their models and all other files in their directories.")
-  int remove(
+  void remove(
       @Parameters(
               paramLabel = "RUN",
               arity = "1..*",
@@ -195,7 +182,6 @@ public final class RunsCommand implements Callable<Integer> {
     if (format == OutputFormat.JSON) {
       console.print(RunsJson.list(runs));
     }
-    return ExitCode.OK.number();
   }
 
   private StoredRun removable(String name) {

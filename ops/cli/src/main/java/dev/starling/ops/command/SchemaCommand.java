@@ -17,12 +17,10 @@ import dev.starling.data.text.TextCell;
 import dev.starling.keys.Keys;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
-import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.sites.SiteSelection;
 import dev.starling.ops.sites.SitesOutput;
 import dev.starling.ops.sites.SitesQueries;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.policy.SitePolicy;
 import dev.starling.saved.IoErrors;
@@ -37,14 +35,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code starling schema}: proposes a schema for a table, or checks a table against one. */
 @Command(
@@ -65,8 +60,7 @@ import picocli.CommandLine.Spec;
       "  starling schema my-site --check schema.json",
       "  starling schema --cluster 10.0.0.1 --sites --target disease --tls alice"
     })
-public final class SchemaCommand implements Callable<Integer> {
-  private final Console console;
+public final class SchemaCommand extends BaseCommand implements Runnable {
 
   @Parameters(
       paramLabel = "FILE|DIR",
@@ -140,17 +134,13 @@ public final class SchemaCommand implements Callable<Integer> {
 
   @Mixin private ClusterOption cluster;
   @Mixin private SiteSelectionOptions selection;
-  @Spec private CommandSpec spec;
-
-  public SchemaCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
-  public Integer call() {
+  public void run() {
     requireValidOptions();
     if (isAtSites) {
-      return mergeAtSites();
+      mergeAtSites();
+      return;
     }
     SiteSelectionOptions.refuse(spec, "needs --sites", ClusterOption.NAMES);
     SiteSelectionOptions.refuse(spec, "needs --sites", List.of("--format"));
@@ -172,10 +162,9 @@ public final class SchemaCommand implements Callable<Integer> {
     } else {
       check(tables, SchemaJson.read(check));
     }
-    return ExitCode.OK.number();
   }
 
-  private int mergeAtSites() {
+  private void mergeAtSites() {
     SiteSelectionOptions.refuse(
         spec,
         "cannot be combined with --sites: each site applies its own policy",
@@ -205,7 +194,6 @@ public final class SchemaCommand implements Callable<Integer> {
         write(SchemaJson.write(merged.schema()));
       }
     }
-    return ExitCode.OK.number();
   }
 
   private void requireValidOptions() {

@@ -1,19 +1,12 @@
 package dev.starling.ops.command;
 
 import dev.starling.config.RunCommand;
-import dev.starling.ops.options.TrainOptions;
-import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.Trainer;
-import dev.starling.ops.training.TrainingRun;
 import dev.starling.ops.training.VirtualTrainer;
-import dev.starling.ops.web.RunPage;
 import dev.starling.sim.VirtualOptions;
 import dev.starling.sim.VirtualOptionsReader;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code starling simulate}: runs the same training as {@code train}, but in virtual time. */
 @Command(
@@ -45,16 +38,7 @@ import picocli.CommandLine.Mixin;
       "Ctrl-C stops training and writes the results. A second Ctrl-C exits immediately.",
       "List all configuration keys with: starling config"
     })
-public final class SimulateCommand implements Callable<Integer> {
-  private final Console console;
-  private final Interruption interruption;
-
-  @Mixin private TrainOptions options;
-
-  public SimulateCommand(Console console, Interruption interruption) {
-    this.console = console;
-    this.interruption = interruption;
-  }
+public final class SimulateCommand extends TrainingCommand {
 
   @Override
   public Integer call() throws InterruptedException {
@@ -66,13 +50,6 @@ public final class SimulateCommand implements Callable<Integer> {
     TrainRequest request = options.request(console, RunCommand.SIMULATE);
     VirtualOptions virtual = VirtualOptionsReader.read(request.config().virtual(), request.run());
     Trainer trainer = new VirtualTrainer(request, virtual, console, interruption);
-    return new TrainingRun(
-            request,
-            trainer,
-            () -> RunPage.open(request, console, interruption),
-            console,
-            interruption)
-        .execute()
-        .number();
+    return newRun(request, trainer).execute().number();
   }
 }

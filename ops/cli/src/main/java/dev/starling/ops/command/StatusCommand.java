@@ -7,9 +7,7 @@ import dev.starling.ops.nodes.StatusText;
 import dev.starling.ops.nodes.WatchedCluster;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.process.Interruption;
 import dev.starling.ops.sites.KnownSites;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -24,11 +22,8 @@ import picocli.CommandLine.Option;
     name = "status",
     header = "Shows the nodes of a cluster and the progress of its run.",
     abbreviateSynopsis = true)
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends BaseCommand implements Callable<Integer> {
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
-
-  private final Console console;
-  private final Interruption interruption;
 
   @Mixin private ClusterOption cluster;
 
@@ -41,11 +36,6 @@ public final class StatusCommand implements Callable<Integer> {
       description = "json: machine-readable output; with --watch, one line per second.",
       defaultValue = "text")
   private OutputFormat format;
-
-  public StatusCommand(Console console, Interruption interruption) {
-    this.console = console;
-    this.interruption = interruption;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

@@ -6,14 +6,11 @@ import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.ops.nodes.LeavingNode;
 import dev.starling.ops.options.ClusterOption;
-import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.sites.KnownSites;
-import dev.starling.ops.terminal.Console;
 import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.concurrent.Callable;
 import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -33,8 +30,7 @@ import picocli.CommandLine.Option;
       ""
     },
     abbreviateSynopsis = true)
-public final class StopCommand implements Callable<Integer> {
-  private final Console console;
+public final class StopCommand extends BaseCommand implements Runnable {
 
   @Mixin private ClusterOption cluster;
 
@@ -53,12 +49,8 @@ public final class StopCommand implements Callable<Integer> {
     private boolean allNodes;
   }
 
-  public StopCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  public void run() {
     try (ClusterClient client = cluster.connect()) {
       client.onWait(() -> console.people().println(ClusterOption.WAITING));
       ClusterStatus status = client.awaitCoordinator();
@@ -86,7 +78,6 @@ public final class StopCommand implements Callable<Integer> {
     } catch (SiteFoundException site) {
       stopAmongSites();
     }
-    return ExitCode.OK.number();
   }
 
   private void stopAmongSites() {
@@ -139,9 +130,5 @@ public final class StopCommand implements Callable<Integer> {
                         + "'; the nodes are: "
                         + String.join(
                             ", ", status.nodes().stream().map(NodeStatus::name).toList())));
-  }
-
-  private void say(String line) {
-    console.println("starling: " + line);
   }
 }

@@ -2,10 +2,8 @@ package dev.starling.ops.command;
 
 import dev.starling.check.Check;
 import dev.starling.config.RunConfig;
-import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.GraphPlot;
 import dev.starling.ops.report.Plot;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.text.StalenessForecast;
 import dev.starling.ops.text.TopologyText;
@@ -15,15 +13,11 @@ import dev.starling.topology.ExactMean;
 import dev.starling.topology.GraphFacts;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -62,8 +56,7 @@ import picocli.CommandLine.Parameters;
       "  starling topology ring --learners 12 --staleness-target 2 --update-rate 20",
       "  starling topology edges:friends.csv --learners 12 --format json"
     })
-public final class TopologyCommand implements Callable<Integer> {
-  private final Console console;
+public final class TopologyCommand extends BaseCommand implements Runnable {
 
   @Parameters(
       arity = "0..1",
@@ -120,15 +113,11 @@ public final class TopologyCommand implements Callable<Integer> {
               + " learners: FILE.svg or FILE.png.")
   private Path out;
 
-  public TopologyCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  public void run() {
     if (name == null) {
       console.print(TopologyText.list(Topologies.forms()));
-      return ExitCode.OK.number();
+      return;
     }
     Check.above("--staleness-target", stalenessTarget, 0);
     Check.above("--update-rate", updateRate, 0);
@@ -148,7 +137,6 @@ public final class TopologyCommand implements Callable<Integer> {
             ? TopologyText.json(name, size, facts, forecast) + "\n"
             : TopologyText.of(name, size, facts, forecast));
     plot.ifPresent(this::write);
-    return ExitCode.OK.number();
   }
 
   private Plot plot(Topology topology) {
@@ -169,13 +157,7 @@ public final class TopologyCommand implements Callable<Integer> {
   }
 
   private void write(Plot plot) {
-    byte[] picture = isSvg() ? plot.toSvg().getBytes(StandardCharsets.UTF_8) : plot.toPng();
-    try {
-      Files.createDirectories(out.toAbsolutePath().getParent());
-      Files.write(out, picture);
-    } catch (IOException fault) {
-      throw new UncheckedIOException("cannot write " + out + ": " + fault.getMessage(), fault);
-    }
+    writeFile(out, isSvg() ? plot.toSvg().getBytes(StandardCharsets.UTF_8) : plot.toPng());
     console.people().println("plot        " + out);
   }
 }

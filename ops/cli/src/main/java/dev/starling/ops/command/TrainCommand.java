@@ -23,9 +23,7 @@ import dev.starling.keys.Keys;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
 import dev.starling.ops.options.TlsOptions;
-import dev.starling.ops.options.TrainOptions;
 import dev.starling.ops.process.ExitCode;
-import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.request.TrainRequest;
@@ -33,7 +31,6 @@ import dev.starling.ops.resume.RunStorage;
 import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.sites.SitesRequest;
 import dev.starling.ops.sites.SitesRun;
-import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.ClusterStorage;
 import dev.starling.ops.training.ClusterTrainer;
 import dev.starling.ops.training.ControlTls;
@@ -41,14 +38,12 @@ import dev.starling.ops.training.FollowingTrainer;
 import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
-import dev.starling.ops.web.RunPage;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.shard.TableWorkers;
 import java.net.ConnectException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
@@ -93,11 +88,7 @@ import picocli.CommandLine.Option;
       "Ctrl-C stops training and writes the results. A second Ctrl-C exits immediately.",
       "List all configuration keys with: starling config"
     })
-public final class TrainCommand implements Callable<Integer> {
-  private final Console console;
-  private final Interruption interruption;
-
-  @Mixin private TrainOptions options;
+public final class TrainCommand extends TrainingCommand {
 
   @Mixin private SiteSelectionOptions selection;
 
@@ -183,11 +174,6 @@ public final class TrainCommand implements Callable<Integer> {
       }
       return client;
     }
-  }
-
-  public TrainCommand(Console console, Interruption interruption) {
-    this.console = console;
-    this.interruption = interruption;
   }
 
   @Override
@@ -439,13 +425,7 @@ public final class TrainCommand implements Callable<Integer> {
   }
 
   private int train(TrainRequest request, Trainer trainer) throws InterruptedException {
-    TrainingRun run =
-        new TrainingRun(
-            withSender(request),
-            trainer,
-            () -> RunPage.open(request, console, interruption),
-            console,
-            interruption);
+    TrainingRun run = newRun(withSender(request), trainer);
     if (standing != null) {
       run.nameCluster(ClusterOption.text(standing.node, standing.name));
     }

@@ -2,6 +2,7 @@ package dev.starling.ops.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -41,7 +42,8 @@ class ExperimentCommandTest {
     PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
 
     int exit =
-        new CommandLine(new ExperimentCommand(new Console(out, out, 0)))
+        new CommandLine(
+                new ExperimentCommand().attach(new Console(out, out, 0), Interruption.none()))
             .execute(
                 "algorithms",
                 "--seeds=2",

@@ -12,8 +12,13 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/** Waits for a node's graceful leave by polling the remaining nodes. Not thread-safe. */
-public final class LeavingNode {
+/**
+ * Waits for a node's graceful leave by polling the remaining nodes. Not thread-safe.
+ *
+ * @param node the leaving node
+ * @param others a client connected to a node that stays
+ */
+public record LeavingNode(NodeStatus node, ClusterClient others, NanoClock clock) {
   private static final long MAX_LEAVING_NS = TimeUnit.SECONDS.toNanos(60);
 
   /**
@@ -22,20 +27,6 @@ public final class LeavingNode {
   private static final long MAX_MOVING_NS = TimeUnit.SECONDS.toNanos(15);
 
   private static final long CHECK_MS = 200;
-
-  private final NodeStatus node;
-  private final ClusterClient others;
-  private final NanoClock clock;
-
-  /**
-   * @param node the leaving node
-   * @param others a client connected to a node that stays
-   */
-  public LeavingNode(NodeStatus node, ClusterClient others, NanoClock clock) {
-    this.node = node;
-    this.others = others;
-    this.clock = clock;
-  }
 
   /**
    * Blocks until the node has left or the wait times out, and returns a one-line report on the node

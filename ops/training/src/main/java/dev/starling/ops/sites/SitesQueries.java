@@ -39,18 +39,8 @@ import org.agrona.concurrent.SystemEpochClock;
  * <p>A site with a privacy budget refuses statistics, and evaluates only if {@code privacy.public}
  * lists {@code scores}.
  */
-public final class SitesQueries {
+public record SitesQueries(KnownSites known, SiteSelection selection, SitesOutput output) {
   private static final int MAX_SHOWN_CATEGORIES = 6;
-
-  private final KnownSites known;
-  private final SiteSelection selection;
-  private final SitesOutput output;
-
-  public SitesQueries(KnownSites known, SiteSelection selection, SitesOutput output) {
-    this.known = known;
-    this.selection = selection;
-    this.output = output;
-  }
 
   /**
    * Returns an id that differs from that of a request in the same second, whose approval it must

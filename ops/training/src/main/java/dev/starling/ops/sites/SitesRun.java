@@ -27,16 +27,8 @@ import java.util.SortedMap;
 import org.agrona.concurrent.SystemEpochClock;
 
 /** Drives a run among sites from the survey to the submitter's run directory. Not thread-safe. */
-public final class SitesRun {
+public record SitesRun(KnownSites known, SitesOutput output) {
   private static final String CANNOT_START = "the run cannot start";
-
-  private final KnownSites known;
-  private final SitesOutput output;
-
-  public SitesRun(KnownSites known, SitesOutput output) {
-    this.known = known;
-    this.output = output;
-  }
 
   /**
    * Trains, then writes and prints the results.

@@ -27,26 +27,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/** Trains in real time on an embedded node, which is shut down afterwards. Not thread-safe. */
-public final class ClusterTrainer implements Trainer {
-  private final TrainRequest request;
-  private final Console console;
-  private final Interruption interruption;
-  private final Optional<EarlyActorSystem> early;
-
-  /**
-   * @param early the result of {@link #startEarly}, if it was called; the caller closes it
-   */
-  public ClusterTrainer(
-      TrainRequest request,
-      Optional<EarlyActorSystem> early,
-      Console console,
-      Interruption interruption) {
-    this.early = early;
-    this.request = request;
-    this.console = console;
-    this.interruption = interruption;
-  }
+/**
+ * Trains in real time on an embedded node, which is shut down afterwards. Not thread-safe.
+ *
+ * @param early the result of {@link #startEarly}, if it was called; the caller closes it
+ */
+public record ClusterTrainer(
+    TrainRequest request,
+    Optional<EarlyActorSystem> early,
+    Console console,
+    Interruption interruption)
+    implements Trainer {
 
   /** Begins the part of the node's start that does not depend on the data. */
   public static EarlyActorSystem startEarly(RunConfig config) {

@@ -19,19 +19,9 @@ import dev.starling.sim.VirtualRunListener;
 import java.util.function.Consumer;
 
 /** Trains in virtual time, on the calling thread. Not thread-safe. */
-public final class VirtualTrainer implements Trainer {
-  private final TrainRequest request;
-  private final VirtualOptions options;
-  private final Console console;
-  private final Interruption interruption;
-
-  public VirtualTrainer(
-      TrainRequest request, VirtualOptions options, Console console, Interruption interruption) {
-    this.request = request;
-    this.options = options;
-    this.console = console;
-    this.interruption = interruption;
-  }
+public record VirtualTrainer(
+    TrainRequest request, VirtualOptions options, Console console, Interruption interruption)
+    implements Trainer {
 
   @Override
   public void train(

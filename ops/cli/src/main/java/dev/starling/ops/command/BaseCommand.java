@@ -1,0 +1,39 @@
+package dev.starling.ops.command;
+
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.terminal.Console;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** What every subcommand has besides its options: its console, Ctrl-C and its own definition. */
+public abstract class BaseCommand {
+  Console console;
+  Interruption interruption;
+  @Spec CommandSpec spec;
+
+  /** Connects the command to its process; must be called before it runs. */
+  public final BaseCommand attach(Console output, Interruption ctrlC) {
+    console = output;
+    interruption = ctrlC;
+    return this;
+  }
+
+  /** Reports on standard output what the command has done. */
+  final void say(String line) {
+    console.println("starling: " + line);
+  }
+
+  /** Writes a file, and creates its directory if necessary. */
+  static void writeFile(Path file, byte[] bytes) {
+    try {
+      Files.createDirectories(file.toAbsolutePath().getParent());
+      Files.write(file, bytes);
+    } catch (IOException fault) {
+      throw new UncheckedIOException("cannot write " + file + ": " + fault.getMessage(), fault);
+    }
+  }
+}
