@@ -62,7 +62,7 @@ final class SharedProgress {
       recount(updatesBefore, counted);
       offset = Math.max(offset, floor * heard - counted);
     }
-    return Math.max(floor, (double) (offset + counted) / heard);
+    return Math.max((double) floor, (double) (offset + counted) / heard);
   }
 
   /**

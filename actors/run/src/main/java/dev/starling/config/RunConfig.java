@@ -7,6 +7,8 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Setting;
 import dev.starling.baseline.BaselineCache;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.run.RunDescription;
@@ -76,6 +78,19 @@ public final class RunConfig {
    * @throws RunConfigException with a one-line message if the configuration is invalid
    */
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
+    RunConfig config = loadToEvaluate(file, overrides);
+    if (SourceSpec.parse(config.text(Keys.SOURCE.name())).has(ReadingVersion.OPTION)) {
+      throw config.settings.refused(
+          Keys.SOURCE.name(),
+          "only starling evaluate reads a file by the rules of an earlier release; remove the option reading");
+    }
+    return config;
+  }
+
+  /**
+   * Like {@link #load}, but the source may name the rules by which an old model's data were read.
+   */
+  public static RunConfig loadToEvaluate(Optional<Path> file, List<String> overrides) {
     return of(SettingLayers.read(file, overrides), Optional.empty());
   }
 

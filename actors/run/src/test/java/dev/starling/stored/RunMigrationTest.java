@@ -168,6 +168,13 @@ class RunMigrationTest {
   }
 
   @Test
+  void shouldRefuseFormerRulesInTheSourceOfANewRun() {
+    assertThatThrownBy(
+            () -> RunConfig.load(Optional.empty(), List.of("data.source=csv:a.csv?reading=3")))
+        .hasMessageContaining("only starling evaluate");
+  }
+
+  @Test
   void shouldKeepTheReasonsOfARunThatIsOpenedAgain() throws IOException {
     RunConfig first =
         RunConfig.load(Optional.empty(), List.of("gossip.mixing=age", "clock.kind=paced"));

@@ -246,7 +246,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
       Optional<Path> config, Wanted wanted, List<String> overrides) {
     List<String> all = new ArrayList<>(overrides);
     override(all, TrainKeyOption.SEED, wanted.seed());
-    return RunConfig.load(config, all).describe("evaluation");
+    return RunConfig.loadToEvaluate(config, all).describe("evaluation");
   }
 
   private static void override(List<String> overrides, TrainKeyOption option, Object value) {
