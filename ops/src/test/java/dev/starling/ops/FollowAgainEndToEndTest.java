@@ -130,7 +130,7 @@ class FollowAgainEndToEndTest {
     }
     List<MetricsRow> rows = RunDirectory.open(out).readMetrics();
     assertThat(rows).isSortedAccordingTo(Comparator.comparingDouble(MetricsRow::seconds));
-    assertThat(rows.get(rows.size() - 1).updates().min())
+    assertThat(rows.get(rows.size() - 1).updatesMin())
         .isPositive()
         .isEqualTo(summary.run().updatesPerLearner());
     return rows;

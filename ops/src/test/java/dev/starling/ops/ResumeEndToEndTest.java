@@ -2,6 +2,7 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.rundir.RunDirectory;
@@ -41,7 +42,7 @@ class ResumeEndToEndTest {
     Path out = run.out();
     RunDirectory directory = RunDirectory.ofStopped(out);
     double killedSeconds = last(directory).seconds();
-    assertThat(last(directory).updates().max()).isLessThan(run.updates());
+    assertThat(last(directory).count(MetricsColumn.UPDATES_MAX)).isLessThan(run.updates());
 
     assertThat(Capture.of("train", "--resume", out.toString(), "--learners", "3").err())
         .contains("--learners cannot be combined with --resume");
@@ -109,7 +110,7 @@ class ResumeEndToEndTest {
       boolean killed = kill(train(out, updates), out);
       boolean isOver = Files.exists(out.resolve("summary.json"));
       assertThat(killed || isOver).as("what ended by itself has results").isTrue();
-      if (!isOver && last(RunDirectory.ofStopped(out)).updates().max() < updates) {
+      if (!isOver && last(RunDirectory.ofStopped(out)).count(MetricsColumn.UPDATES_MAX) < updates) {
         return new Killed(out, updates);
       }
     }

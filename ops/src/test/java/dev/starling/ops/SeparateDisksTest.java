@@ -77,7 +77,7 @@ class SeparateDisksTest {
     assertThat(resumed.run().updatesPerLearner()).isEqualTo(400);
     // Learners without their checkpoints would count their updates from 0.
     assertThat(RunDirectory.open(folder.resolve("client/first")).readMetrics())
-        .extracting(row -> row.updates().mean())
+        .extracting(row -> row.updatesMean())
         .isSorted();
 
     requireExit(

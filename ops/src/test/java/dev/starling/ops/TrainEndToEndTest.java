@@ -44,7 +44,7 @@ class TrainEndToEndTest {
     assertThat(summary.run().exit()).isEqualTo("updates");
     assertThat(summary.run().updatesPerLearner()).isEqualTo(300);
     List<MetricsRow> rows = directory.readMetrics();
-    assertThat(rows.get(rows.size() - 1).updates().min()).isEqualTo(300);
+    assertThat(rows.get(rows.size() - 1).updatesMin()).isEqualTo(300);
     assertThat(rows.get(rows.size() - 1).accuracy()).isNotNull();
     assertThat(rows).allMatch(row -> row.number(MetricsColumn.HEAP_MEGABYTES) > 0);
     assertThat(summary.updates().total()).isEqualTo(600);

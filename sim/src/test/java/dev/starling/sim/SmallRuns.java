@@ -1,11 +1,15 @@
 package dev.starling.sim;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.data.SourceSpec;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.UpdatePace;
+import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
@@ -13,6 +17,8 @@ import dev.starling.run.DataPlacement;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunDescriptionBuilder;
+import dev.starling.run.shard.TablePlan;
+import dev.starling.saved.DataPlan;
 import java.util.List;
 
 /** Small runs on the digits, for tests. */
@@ -24,11 +30,17 @@ final class SmallRuns {
   }
 
   static RunDescription of(String model, long seed, int learners, long updates) {
-    return run(seed, learners, model, new RunDescription.Limits(updates, 0, 0, 0), "paced");
+    return run(
+        seed, learners, model, new RunDescription.Limits(updates, 0, 0, 0, false, false), "paced");
   }
 
   static RunDescription natural(long seed, int learners, double seconds) {
-    return run(seed, learners, "softmax", new RunDescription.Limits(0, seconds, 0, 0), "natural");
+    return run(
+        seed,
+        learners,
+        "softmax",
+        new RunDescription.Limits(0, seconds, 0, 0, false, false),
+        "natural");
   }
 
   private static RunDescription run(
@@ -37,15 +49,30 @@ final class SmallRuns {
         .id("small")
         .seed(seed)
         .learners(learners)
-        .data(new RunDescription.Data("digits", "dirichlet:0.5", DataPlacement.SHARED))
+        .data(
+            new RunDescription.Data(
+                SourceSpec.parse("digits"),
+                "dirichlet:0.5",
+                DataPlacement.SHARED,
+                false,
+                "",
+                TablePlan.NONE,
+                DataPlan.NONE,
+                List.of(),
+                "",
+                true))
         .model(model)
         .topology("complete")
         .commonInit(true)
         .limits(limits)
         .steps(
             new RunDescription.Steps(
-                1, 16, new OptimizerSettings(StepSchedule.constant(0.3), 0, 0), false, true))
-        .clock(new RunDescription.Clock(clock, 10, 0, List.of(1.0)))
+                new UpdateSettings(1, 0, false, UpdatePace.NATURAL),
+                16,
+                new OptimizerSettings(StepSchedule.constant(0.3), 0, 0),
+                true,
+                false))
+        .clock(new RunDescription.Clock(clock, new UpdatePace(10, 0), List.of(1.0), 0, false))
         .gossip(
             new RunDescription.Gossip(
                 "push",
@@ -53,7 +80,9 @@ final class SmallRuns {
                 0,
                 CapacitySettings.Law.feedForward(1),
                 GossipMixingRule.half(),
-                AlgorithmSettings.GOSSIP))
+                AlgorithmSettings.GOSSIP,
+                0,
+                ControlSettings.OFF))
         .versions(new VersionSettings(1024, 64))
         .divergence(
             DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH))

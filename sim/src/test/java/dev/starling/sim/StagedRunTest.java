@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.data.SourceSpec;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.DivergenceSettings;
@@ -13,6 +15,7 @@ import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
+import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
@@ -20,6 +23,8 @@ import dev.starling.run.DataPlacement;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TablePlan;
+import dev.starling.saved.DataPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -118,18 +123,28 @@ class StagedRunTest {
             "staged",
             7,
             learners,
-            new RunDescription.Data("digits", "iid", DataPlacement.SHARED),
+            new RunDescription.Data(
+                SourceSpec.parse("digits"),
+                "iid",
+                DataPlacement.SHARED,
+                false,
+                "",
+                TablePlan.NONE,
+                DataPlan.NONE,
+                List.of(),
+                "",
+                true),
             "mlp:24,24,24",
             "complete",
             true,
-            new RunDescription.Limits(UPDATES, 0, 0, 0),
+            new RunDescription.Limits(UPDATES, 0, 0, 0, false, false),
             new RunDescription.Steps(
-                1,
+                new UpdateSettings(1, 0, false, UpdatePace.NATURAL),
                 16,
                 new OptimizerSettings(
                     new StepSchedule(StepSchedule.Shape.COSINE, 0.3, UPDATES, 0), 0, 0),
-                false,
-                true),
+                true,
+                false),
             new RunDescription.Clock("natural", UpdatePace.poisson(10), List.of(1.0), 2, false),
             new RunDescription.Gossip(
                 "push",
@@ -137,7 +152,9 @@ class StagedRunTest {
                 0,
                 CapacitySettings.Law.feedForward(1),
                 GossipMixingRule.half(),
-                algorithm),
+                algorithm,
+                0,
+                ControlSettings.OFF),
             new VersionSettings(1024, 64),
             DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
             new RunDescription.Measuring(5, false, 0.1, 5, 0, false),

@@ -78,7 +78,7 @@ class VirtualRunTest {
     MetricsRow last = outcome.metrics().get(outcome.metrics().size() - 1);
     assertThat(outcome.metrics()).hasSizeGreaterThan(10);
     assertThat(last.seconds()).isEqualTo(outcome.seconds());
-    assertThat(last.updates().min()).isEqualTo(600);
+    assertThat(last.updatesMin()).isEqualTo(600);
     assertThat(last.accuracy().min()).isGreaterThan(0.8);
   }
 

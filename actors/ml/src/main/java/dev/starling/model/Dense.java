@@ -90,6 +90,10 @@ final class Dense implements AutoCloseable {
     return (long) inputs * outputs + outputs;
   }
 
+  long parameterCount() {
+    return parameters(inputs, outputs);
+  }
+
   int inputs() {
     return inputs;
   }

@@ -89,9 +89,7 @@ final class Network implements Model {
 
   /** Returns the parameter count of each layer. */
   long[] layerParameters() {
-    return Arrays.stream(layers)
-        .mapToLong(layer -> Dense.parameters(layer.inputs(), layer.outputs()))
-        .toArray();
+    return Arrays.stream(layers).mapToLong(Dense::parameterCount).toArray();
   }
 
   /** Counts the embeddings of all columns as one layer. */

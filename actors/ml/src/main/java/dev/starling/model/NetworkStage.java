@@ -34,7 +34,7 @@ public final class NetworkStage implements StageNetwork {
     int first = 0;
     for (int i = from; i < to; i++) {
       layers[i - from] = whole[i].movedTo(first, rows);
-      first += (int) Dense.parameters(whole[i].inputs(), whole[i].outputs());
+      first += (int) whole[i].parameterCount();
     }
     last = layers[layers.length - 1];
     parameters = first;
@@ -58,19 +58,12 @@ public final class NetworkStage implements StageNetwork {
 
   /** Returns the stage's layers, within its own slice. */
   public List<LayerRange> layerRanges() {
-    return LayerRange.consecutive(
-        Arrays.stream(layers)
-            .mapToLong(layer -> Dense.parameters(layer.inputs(), layer.outputs()))
-            .toArray());
+    return LayerRange.consecutive(Arrays.stream(layers).mapToLong(Dense::parameterCount).toArray());
   }
 
   /** Returns the offset of the stage's slice in the whole network's θ. */
   public int firstParameter() {
-    long first = 0;
-    for (int i = 0; i < from; i++) {
-      first += Dense.parameters(whole[i].inputs(), whole[i].outputs());
-    }
-    return (int) first;
+    return (int) Arrays.stream(whole, 0, from).mapToLong(Dense::parameterCount).sum();
   }
 
   @Override

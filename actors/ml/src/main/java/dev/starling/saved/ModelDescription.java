@@ -54,18 +54,6 @@ public record ModelDescription(
     }
   }
 
-  /** Creates a description without a profile. */
-  public ModelDescription(
-      String starling,
-      String model,
-      int parameters,
-      List<ColumnEmbedding> embeddings,
-      List<Layer> layers,
-      String definition,
-      DataSchema data) {
-    this(starling, model, parameters, embeddings, layers, definition, data, List.of());
-  }
-
   /**
    * Returns the profile, or else the part of it that the embeddings hold: the rows of each
    * category. Empty if the model has neither.
@@ -116,7 +104,8 @@ public record ModelDescription(
           embeddings,
           Models.layers(made),
           spec.definition(),
-          data);
+          data,
+          List.of());
     }
   }
 

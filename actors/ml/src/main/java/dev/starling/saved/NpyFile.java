@@ -1,15 +1,17 @@
 package dev.starling.saved;
 
+import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -46,21 +48,16 @@ public final class NpyFile {
    */
   public static void write(Path file, FloatBuffer values) {
     FloatBuffer source = values.duplicate();
-    try (FileChannel channel =
-        FileChannel.open(
-            file,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.TRUNCATE_EXISTING)) {
-      writeFully(channel, header(source.remaining()));
+    try (OutputStream out = Files.newOutputStream(file)) {
+      out.write(header(source.remaining()));
       int chunkBytes = (int) Math.min(CHUNK_BYTES, (long) source.remaining() * Float.BYTES);
       ByteBuffer chunk = ByteBuffer.allocate(chunkBytes).order(ByteOrder.LITTLE_ENDIAN);
       while (source.hasRemaining()) {
         int count = Math.min(source.remaining(), CHUNK_BYTES / Float.BYTES);
-        chunk.clear().limit(count * Float.BYTES);
+
         chunk.asFloatBuffer().put(source.slice().limit(count));
         source.position(source.position() + count);
-        writeFully(channel, chunk);
+        out.write(chunk.array(), 0, count * Float.BYTES);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
@@ -74,27 +71,18 @@ public final class NpyFile {
    * @throws UncheckedIOException if a part cannot be read or the file cannot be written
    */
   public static void join(Path file, List<Path> parts) {
-    try (FileChannel target =
-        FileChannel.open(
-            file,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.TRUNCATE_EXISTING)) {
+    try (OutputStream out = Files.newOutputStream(file)) {
       long length = 0;
       for (Path part : parts) {
-        try (FileChannel source = FileChannel.open(part, StandardOpenOption.READ)) {
-          length += lengthOf(part, source);
+        try (InputStream in = Files.newInputStream(part)) {
+          length += lengthOf(part, in);
         }
       }
-      writeFully(target, header(Math.toIntExact(length)));
+      out.write(header(Math.toIntExact(length)));
       for (Path part : parts) {
-        try (FileChannel source = FileChannel.open(part, StandardOpenOption.READ)) {
-          long left = (long) lengthOf(part, source) * Float.BYTES;
-          for (long at = source.position(); left > 0; ) {
-            long moved = source.transferTo(at, left, target);
-            at += moved;
-            left -= moved;
-          }
+        try (InputStream in = Files.newInputStream(part)) {
+          lengthOf(part, in);
+          in.transferTo(out);
         }
       }
     } catch (IOException e) {
@@ -110,13 +98,7 @@ public final class NpyFile {
    * @throws UncheckedIOException if the file cannot be read
    */
   public static float[] read(Path file) {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      return readFloats(channel, lengthOf(file, channel));
-    } catch (EOFException e) {
-      throw new IllegalArgumentException(file + ": truncated, ends within its header", e);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file + ": " + IoErrors.reason(e), e);
-    }
+    return read(file, 0, Integer.MAX_VALUE);
   }
 
   /**
@@ -125,31 +107,34 @@ public final class NpyFile {
    * @return fewer values at the end of the file, and none past it
    */
   public static float[] read(Path file, long from, int count) {
-    try (FileChannel channel = FileChannel.open(file)) {
-      long left = Math.max(0, lengthOf(file, channel) - from);
-      channel.position(channel.position() + from * Float.BYTES);
-      return readFloats(channel, (int) Math.min(count, left));
+    try (InputStream in = Files.newInputStream(file)) {
+      int length = lengthOf(file, in);
+      long skipped = Math.min(from, length);
+      in.skipNBytes(skipped * Float.BYTES);
+      return readFloats(in, (int) Math.min(count, length - skipped));
+    } catch (EOFException error) {
+      throw new IllegalArgumentException(file + ": truncated, ends within its header", error);
     } catch (IOException error) {
       throw new UncheckedIOException("cannot read " + file + ": " + IoErrors.reason(error), error);
     }
   }
 
-  /** Validates the header and returns the array length, leaving the channel at the first value. */
-  private static int lengthOf(Path file, FileChannel channel) throws IOException {
-    ByteBuffer prefix = readFully(channel, PREFIX_BYTES);
+  /** Validates the header and returns the array length, leaving the stream at the first value. */
+  private static int lengthOf(Path file, InputStream in) throws IOException {
+    ByteBuffer prefix = readFully(in, PREFIX_BYTES);
     byte[] magic = new byte[MAGIC.length];
     prefix.get(magic);
     if (!Arrays.equals(magic, MAGIC)) {
       throw new IllegalArgumentException(file + ": not an .npy file of version 1.0");
     }
     int headerBytes = Short.toUnsignedInt(prefix.getShort());
-    ByteBuffer header = readFully(channel, headerBytes);
+    ByteBuffer header = readFully(in, headerBytes);
     int length = length(file, StandardCharsets.ISO_8859_1.decode(header).toString());
-    requireSize(file, channel, PREFIX_BYTES + headerBytes + (long) length * Float.BYTES);
+    requireSize(file, PREFIX_BYTES + headerBytes + (long) length * Float.BYTES);
     return length;
   }
 
-  private static ByteBuffer header(int length) {
+  private static byte[] header(int length) {
     String literal = "{'descr': '<f4', 'fortran_order': False, 'shape': (" + length + ",), }";
     int unpadded = PREFIX_BYTES + literal.length() + 1;
     int blanks = Math.floorMod(-unpadded, ALIGNMENT_BYTES);
@@ -159,7 +144,7 @@ public final class NpyFile {
         .put(MAGIC)
         .putShort((short) text.length)
         .put(text)
-        .flip();
+        .array();
   }
 
   private static int length(Path file, String header) {
@@ -187,38 +172,28 @@ public final class NpyFile {
     }
   }
 
-  private static void requireSize(Path file, FileChannel channel, long bytes) throws IOException {
-    if (channel.size() != bytes) {
+  private static void requireSize(Path file, long bytes) throws IOException {
+    if (Files.size(file) != bytes) {
       throw new IllegalArgumentException(
           "%s: %d bytes, but its header declares %d: the file is truncated or damaged"
-              .formatted(file, channel.size(), bytes));
+              .formatted(file, Files.size(file), bytes));
     }
   }
 
-  private static float[] readFloats(FileChannel channel, int length) throws IOException {
+  private static float[] readFloats(InputStream in, int length) throws IOException {
     float[] values = new float[length];
     int done = 0;
     while (done < length) {
       int count = Math.min(length - done, CHUNK_BYTES / Float.BYTES);
-      readFully(channel, count * Float.BYTES).asFloatBuffer().get(values, done, count);
+      readFully(in, count * Float.BYTES).asFloatBuffer().get(values, done, count);
       done += count;
     }
     return values;
   }
 
-  private static void writeFully(FileChannel channel, ByteBuffer bytes) throws IOException {
-    while (bytes.hasRemaining()) {
-      channel.write(bytes);
-    }
-  }
-
-  private static ByteBuffer readFully(FileChannel channel, int bytes) throws IOException {
-    ByteBuffer buffer = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
-    while (buffer.hasRemaining()) {
-      if (channel.read(buffer) < 0) {
-        throw new EOFException();
-      }
-    }
-    return buffer.flip();
+  private static ByteBuffer readFully(InputStream in, int bytes) throws IOException {
+    byte[] read = new byte[bytes];
+    new DataInputStream(in).readFully(read);
+    return ByteBuffer.wrap(read).order(ByteOrder.LITTLE_ENDIAN);
   }
 }

@@ -1,6 +1,7 @@
 package dev.starling.baseline;
 
 import java.util.concurrent.CancellationException;
+import java.util.function.DoubleConsumer;
 
 /**
  * Progress counter, in per-sample gradients, and cancellation flag, shared by all baseline threads.
@@ -10,15 +11,17 @@ public final class BaselineProgress {
   private static final int REPORTS = 100;
 
   private final long total;
-  private final ProgressListener listener;
+  private final DoubleConsumer listener;
   private volatile boolean cancelled;
   private long done;
   private long reports;
 
   /**
    * @param total number of per-sample gradients in the whole computation
+   * @param listener receives the fraction computed, on the worker threads, one at a time and at
+   *     most 100 times; an exception from it fails the computation
    */
-  public BaselineProgress(long total, ProgressListener listener) {
+  public BaselineProgress(long total, DoubleConsumer listener) {
     this.total = total;
     this.listener = listener;
   }
@@ -36,7 +39,7 @@ public final class BaselineProgress {
     long due = total == 0 ? REPORTS : (long) ((double) done / total * REPORTS);
     if (due > reports) {
       reports = due;
-      listener.onProgress(Math.min(1, (double) done / total));
+      listener.accept(Math.min(1, (double) done / total));
     }
   }
 

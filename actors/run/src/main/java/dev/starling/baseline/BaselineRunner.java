@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -32,7 +33,7 @@ public final class BaselineRunner {
   private final BaselineScore[] scores;
 
   private BaselineRunner(
-      RunAssembly assembly, long[] updates, double seconds, ProgressListener listener) {
+      RunAssembly assembly, long[] updates, double seconds, DoubleConsumer listener) {
     this.assembly = assembly;
     this.updates = updates.clone();
     isolated = new LocalOnlyBaseline(assembly, seconds);
@@ -52,6 +53,7 @@ public final class BaselineRunner {
    * @param seconds duration of the run, over which the updates of a natural (free-running) clock
    *     are spread
    * @param threads at least 1; at most learners + 1 are used
+   * @param progress see {@link BaselineProgress#BaselineProgress}
    * @throws BaselineException if a thread fails; carries the cause
    * @throws InterruptedException if the caller is interrupted, which also stops the threads
    */
@@ -60,7 +62,7 @@ public final class BaselineRunner {
       long[] updatesPerLearner,
       double seconds,
       int threads,
-      ProgressListener progress)
+      DoubleConsumer progress)
       throws InterruptedException {
     requireUpdates(assembly, updatesPerLearner);
     if (!(seconds >= 0) || Double.isInfinite(seconds)) {

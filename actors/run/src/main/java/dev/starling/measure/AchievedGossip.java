@@ -23,13 +23,7 @@ public record AchievedGossip(
     double inverseSum,
     Anchors anchors) {
   /** The empty sum. */
-  public static final AchievedGossip NONE = new AchievedGossip(0, 0, 0, 0, 0);
-
-  /** Creates a sum over learners without anchors. */
-  public AchievedGossip(
-      long learners, long clamped, double rateSum, long predicting, double inverseSum) {
-    this(learners, clamped, rateSum, predicting, inverseSum, new Anchors(0, 0, 0));
-  }
+  public static final AchievedGossip NONE = new AchievedGossip(0, 0, 0, 0, 0, new Anchors(0, 0, 0));
 
   /** Returns this sum with one more learner sampled. */
   public AchievedGossip plus(Learner learner) {

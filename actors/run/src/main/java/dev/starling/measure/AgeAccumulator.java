@@ -8,8 +8,10 @@ package dev.starling.measure;
 final class AgeAccumulator {
   private final UpdateHistory history;
   private final long intervalNs;
-  private final AgeHistogram ages = new AgeHistogram();
-  private final AgeHistogram row = new AgeHistogram();
+  private final BucketTally ages = new BucketTally(AgeBuckets.COUNT);
+  private final BucketTally row = new BucketTally(AgeBuckets.COUNT);
+  private double sum;
+  private double rowSum;
   private double ownSum;
   private double ownCount;
   private double rowOwnSum;
@@ -22,6 +24,7 @@ final class AgeAccumulator {
 
   void beginRow() {
     row.clear();
+    rowSum = 0;
     rowOwnSum = 0;
     rowOwnCount = 0;
   }
@@ -31,7 +34,9 @@ final class AgeAccumulator {
    * {@code column}.
    */
   void add(int column, long version, long holders) {
-    row.add(ageNs(column, version), holders);
+    long ageNs = ageNs(column, version);
+    row.add(AgeBuckets.bucketOf(ageNs), ageNs, holders);
+    rowSum += (double) ageNs * holders;
   }
 
   /** Records that the origin itself is at {@code version}. */
@@ -48,6 +53,7 @@ final class AgeAccumulator {
    */
   void count(double share) {
     ages.add(row);
+    sum += rowSum;
     ownSum += rowOwnSum * share;
     ownCount += rowOwnCount * share;
   }
@@ -55,14 +61,7 @@ final class AgeAccumulator {
   /** Returns a snapshot of the totals and the latest row. */
   AgeCounts counts() {
     return new AgeCounts(
-        intervalNs,
-        ages.counts(),
-        ages.sum(),
-        ages.max(),
-        ownSum,
-        ownCount,
-        row.sum(),
-        row.total());
+        intervalNs, ages.snapshot(), sum, ownSum, ownCount, rowSum, row.snapshot().total());
   }
 
   private long ageNs(int column, long version) {

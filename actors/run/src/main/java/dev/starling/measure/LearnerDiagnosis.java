@@ -145,17 +145,8 @@ public record LearnerDiagnosis(
 
   /** Returns the median update rate of the learners that have run; NaN if there are none. */
   private static double medianRate(List<LearnerActivity> all) {
-    double[] sorted =
-        all.stream()
-            .filter(learner -> learner.seconds() > 0)
-            .mapToDouble(LearnerDiagnosis::rate)
-            .sorted()
-            .toArray();
-    if (sorted.length == 0) {
-      return Double.NaN;
-    }
-    int middle = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2.0;
+    return ModelRanking.median(
+        all.stream().filter(learner -> learner.seconds() > 0).toList(), LearnerDiagnosis::rate);
   }
 
   private static double stalenessOf(LearnerActivity learner, double[] byHolder) {

@@ -1,7 +1,5 @@
 package dev.starling.measure;
 
-import dev.starling.learning.message.LearnerCounter;
-
 /**
  * The steady-state part of a run, from the end of the burn-in until the first learner finishes.
  * Only there can rates and staleness be compared with the analytical prediction.
@@ -27,28 +25,6 @@ public record MeasuredWindow(
   public static final MeasuredWindow NONE =
       new MeasuredWindow(
           0, Double.NaN, Double.NaN, Double.NaN, AchievedGossip.NONE, CounterTotals.none(), 0);
-
-  /**
-   * Returns the window between two snapshots, or {@link #NONE} if no time lies between them.
-   *
-   * @param start null if the burn-in never ended
-   */
-  static MeasuredWindow between(
-      CounterSnapshot start, CounterSnapshot end, AchievedGossip achieved) {
-    if (start == null || end.seconds() <= start.seconds()) {
-      return NONE;
-    }
-    double seconds = end.seconds() - start.seconds();
-    double learnerSeconds = end.learnerSeconds() - start.learnerSeconds();
-    return new MeasuredWindow(
-        seconds,
-        end.updateRateSince(start),
-        end.gossipRateSince(start),
-        end.localStalenessSince(start),
-        achieved,
-        end.totals().since(start.totals()),
-        end.countSince(start, LearnerCounter.UPDATES) / learnerSeconds * seconds);
-  }
 
   public boolean isEmpty() {
     return seconds <= 0;

@@ -1,8 +1,8 @@
 package dev.starling.measure;
 
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
@@ -64,8 +64,7 @@ public final class ModelRanking {
    * @param samples size of the evaluation set; 0 if unknown
    */
   public WorstModel worst(int samples) {
-    Standing[] healthy =
-        learners.values().stream().filter(each -> !each.isDiverged).toArray(Standing[]::new);
+    List<Standing> healthy = learners.values().stream().filter(each -> !each.isDiverged).toList();
     double error = median(healthy, Standing::error);
     double chance = isOfClasses ? chance(error, samples) : CHANCE_OF_LOSS;
     Standing worst =
@@ -88,9 +87,8 @@ public final class ModelRanking {
                     && behind(worst.error, last.error) <= chance / CHANCE_OF_CLASSES));
     Standing reported = isLastStillBehind ? last : worst;
     named = reported.learner;
-    Standing[] others =
-        Arrays.stream(healthy).filter(each -> each.learner != named).toArray(Standing[]::new);
-    boolean isAlone = reported.isDiverged || others.length == 0;
+    List<Standing> others = healthy.stream().filter(each -> each.learner != named).toList();
+    boolean isAlone = reported.isDiverged || others.isEmpty();
     return new WorstModel(
         named,
         reported.isDiverged,
@@ -113,8 +111,8 @@ public final class ModelRanking {
   }
 
   /** Returns the median; NaN if empty. */
-  private static double median(Standing[] all, ToDoubleFunction<Standing> figure) {
-    double[] sorted = Arrays.stream(all).mapToDouble(figure).sorted().toArray();
+  static <T> double median(List<T> all, ToDoubleFunction<T> figure) {
+    double[] sorted = all.stream().mapToDouble(figure).sorted().toArray();
     int middle = sorted.length / 2;
     if (sorted.length == 0) {
       return Double.NaN;

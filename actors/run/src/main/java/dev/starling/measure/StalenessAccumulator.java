@@ -16,7 +16,7 @@ final class StalenessAccumulator {
 
   private final Origins origins;
   private final RowBatches batches;
-  private final StalenessHistogram histogram = new StalenessHistogram();
+  private final BucketTally histogram = new BucketTally(StalenessPart.EXACT_BELOW + 1);
   private final double[] holderSums;
   private final double[] holderRows;
   private final double[] originSums;
@@ -32,7 +32,7 @@ final class StalenessAccumulator {
 
   private final BitSet live;
   private final BitSet holders;
-  private final StalenessHistogram rowHistogram = new StalenessHistogram();
+  private final BucketTally rowHistogram = new BucketTally(StalenessPart.EXACT_BELOW + 1);
   private final double[] rowHolderMean;
   private final long[] rowOriginSum;
   private final int[] rowOriginMax;
@@ -80,7 +80,10 @@ final class StalenessAccumulator {
     rowHistogram.clear();
     ages.beginRow();
     Arrays.fill(common, 0);
-    noteOrigins(row);
+    BitSet columns = members.columns();
+    for (int c = columns.nextSetBit(0); c >= 0; c = columns.nextSetBit(c + 1)) {
+      history.note(c, row.index(), row.newest(c));
+    }
     Arrays.fill(rowOriginSum, 0);
     Arrays.fill(rowOriginMax, RowMaxima.NOBODY);
     rowSum = 0;
@@ -91,7 +94,9 @@ final class StalenessAccumulator {
     for (int j = holders.nextSetBit(0); j >= 0; j = holders.nextSetBit(j + 1)) {
       joinHolder(row, j);
     }
-    joinOrigins(row);
+    for (int c = columns.nextSetBit(0); c >= 0; c = columns.nextSetBit(c + 1)) {
+      joinOrigin(c, row.newest(c));
+    }
   }
 
   /** Returns whether the latest row had any pairs. */
@@ -139,15 +144,16 @@ final class StalenessAccumulator {
         batches.snapshot(),
         versionSum,
         dropped,
-        histogram.counts(),
-        histogram.max(),
+        histogram.snapshot(),
         worstRows,
         worstSum,
         worst,
         LearnerSums.of(holderSums, holderRows),
         LearnerSums.of(originSums, originRows),
         ages.counts(),
-        new LatestRow(rowHistogram.counts(), rowHistogram.max(), rowSum, rowPairs, rowUncovered),
+        rowHistogram.snapshot(),
+        rowSum,
+        rowUncovered,
         sum);
   }
 
@@ -191,29 +197,11 @@ final class StalenessAccumulator {
   }
 
   private void addUncommon(int column, long known, long newest, long staleness) {
-    rowHistogram.add(staleness, 1);
+    rowHistogram.add((int) Math.min(staleness, StalenessPart.EXACT_BELOW), staleness, 1);
     if (known != Version.NONE) {
       ages.add(column, known, 1);
     } else if (newest != Version.NONE) {
       rowUncovered++;
-    }
-  }
-
-  private void noteOrigins(GridRow row) {
-    for (int column = 0; column < origins.count(); column++) {
-      int origin = origins.learnerAt(column);
-      if (live.get(origin)) {
-        history.note(column, row.index(), row.newest(column));
-      }
-    }
-  }
-
-  private void joinOrigins(GridRow row) {
-    for (int column = 0; column < origins.count(); column++) {
-      int origin = origins.learnerAt(column);
-      if (live.get(origin)) {
-        joinOrigin(column, row.newest(column));
-      }
     }
   }
 
@@ -224,7 +212,7 @@ final class StalenessAccumulator {
     for (int staleness = 0; staleness < COMMON; staleness++) {
       int holders = common[column * COMMON + staleness];
       if (holders > 0) {
-        rowHistogram.add(staleness, holders);
+        rowHistogram.add(staleness, staleness, holders);
         ages.add(column, newest - staleness, holders);
       }
     }
@@ -257,7 +245,7 @@ final class StalenessAccumulator {
       worstSum += RowMaxima.mean(rowOriginMax);
       worstRows++;
     } else {
-      worst = worst.with(index, rowPairs, rowAllPairs, rowOriginMax.clone());
+      worst = worst.with(new RowMaxima.Row(index, rowPairs, rowAllPairs, rowOriginMax.clone()));
     }
   }
 }

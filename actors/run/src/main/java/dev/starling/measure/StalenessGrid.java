@@ -273,11 +273,6 @@ public final class StalenessGrid {
     return accumulator.part(dropped, sum());
   }
 
-  /** Returns the summary so far, for a grid that hosts all learners. */
-  public StalenessSummary summary() {
-    return part().summary();
-  }
-
   /** Returns the running total over all rows joined since the start. */
   public synchronized StalenessSum sum() {
     return new StalenessSum(sumRows, sumUpdates, sumVersions);

@@ -22,33 +22,35 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  *     configured
  * @param dropped rows since then that were never completed, weighted by the node's fraction of
  *     their pairs
- * @param counts histogram of staleness over rows and pairs
- * @param max maximum staleness over rows and pairs
+ * @param histogram staleness over rows and pairs: exact below {@value #EXACT_BELOW} updates, with
+ *     one overflow bucket
  * @param worstRows number of rows whose pairs were all on this node
  * @param worstSum sum over those rows of the worst holder's staleness, averaged over origins
  * @param worst the sampled maxima of the other rows
  * @param holders per holder, the sum of its mean staleness in each row
  * @param origins per origin, the sum of its mean staleness in each row
  * @param ages age of information
- * @param latest the latest joined row
+ * @param latest the histogram of the latest joined row
+ * @param latestSum total staleness of the pairs in that row
+ * @param neverHeard pairs in that row whose holder has never heard of the origin
  * @param sum the total over all rows since the start
  */
 @RecordBuilder
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record StalenessPart(
     int learners,
     BatchSums batches,
     double versionSum,
     double dropped,
-    long[] counts,
-    long max,
+    BucketCounts histogram,
     long worstRows,
     double worstSum,
     RowMaxima worst,
     LearnerSums holders,
     LearnerSums origins,
     AgeCounts ages,
-    LatestRow latest,
+    BucketCounts latest,
+    long latestSum,
+    long neverHeard,
     StalenessSum sum) {
   /** The part with no measurements. */
   public static final StalenessPart NONE =
@@ -57,30 +59,30 @@ public record StalenessPart(
           BatchSums.NONE,
           0,
           0,
-          new long[0],
-          0,
+          BucketCounts.NONE,
           0,
           0,
           RowMaxima.NONE,
           LearnerSums.NONE,
           LearnerSums.NONE,
           AgeCounts.NONE,
-          LatestRow.NONE,
+          BucketCounts.NONE,
+          0,
+          0,
           StalenessSum.NONE);
 
+  static final int EXACT_BELOW = 4096;
   private static final int PICTURED = 40;
 
   /** Merges the measurements of two nodes. */
   public StalenessPart plus(StalenessPart other) {
-    StalenessHistogram all = histogram();
-    all.add(other.counts, other.max);
+
     return new StalenessPart(
         Math.max(learners, other.learners),
         batches.plus(other.batches),
         versionSum + other.versionSum,
         dropped + other.dropped,
-        all.counts(),
-        all.max(),
+        histogram.plus(other.histogram),
         worstRows + other.worstRows,
         worstSum + other.worstSum,
         worst.plus(other.worst),
@@ -88,6 +90,8 @@ public record StalenessPart(
         origins.plus(other.origins),
         ages.plus(other.ages),
         latest.plus(other.latest),
+        latestSum + other.latestSum,
+        neverHeard + other.neverHeard,
         sum.plus(other.sum));
   }
 
@@ -95,7 +99,9 @@ public record StalenessPart(
   public StalenessPart withoutLatest() {
     return StalenessPartBuilder.builder(this)
         .ages(ages.withoutLatest())
-        .latest(LatestRow.NONE)
+        .latest(BucketCounts.NONE)
+        .latestSum(0)
+        .neverHeard(0)
         .build();
   }
 
@@ -106,7 +112,7 @@ public record StalenessPart(
 
   /** Returns the summary statistics of all pairs in this part. */
   public StalenessSummary summary() {
-    StalenessHistogram all = histogram();
+
     long rows = Math.round(batches.rows());
     return new StalenessSummary(
         rows,
@@ -115,19 +121,19 @@ public record StalenessPart(
         batches.mean(),
         versionSum / batches.rows(),
         batches.standardError(),
-        all.quantile(0.5),
-        all.quantile(0.99),
-        all.max(),
+        quantile(histogram, 0.5),
+        quantile(histogram, 0.99),
+        histogram.max(),
         worstHolder(),
-        latest.coverage(),
+        1 - (double) neverHeard / latest.total(),
         byHolder(),
         origins.means(learners),
-        latest.mean(),
-        latest.quantile(0.99),
+        (double) latestSum / latest.total(),
+        quantile(latest, 0.99),
         latest.max(),
-        latest.neverHeard(),
+        neverHeard,
         ages.summary(),
-        all.shares(PICTURED));
+        shares());
   }
 
   /** Combines the single-node rows with the sampled rows, which stand for all multi-node rows. */
@@ -141,9 +147,18 @@ public record StalenessPart(
             : (worstSum + kept * others) / (worstRows + others);
   }
 
-  private StalenessHistogram histogram() {
-    StalenessHistogram all = new StalenessHistogram();
-    all.add(counts, max);
-    return all;
+  private static double quantile(BucketCounts staleness, double q) {
+    return staleness.quantile(
+        q, bucket -> bucket < EXACT_BELOW ? bucket : (double) staleness.max());
+  }
+
+  private double[] shares() {
+    long[] counts = histogram.counts();
+    long total = histogram.total();
+    double[] shares = new double[Math.min(PICTURED, counts.length)];
+    for (int i = 0; i < counts.length; i++) {
+      shares[Math.min(i, shares.length - 1)] += (double) counts[i] / total;
+    }
+    return shares;
   }
 }

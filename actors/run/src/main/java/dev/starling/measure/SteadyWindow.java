@@ -1,5 +1,7 @@
 package dev.starling.measure;
 
+import dev.starling.learning.message.LearnerCounter;
+
 /**
  * Accumulates a {@link MeasuredWindow}. The host extends the window for as long as the run is in
  * its steady state: a coordinator at each round of reports, the simulator at each instant of the
@@ -31,6 +33,18 @@ public final class SteadyWindow {
 
   /** Returns the window so far; {@link MeasuredWindow#NONE} if it spans no time. */
   public MeasuredWindow measured() {
-    return MeasuredWindow.between(start, end, achieved);
+    if (start == null || end.seconds() <= start.seconds()) {
+      return MeasuredWindow.NONE;
+    }
+    double seconds = end.seconds() - start.seconds();
+    double learnerSeconds = end.learnerSeconds() - start.learnerSeconds();
+    return new MeasuredWindow(
+        seconds,
+        end.updateRateSince(start),
+        end.gossipRateSince(start),
+        end.localStalenessSince(start),
+        achieved,
+        end.totals().since(start.totals()),
+        end.countSince(start, LearnerCounter.UPDATES) / learnerSeconds * seconds);
   }
 }

@@ -114,8 +114,18 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
     return number(MetricsColumn.SECONDS);
   }
 
-  public Updates updates() {
-    return new Updates(this);
+  /** Returns the mean updates per learner; NaN if the cell is empty. */
+  public double updatesMean() {
+    return cells.getOrDefault(MetricsColumn.UPDATES_MEAN, Double.NaN).doubleValue();
+  }
+
+  public long updatesMin() {
+    return count(MetricsColumn.UPDATES_MIN);
+  }
+
+  /** Returns whether the gossip columns are filled, which they are not in a run without gossip. */
+  public boolean hasGossip() {
+    return cells.containsKey(MetricsColumn.PUSHES_SENT);
   }
 
   /** Returns validation accuracy over learners; null for regression or before any evaluation. */
@@ -131,21 +141,6 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
 
   public Double consensusRms() {
     return number(MetricsColumn.CONSENSUS_RMS);
-  }
-
-  /** Returns the staleness columns; null for a single learner or before any measurement. */
-  public Staleness staleness() {
-    boolean isKnown =
-        cells.containsKey(MetricsColumn.STALENESS_MEAN)
-            || cells.containsKey(MetricsColumn.STALENESS_LOCAL)
-            || cells.containsKey(MetricsColumn.STALENESS_LAW)
-            || cells.containsKey(MetricsColumn.STALENESS_RECENT);
-    return isKnown ? new Staleness(this) : null;
-  }
-
-  /** Returns the gossip columns; null for a run without gossip. */
-  public Gossip gossip() {
-    return cells.containsKey(MetricsColumn.PUSHES_SENT) ? new Gossip(this) : null;
   }
 
   /** Returns the share of its time that a lane has worked, over lanes; null in a simulation. */
@@ -179,63 +174,6 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
       throw new IllegalArgumentException(column.title() + " is empty, must be a finite number");
     }
     return cells.get(column).doubleValue();
-  }
-
-  /** The columns about updates; a boxed value is null if its cell is empty. */
-  public record Updates(MetricsRow row) {
-    public double mean() {
-      return row.cells.getOrDefault(MetricsColumn.UPDATES_MEAN, Double.NaN).doubleValue();
-    }
-
-    public long min() {
-      return row.count(MetricsColumn.UPDATES_MIN);
-    }
-
-    public long max() {
-      return row.count(MetricsColumn.UPDATES_MAX);
-    }
-  }
-
-  /** The columns about staleness; a value is null if its cell is empty. */
-  public record Staleness(MetricsRow row) {
-    public Double mean() {
-      return row.number(MetricsColumn.STALENESS_MEAN);
-    }
-
-    public Double law() {
-      return row.number(MetricsColumn.STALENESS_LAW);
-    }
-
-    public Double recent() {
-      return row.number(MetricsColumn.STALENESS_RECENT);
-    }
-
-    public Double steps() {
-      return row.number(MetricsColumn.STALENESS_STEPS);
-    }
-  }
-
-  /** The columns about gossip; a boxed value is null if its cell is empty. */
-  public record Gossip(MetricsRow row) {
-    public Double rate() {
-      return row.number(MetricsColumn.GOSSIP_RATE);
-    }
-
-    public long bytes() {
-      return row.count(MetricsColumn.GOSSIP_BYTES);
-    }
-
-    public long sent() {
-      return row.count(MetricsColumn.PUSHES_SENT);
-    }
-
-    public long mixed() {
-      return row.count(MetricsColumn.PUSHES_MIXED);
-    }
-
-    public long dropped() {
-      return row.count(MetricsColumn.FRAMES_DROPPED);
-    }
   }
 
   /**

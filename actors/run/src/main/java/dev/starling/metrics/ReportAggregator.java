@@ -19,9 +19,9 @@ import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSum;
 import dev.starling.run.AnnealQuorum;
 import dev.starling.run.AnnealVote;
-import dev.starling.run.EarlyStopping;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
+import dev.starling.summary.EarlyStopping;
 import dev.starling.summary.RunEnd;
 import dev.starling.summary.Spread;
 import java.util.BitSet;
@@ -335,7 +335,7 @@ public final class ReportAggregator {
       newLoss = progress.lossMax();
       countedScores.addAll(scores.keySet());
     }
-    return earlyEnd.after(progress.accuracyMin(), newLoss).map(RunEnd::of);
+    return earlyEnd.after(progress.accuracyMin(), newLoss);
   }
 
   /** Returns whether every node with learners has ended its burn-in; false for one learner. */

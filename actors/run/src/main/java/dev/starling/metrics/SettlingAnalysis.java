@@ -76,9 +76,7 @@ public final class SettlingAnalysis {
   /** Returns mean staleness divided by the target, for the window that ends at each row. */
   private static List<Point> windowed(List<MetricsRow> rows, double windowSeconds, double target) {
     List<MetricsRow> known =
-        rows.stream()
-            .filter(row -> row.staleness() != null && row.staleness().recent() != null)
-            .toList();
+        rows.stream().filter(row -> row.number(MetricsColumn.STALENESS_RECENT) != null).toList();
     List<Point> points = new ArrayList<>();
     int first = 0;
     for (int last = 0; last < known.size(); last++) {
@@ -90,7 +88,7 @@ public final class SettlingAnalysis {
       double seconds = 0;
       for (int i = first; i <= last; i++) {
         double length = known.get(i).seconds() - (i == 0 ? 0 : known.get(i - 1).seconds());
-        sum += length * known.get(i).staleness().recent();
+        sum += length * known.get(i).number(MetricsColumn.STALENESS_RECENT);
         seconds += length;
       }
       points.add(new Point(end, sum / seconds / target));

@@ -15,6 +15,8 @@ import java.util.BitSet;
  * until it has stopped. An input is ignored by default.
  */
 public interface InputLog {
+  /** Records nothing. */
+  InputLog NONE = performing -> performing;
 
   /** Records the start of the learner's clocks. */
   default void onStart(long nowNs) {}

@@ -27,8 +27,7 @@ public final class LearnerHost implements AutoCloseable {
   private Learner learner;
   private LearnerEffects effects;
 
-  /** Null for most learners. */
-  private InputLog log;
+  private InputLog log = InputLog.NONE;
 
   /** Null if the model is never validated, as in a benchmark of the simulator. */
   private LearnerValidation validation;
@@ -52,12 +51,12 @@ public final class LearnerHost implements AutoCloseable {
 
   /** Records the learner's inputs and effects from now on; null to record nothing. */
   public void record(InputLog to) {
-    log = to;
-    effects = to == null ? link : to.recording(link);
+    log = to == null ? InputLog.NONE : to;
+    effects = log.recording(link);
   }
 
   public boolean isRecorded() {
-    return log != null;
+    return log != InputLog.NONE;
   }
 
   /** Validates the learner, and its later incarnations, as the assembly's run asks. */
@@ -89,25 +88,19 @@ public final class LearnerHost implements AutoCloseable {
   }
 
   public void start(long nowNs) {
-    if (log != null) {
-      log.onStart(nowNs);
-    }
+    log.onStart(nowNs);
     learner.start(nowNs, effects);
   }
 
   /** See {@link Learner#awaitModel}. */
   public void awaitModel(long updatesMade, long elapsedNs, long nowNs) {
-    if (log != null) {
-      log.onAwaitModel(updatesMade, elapsedNs, nowNs);
-    }
+    log.onAwaitModel(updatesMade, elapsedNs, nowNs);
     learner.awaitModel(updatesMade, elapsedNs, nowNs, effects);
   }
 
   /** Resumes from a state of {@link #save} or of {@link Learner#save}. */
   public void restore(StateReader saved, long nowNs) {
-    if (log != null) {
-      log.onRestored(nowNs);
-    }
+    log.onRestored(nowNs);
     learner.onRestored(saved, nowNs, effects);
     restoredCounts = learner.counters().snapshot();
     if (validation != null) {
@@ -123,9 +116,7 @@ public final class LearnerHost implements AutoCloseable {
 
   /** Handles the step timer, and returns the number of updates that the step has completed. */
   public long step(long nowNs) {
-    if (log != null) {
-      log.onStep(nowNs);
-    }
+    log.onStep(nowNs);
     long before = updates();
     pace.beginStep(before);
     learner.onStep(nowNs, effects);
@@ -161,17 +152,13 @@ public final class LearnerHost implements AutoCloseable {
   /** Passes on an anneal that the learner does not follow yet. */
   public void onAnneal(Anneal anneal, long nowNs) {
     if (anneal.isPresent() && !anneal.equals(learner.anneal())) {
-      if (log != null) {
-        log.onAnneal(anneal, nowNs);
-      }
+      log.onAnneal(anneal, nowNs);
       learner.onAnneal(anneal);
     }
   }
 
   public void onGossipTick(long nowNs) {
-    if (log != null) {
-      log.onGossipTick(nowNs);
-    }
+    log.onGossipTick(nowNs);
     learner.onGossipTick(nowNs, effects);
   }
 
@@ -180,58 +167,44 @@ public final class LearnerHost implements AutoCloseable {
    * completed the mixing of a push.
    */
   public boolean onFrame(FrameView frame, long nowNs) {
-    if (log != null) {
-      log.onFrame(frame, nowNs);
-    }
+    log.onFrame(frame, nowNs);
     long mixed = learner.counters().get(LearnerCounter.PUSHES_MIXED);
     learner.onFrame(frame, nowNs, effects);
     return learner.counters().get(LearnerCounter.PUSHES_MIXED) > mixed;
   }
 
   public void onPushSent(Offer outcome, long nowNs) {
-    if (log != null) {
-      log.onPushSent(outcome, nowNs);
-    }
+    log.onPushSent(outcome, nowNs);
     learner.onPushSent(outcome, nowNs, effects);
   }
 
   /** {@code live} is copied. */
   public void onPeersChanged(BitSet live, long nowNs) {
-    if (log != null) {
-      log.onPeersChanged(live, nowNs);
-    }
+    log.onPeersChanged(live, nowNs);
     learner.onPeersChanged(live, nowNs, effects);
   }
 
   public void onPlan(GossipPlan plan, long nowNs) {
-    if (log != null) {
-      log.onPlan(plan, nowNs);
-    }
+    log.onPlan(plan, nowNs);
     learner.onPlan(plan, nowNs, effects);
   }
 
   /** See {@link Learner#onStall}. */
   public void onStall(long stalledNs, long nowNs) {
-    if (log != null) {
-      log.onStall(stalledNs, nowNs);
-    }
+    log.onStall(stalledNs, nowNs);
     learner.onStall(stalledNs);
   }
 
   public void stop(long nowNs) {
-    if (log != null) {
-      log.onStop(nowNs);
-    }
+    log.onStop(nowNs);
     learner.stop(nowNs);
   }
 
   /** Completes the log after the learner has stopped, and records nothing further. */
   public void endLog() {
     InputLog ended = log;
-    record(null);
-    if (ended != null) {
-      ended.onEnd(learner);
-    }
+    record(InputLog.NONE);
+    ended.onEnd(learner);
   }
 
   /** Lets the last model of a stopped learner compete, and then replaces it with the best one. */

@@ -321,21 +321,6 @@ public record RunDescription(
     public boolean isAtSites() {
       return source.equals(SITES) && placement.isLocal();
     }
-
-    /** Creates a value without class weights, a fingerprint, a plan or a seed of its own. */
-    public Data(String source, String split, DataPlacement placement) {
-      this(
-          SourceSpec.parse(source),
-          split,
-          placement,
-          false,
-          "",
-          TablePlan.NONE,
-          DataPlan.NONE,
-          List.of(),
-          "",
-          true);
-    }
   }
 
   /**
@@ -356,21 +341,6 @@ public record RunDescription(
       int patience,
       boolean areUpdatesShared,
       boolean keepsBest) {
-
-    /** Creates limits without {@code run.keep-best}. */
-    public Limits(
-        long updates,
-        double seconds,
-        double untilAccuracy,
-        int patience,
-        boolean areUpdatesShared) {
-      this(updates, seconds, untilAccuracy, patience, areUpdatesShared, false);
-    }
-
-    /** Creates limits under which each learner makes {@code updates}. */
-    public Limits(long updates, double seconds, double untilAccuracy, int patience) {
-      this(updates, seconds, untilAccuracy, patience, false);
-    }
 
     public Limits {
       Keys.UPDATES.require(updates);
@@ -407,17 +377,6 @@ public record RunDescription(
       implements RunDescriptionStepsBuilder.With {
     public Steps {
       Keys.BATCH.require(batch);
-    }
-
-    /** Creates settings from τ and atomicity, with the defaults for the rest of an update. */
-    public Steps(
-        int perUpdate, int batch, OptimizerSettings optimizer, boolean atomic, boolean pooled) {
-      this(
-          new UpdateSettings(perUpdate, 0, atomic, UpdatePace.NATURAL),
-          batch,
-          optimizer,
-          pooled,
-          false);
     }
 
     /** Returns a copy whose learning rate, if it decays, reaches 0 at the given limits. */
@@ -469,12 +428,6 @@ public record RunDescription(
    */
   public record Clock(
       String kind, UpdatePace pace, List<Double> speeds, int lead, boolean sparesSlowNodes) {
-
-    /** Creates a clock without a staleness bound or straggler exclusion. */
-    public Clock(String kind, double updateRate, double computeDelaySeconds, List<Double> speeds) {
-      this(
-          kind, new UpdatePace(updateRate, (long) (computeDelaySeconds * NANOS)), speeds, 0, false);
-    }
 
     public Clock {
       Keys.CLOCK.require(kind);
@@ -544,17 +497,6 @@ public record RunDescription(
             "gossip.protocol = exchange keeps the sum of two models, which takes gossip.mixing ="
                 + " uniform and gossip.weight = 0.5");
       }
-    }
-
-    /** Creates settings with a measured timeout and without the nodes' controllers. */
-    public Gossip(
-        String protocol,
-        String capacity,
-        double rate,
-        CapacitySettings.Law law,
-        GossipMixingRule mixing,
-        AlgorithmSettings algorithm) {
-      this(protocol, capacity, rate, law, mixing, algorithm, 0, ControlSettings.OFF);
     }
 
     /** Returns S*, the target for the mean staleness in updates. */

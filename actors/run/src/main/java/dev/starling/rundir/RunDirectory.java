@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -285,7 +284,9 @@ public final class RunDirectory {
         unfinished -> {
           NpyFile.write(unfinished, parameters);
           // The contents must be on disk before the rename makes the file visible.
-          force(unfinished);
+          try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
+            channel.force(true);
+          }
         });
   }
 
@@ -328,10 +329,14 @@ public final class RunDirectory {
 
   /** Writes bytes atomically. */
   public void write(Path file, byte[] bytes) {
-    inPlace(file, unfinished -> force(unfinished, bytes));
+    inPlace(file, unfinished -> Platform.writeDurably(unfinished, ByteBuffer.wrap(bytes)));
   }
 
-  private void inPlace(Path file, Consumer<Path> writer) {
+  private interface Contents {
+    void writeTo(Path file) throws IOException;
+  }
+
+  private void inPlace(Path file, Contents contents) {
     if (!file.startsWith(root)) {
       throw new IllegalArgumentException(file + " is outside the run directory " + root);
     }
@@ -339,24 +344,8 @@ public final class RunDirectory {
     Path unfinished = file.resolveSibling("." + name + ".tmp");
     try {
       Files.createDirectories(unfinished.toAbsolutePath().getParent());
-      writer.accept(unfinished);
+      contents.writeTo(unfinished);
       Platform.current().replace(unfinished, file);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
-    }
-  }
-
-  private static void force(Path file) {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      channel.force(true);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
-    }
-  }
-
-  private static void force(Path file, byte[] bytes) {
-    try {
-      Platform.writeDurably(file, ByteBuffer.wrap(bytes));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
     }

@@ -2,44 +2,33 @@ package dev.starling.rundir;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Training-sample counts per learner and class, which show how the data is partitioned. For
- * regression there is a single column with all samples. Immutable.
+ * regression there is a single column with all samples. Immutable by convention: the array is not
+ * copied.
+ *
+ * @param spec the partitioner's specification, as shown in captions
+ * @param classes the column names
+ * @param counts one row per learner, one count per class
+ * @param clients the name of each learner's client; empty unless the partitions are clients
  */
-public final class SplitTable {
-  private final String spec;
-  private final List<String> classes;
-  private final int[][] samples;
-  private final List<String> clients;
-
-  /**
-   * @param spec the partitioner's specification, as shown in captions
-   * @param classes the column names
-   * @param samples one row per learner, one count per class; copied
-   */
-  public SplitTable(String spec, List<String> classes, int[][] samples) {
-    this(spec, classes, samples, List.of());
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record SplitTable(String spec, List<String> classes, int[][] counts, List<String> clients) {
+  public SplitTable(String spec, List<String> classes, int[][] counts) {
+    this(spec, classes, counts, List.of());
   }
 
-  private SplitTable(String spec, List<String> classes, int[][] samples, List<String> clients) {
-    this.clients = List.copyOf(clients);
-    this.spec = Objects.requireNonNull(spec, "spec");
-    this.classes = List.copyOf(classes);
-    this.samples = Arrays.stream(samples).map(int[]::clone).toArray(int[][]::new);
-    for (int learner = 0; learner < samples.length; learner++) {
-      if (samples[learner].length != classes.size()) {
+  public SplitTable {
+    classes = List.copyOf(classes);
+    clients = List.copyOf(clients);
+    for (int learner = 0; learner < counts.length; learner++) {
+      if (counts[learner].length != classes.size()) {
         throw new IllegalArgumentException(
             "split of learner %d has %d counts, must be %d, one per class"
-                .formatted(learner, samples[learner].length, classes.size()));
+                .formatted(learner, counts[learner].length, classes.size()));
       }
     }
-  }
-
-  /** Returns the partitioner's specification. */
-  public String spec() {
-    return spec;
   }
 
   /** Returns whether the samples are counted by class, which those of a regression are not. */
@@ -55,36 +44,26 @@ public final class SplitTable {
 
   /** Returns a copy that names each learner's client. */
   public SplitTable withClients(List<String> names) {
-    return new SplitTable(spec, classes, samples, names);
-  }
-
-  /** Returns the name of each learner's client; empty unless the partitions are clients. */
-  public List<String> clients() {
-    return clients;
-  }
-
-  /** Returns the column names. */
-  public List<String> classes() {
-    return classes;
+    return new SplitTable(spec, classes, counts, names);
   }
 
   /** Returns the number of rows. */
   public int learners() {
-    return samples.length;
+    return counts.length;
   }
 
   /** Returns a learner's sample count for one class. */
   public int samples(int learner, int classIndex) {
-    return samples[learner][classIndex];
+    return counts[learner][classIndex];
   }
 
   /** Returns a learner's sample count over all classes. */
   public long total(int learner) {
-    return Arrays.stream(samples[learner]).asLongStream().sum();
+    return Arrays.stream(counts[learner]).asLongStream().sum();
   }
 
   /** Returns the largest count in any cell. */
   public int largest() {
-    return Arrays.stream(samples).flatMapToInt(Arrays::stream).max().orElse(0);
+    return Arrays.stream(counts).flatMapToInt(Arrays::stream).max().orElse(0);
   }
 }

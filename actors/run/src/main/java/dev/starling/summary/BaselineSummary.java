@@ -3,6 +3,7 @@ package dev.starling.summary;
 import dev.starling.baseline.BaselineScore;
 import dev.starling.baseline.Baselines;
 import dev.starling.model.Evaluation;
+import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -30,11 +31,6 @@ public record BaselineSummary(
     centralised = Finite.orNull(centralised);
   }
 
-  /** Creates baselines without validation scores. */
-  public BaselineSummary(Double centralised, Spread isolated, String measure) {
-    this(centralised, isolated, measure, null, null);
-  }
-
   /** Returns accuracies if the baselines have them, otherwise losses; null without baselines. */
   public static BaselineSummary of(Baselines bounds) {
     if (bounds == null) {
@@ -42,33 +38,16 @@ public record BaselineSummary(
     }
     boolean accuracy = !Double.isNaN(bounds.centralised().test().accuracy());
     ToDoubleFunction<Evaluation> figure = accuracy ? Evaluation::accuracy : Evaluation::loss;
-    return of(
-            accuracy,
-            figure.applyAsDouble(bounds.centralised().test()),
-            Spread.of(
-                bounds.isolated().stream().map(BaselineScore::test).mapToDouble(figure).toArray()))
-        .withValidation(
+    List<BaselineScore> isolated = bounds.isolated();
+    return new BaselineSummary(
+        figure.applyAsDouble(bounds.centralised().test()),
+        Spread.of(isolated.stream().map(BaselineScore::test).mapToDouble(figure).toArray()),
+        accuracy ? ACCURACY : "loss",
+        new Validation(
             figure.applyAsDouble(bounds.centralised().validation()),
             Spread.of(
-                bounds.isolated().stream()
-                    .map(BaselineScore::validation)
-                    .mapToDouble(figure)
-                    .toArray()))
-        .after(bounds.shortenedTo() == 0 ? null : bounds.shortenedTo());
-  }
-
-  private BaselineSummary after(Long updates) {
-    return new BaselineSummary(centralised, isolated, measure, validation, updates);
-  }
-
-  /** Returns a copy with the scores on the validation set. */
-  public BaselineSummary withValidation(Double ofCentralised, Spread ofIsolated) {
-    return new BaselineSummary(
-        centralised, isolated, measure, new Validation(ofCentralised, ofIsolated), shortenedTo);
-  }
-
-  public static BaselineSummary of(boolean accuracy, Double centralised, Spread isolated) {
-    return new BaselineSummary(centralised, isolated, accuracy ? ACCURACY : "loss");
+                isolated.stream().map(BaselineScore::validation).mapToDouble(figure).toArray())),
+        bounds.shortenedTo() == 0 ? null : bounds.shortenedTo());
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * The settings that the nodes' controllers chose for the gossip between machines, or under primal
@@ -31,6 +32,7 @@ import dev.starling.run.RunDescription;
  * @param maxStaleness the bound of {@code gossip.max-staleness}, in SGD steps; null without one
  * @param coreWaitShare share of their time in which the lanes waited for a core; null if unknown
  */
+@RecordBuilder
 public record ControlSummary(
     double bits,
     double stepsPerUpdate,
@@ -85,18 +87,10 @@ public record ControlSummary(
     if (counted == null || !settings.exchanges()) {
       return counted;
     }
-    return new ControlSummary(
-        counted.bits,
-        counted.stepsPerUpdate,
-        counted.slowedShare,
-        counted.remoteShare,
-        counted.fanOut,
-        counted.linkBytes,
-        counted.linkBudget,
-        counted.bottleneck,
-        totals.isControlledBetweenMachines() ? Boolean.TRUE : null,
-        Finite.orNull(settings.maxStaleness() * run.steps().perUpdate()),
-        counted.coreWaitShare);
+    return ControlSummaryBuilder.builder(counted)
+        .exchanged(totals.isControlledBetweenMachines() ? Boolean.TRUE : null)
+        .maxStaleness(Finite.orNull(settings.maxStaleness() * run.steps().perUpdate()))
+        .build();
   }
 
   /** Returns whether the learners were slowed down for a noticeable share of their steps. */

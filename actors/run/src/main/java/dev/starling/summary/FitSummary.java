@@ -25,11 +25,6 @@ public record FitSummary(
 
   private static final double STANDARD_ERRORS = 3;
 
-  /** Creates a summary without D². */
-  public FitSummary(String measure, double training, double test, int testSamples) {
-    this(measure, training, test, testSamples, null, null);
-  }
-
   /** Returns null if either score is missing. */
   public static FitSummary of(ModelScore training, ModelScore test) {
     if (training.accuracy() != null && test.accuracy() != null) {
@@ -43,7 +38,7 @@ public record FitSummary(
     }
     return training.r2() == null || test.r2() == null
         ? null
-        : new FitSummary("r2", training.r2(), test.r2(), test.samples());
+        : new FitSummary("r2", training.r2(), test.r2(), test.samples(), null, null);
   }
 
   private static Double d2(ClassifierMetrics metrics) {

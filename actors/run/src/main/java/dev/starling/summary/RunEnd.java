@@ -1,7 +1,5 @@
 package dev.starling.summary;
 
-import dev.starling.run.EarlyStopping;
-
 /** The reason why a run ended. */
 public enum RunEnd {
   /** Every present learner has made its updates. */
@@ -21,14 +19,6 @@ public enum RunEnd {
 
   RunEnd(String label) {
     this.label = label;
-  }
-
-  /** Returns the end that corresponds to a cause of early stopping. */
-  public static RunEnd of(EarlyStopping.Cause cause) {
-    return switch (cause) {
-      case ACCURACY -> ACCURACY;
-      case PATIENCE -> PATIENCE;
-    };
   }
 
   /** Returns the value of {@code run.exit} in the summary. */

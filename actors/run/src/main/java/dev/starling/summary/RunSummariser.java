@@ -14,15 +14,7 @@ import java.util.Arrays;
  */
 public final class RunSummariser {
 
-  private final RunMeasurements measured;
-  private final RunDescription run;
-  private final RunMeasurements.Host host;
-
-  private RunSummariser(RunMeasurements measured) {
-    this.measured = measured;
-    run = measured.run();
-    host = measured.host();
-  }
+  private RunSummariser() {}
 
   /**
    * Returns the summary, without the sections that need the saved model or the metrics rows.
@@ -33,24 +25,22 @@ public final class RunSummariser {
    */
   public static RunSummary summarise(
       RunMeasurements measured, String version, Double worstSecondsTo80, Baselines baselines) {
-    return new RunSummariser(measured).summary(version, worstSecondsTo80, baselines);
-  }
-
-  private RunSummary summary(String version, Double worstSecondsTo80, Baselines baselines) {
-    return RunSummary.builder(identity(version))
+    RunDescription run = measured.run();
+    RunMeasurements.Host host = measured.host();
+    return RunSummary.builder(identity(measured, version))
         .accuracy(
             AccuracySummary.of(
                 Spread.of(measured.test(), LearnerScore::accuracy), worstSecondsTo80))
         .loss(Spread.of(measured.test(), LearnerScore::loss))
         .consensus(new ConsensusSummary(measured.consensusRms()))
         .validation(ValidationSummary.of(measured))
-        .stages(stages())
+        .stages(stages(measured))
         .bounds(BaselineSummary.of(baselines))
         .updates(UpdateSummary.of(measured))
         .gossip(RunLaw.of(run).gossips() ? GossipSummary.of(measured) : null)
         .staleness(measured.hasStaleness() ? MeasuredStaleness.of(measured) : null)
         .anchor(AnchorSummary.of(measured))
-        .divergence(divergence())
+        .divergence(divergence(measured))
         .lanes(host.isRealTime() ? LaneShares.of(measured) : null)
         .checkpoints(
             host.isRealTime() && run.checkpoints().isOn() ? CheckpointSummary.of(measured) : null)
@@ -65,12 +55,13 @@ public final class RunSummariser {
         .build();
   }
 
-  private RunIdentity identity(String version) {
+  private static RunIdentity identity(RunMeasurements measured, String version) {
+    RunDescription run = measured.run();
     return new RunIdentity(
         run.id(),
         run.seed(),
         version,
-        host.name(),
+        measured.host().name(),
         run.learners(),
         measured.last().nodes(),
         measured.seconds(),
@@ -86,19 +77,19 @@ public final class RunSummariser {
         run.topology());
   }
 
-  private StagesSummary stages() {
-    double[] delays = new double[run.learners()];
+  private static StagesSummary stages(RunMeasurements measured) {
+    double[] delays = new double[measured.run().learners()];
     Arrays.fill(delays, Double.NaN);
     measured.validation().forEach(score -> delays[score.learner()] = score.passDelay());
-    return StagesSummary.of(run.stages(), delays);
+    return StagesSummary.of(measured.run().stages(), delays);
   }
 
-  private DivergenceSummary divergence() {
+  private static DivergenceSummary divergence(RunMeasurements measured) {
     return DivergenceSummary.of(
         measured.test().stream()
             .filter(LearnerScore::quarantined)
             .map(LearnerScore::learner)
-            .map(id -> new DivergenceSummary.Diverged(id, host.nodeOfLearner().get(id)))
+            .map(id -> new DivergenceSummary.Diverged(id, measured.host().nodeOfLearner().get(id)))
             .toList(),
         measured.totals().get(LearnerCounter.QUARANTINES));
   }

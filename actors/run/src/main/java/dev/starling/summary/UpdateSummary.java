@@ -24,16 +24,6 @@ public record UpdateSummary(
     LatenessMillis lateMs,
     LaggingLearner slowest,
     Double epochs) {
-  /** Creates a summary without epochs. */
-  public UpdateSummary(
-      long total,
-      Double rate,
-      Double configuredRate,
-      Double lateMsP99,
-      LatenessMillis lateMs,
-      LaggingLearner slowest) {
-    this(total, rate, configuredRate, lateMsP99, lateMs, slowest, null);
-  }
 
   public UpdateSummary {
     rate = Finite.orNull(rate);
@@ -64,7 +54,8 @@ public record UpdateSummary(
         configuredUpdateRate(run),
         lateness == null ? null : (Double) lateness.p99(),
         lateness,
-        LaggingLearner.of(measured.last().slowest()));
+        LaggingLearner.of(measured.last().slowest()),
+        null);
   }
 
   /**

@@ -39,7 +39,7 @@ class BaselineRunnerTest {
     RunAssembly assembly = SampleRuns.assembly(("algorithm.name=gossip " + settings).split(" "));
     long[] updates = {30, 29, 17, 30};
 
-    Baselines bounds = BaselineRunner.run(assembly, updates, 2, 2, ProgressListener.NONE);
+    Baselines bounds = BaselineRunner.run(assembly, updates, 2, 2, share -> {});
 
     try (Workspace workspace = assembly.newWorkspace()) {
       for (int id = 0; id < updates.length; id++) {
@@ -64,8 +64,8 @@ class BaselineRunnerTest {
     RunAssembly assembly = SampleRuns.assembly("run.learners=6");
     long[] updates = SampleRuns.each(assembly, 30);
 
-    Baselines alone = BaselineRunner.run(assembly, updates, 0, 1, ProgressListener.NONE);
-    Baselines together = BaselineRunner.run(assembly, updates, 0, threads, ProgressListener.NONE);
+    Baselines alone = BaselineRunner.run(assembly, updates, 0, 1, share -> {});
+    Baselines together = BaselineRunner.run(assembly, updates, 0, threads, share -> {});
 
     assertThat(together).isEqualTo(alone);
   }
@@ -74,7 +74,7 @@ class BaselineRunnerTest {
   void shouldBeOneAndTheSameWhenOneLearnerHasAllTheData() throws InterruptedException {
     RunAssembly assembly = SampleRuns.assembly("run.learners=1", "data.split=iid");
 
-    Baselines bounds = BaselineRunner.run(assembly, new long[] {30}, 0, 1, ProgressListener.NONE);
+    Baselines bounds = BaselineRunner.run(assembly, new long[] {30}, 0, 1, share -> {});
 
     assertThat(bounds.isolated()).containsExactly(bounds.centralised());
   }
@@ -86,7 +86,7 @@ class BaselineRunnerTest {
             "data.source=fashion-mini", "run.learners=8", "run.model=mlp:32", "run.updates=250");
 
     Baselines bounds =
-        BaselineRunner.run(assembly, SampleRuns.each(assembly, 250), 0, 2, ProgressListener.NONE);
+        BaselineRunner.run(assembly, SampleRuns.each(assembly, 250), 0, 2, share -> {});
 
     double[] isolated =
         bounds.isolated().stream().mapToDouble(score -> score.test().accuracy()).sorted().toArray();
@@ -101,8 +101,8 @@ class BaselineRunnerTest {
     RunAssembly assembly = SampleRuns.assembly("run.updates=0", "run.seconds=4");
     long[] updates = SampleRuns.each(assembly, 20);
 
-    Baselines whole = BaselineRunner.run(assembly, updates, 4, 1, ProgressListener.NONE);
-    Baselines cutShort = BaselineRunner.run(assembly, updates, 1, 1, ProgressListener.NONE);
+    Baselines whole = BaselineRunner.run(assembly, updates, 4, 1, share -> {});
+    Baselines cutShort = BaselineRunner.run(assembly, updates, 1, 1, share -> {});
 
     assertThat(whole.centralised().fingerprint())
         .isNotEqualTo(cutShort.centralised().fingerprint());
@@ -113,7 +113,7 @@ class BaselineRunnerTest {
     RunAssembly assembly = SampleRuns.assembly();
 
     Baselines bounds =
-        BaselineRunner.run(assembly, SampleRuns.each(assembly, 0), 0, 2, ProgressListener.NONE);
+        BaselineRunner.run(assembly, SampleRuns.each(assembly, 0), 0, 2, share -> {});
 
     assertThat(bounds.isolated())
         .extracting(BaselineScore::fingerprint)
@@ -125,7 +125,7 @@ class BaselineRunnerTest {
     RunAssembly assembly = SampleRuns.assembly("steps.size=1e30", "steps.schedule=constant");
 
     Baselines bounds =
-        BaselineRunner.run(assembly, SampleRuns.each(assembly, 30), 0, 2, ProgressListener.NONE);
+        BaselineRunner.run(assembly, SampleRuns.each(assembly, 30), 0, 2, share -> {});
 
     assertThat(bounds.isolated())
         .allSatisfy(score -> assertThat(score.test().accuracy()).isBetween(0.0, 0.4));
@@ -146,7 +146,7 @@ class BaselineRunnerTest {
     long before = ParameterVector.liveBytes();
     RunAssembly assembly = SampleRuns.assembly("steps.momentum=0.5");
 
-    BaselineRunner.run(assembly, SampleRuns.each(assembly, 5), 0, 3, ProgressListener.NONE);
+    BaselineRunner.run(assembly, SampleRuns.each(assembly, 5), 0, 3, share -> {});
 
     assertThat(ParameterVector.liveBytes()).isEqualTo(before);
   }
@@ -159,7 +159,7 @@ class BaselineRunnerTest {
     long[] updates = SampleRuns.each(assembly, 5);
 
     assertThatExceptionOfType(BaselineException.class)
-        .isThrownBy(() -> BaselineRunner.run(assembly, updates, 0, threads, ProgressListener.NONE))
+        .isThrownBy(() -> BaselineRunner.run(assembly, updates, 0, threads, share -> {}))
         .withMessageMatching("(centralised SGD|learner \\d in isolation) failed: .*no memory.*")
         .withCauseInstanceOf(OutOfMemoryError.class);
     assertThat(ParameterVector.liveBytes()).isEqualTo(before);
@@ -195,7 +195,7 @@ class BaselineRunnerTest {
             () -> {
               caller.interrupt();
               BaselineRunner.run(
-                  assembly, SampleRuns.each(assembly, 100_000_000), 0, 2, ProgressListener.NONE);
+                  assembly, SampleRuns.each(assembly, 100_000_000), 0, 2, share -> {});
             });
     assertThat(ParameterVector.liveBytes()).isEqualTo(before);
   }
@@ -205,15 +205,13 @@ class BaselineRunnerTest {
     RunAssembly assembly = SampleRuns.assembly();
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> BaselineRunner.run(assembly, new long[3], 0, 1, ProgressListener.NONE))
+        .isThrownBy(() -> BaselineRunner.run(assembly, new long[3], 0, 1, share -> {}))
         .withMessage("numbers of updates are given for 3 learners, the run has 4");
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                BaselineRunner.run(assembly, new long[] {1, 1, -1, 1}, 0, 1, ProgressListener.NONE))
+        .isThrownBy(() -> BaselineRunner.run(assembly, new long[] {1, 1, -1, 1}, 0, 1, share -> {}))
         .withMessage("updates of learner 2 must be 0 or more, was -1");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> BaselineRunner.run(assembly, new long[4], 0, 0, ProgressListener.NONE))
+        .isThrownBy(() -> BaselineRunner.run(assembly, new long[4], 0, 0, share -> {}))
         .withMessage("threads must be at least 1, was 0");
   }
 }

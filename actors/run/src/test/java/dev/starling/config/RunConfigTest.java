@@ -3,11 +3,14 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.data.SourceSpec;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TablePlan;
+import dev.starling.saved.DataPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +32,19 @@ class RunConfigTest {
     assertThat(run.seed()).isEqualTo(7);
     assertThat(run.model()).isEqualTo("mlp:64");
     assertThat(run.data())
-        .isEqualTo(new RunDescription.Data("fashion-mini", "dirichlet:0.1", DataPlacement.SHARED));
-    assertThat(run.limits()).isEqualTo(new RunDescription.Limits(2000, 0, 0, 0, true));
+        .isEqualTo(
+            new RunDescription.Data(
+                SourceSpec.parse("fashion-mini"),
+                "dirichlet:0.1",
+                DataPlacement.SHARED,
+                false,
+                "",
+                TablePlan.NONE,
+                DataPlan.NONE,
+                List.of(),
+                "",
+                true));
+    assertThat(run.limits()).isEqualTo(new RunDescription.Limits(2000, 0, 0, 0, true, false));
     assertThat(run.clock().isPaced()).isFalse();
     assertThat(run.clock().speeds()).containsExactly(1.0);
     assertThat(run.measuring())

@@ -7,7 +7,6 @@ import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
-import dev.starling.measure.AgeHistogram;
 import dev.starling.measure.AgeSummary;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.measure.UpdateHistory;
@@ -35,7 +34,7 @@ class AgeOfInformationTest {
       host.runUntil(30);
       host.measureFromNow();
       host.runUntil(30 + seconds);
-      AgeSummary age = host.grid.summary().age();
+      AgeSummary age = host.grid.part().summary().age();
       assertThat(age.travelled() / 1e9)
           .as("n %d, seed %d", n, SEED)
           .isCloseTo(StalenessLaw.harmonic(n - 1) / lambda, Percentage.withPercentage(4));
@@ -88,25 +87,8 @@ class AgeOfInformationTest {
   }
 
   @Test
-  void shouldKeepAgesToAThirtySecond() {
-    AgeHistogram ages = new AgeHistogram();
-    for (long us = 1; us <= 100_000; us++) {
-      ages.add(1000 * us, 1);
-    }
-    assertThat(ages.quantile(0.5)).isCloseTo(50e6, Percentage.withPercentage(4));
-    assertThat(ages.quantile(0.99)).isCloseTo(99e6, Percentage.withPercentage(4));
-    assertThat(ages.mean()).isCloseTo(50e6, Percentage.withPercentage(0.1));
-    assertThat(ages.max()).isEqualTo(100_000_000);
-    double[] tenths = ages.shares(1e7, 10);
-    assertThat(Arrays.stream(tenths).sum()).isCloseTo(1, within(1e-9));
-    for (double tenth : tenths) {
-      assertThat(tenth).isCloseTo(0.1, within(0.004));
-    }
-  }
-
-  @Test
   void shouldHaveNoAgeWithoutNews() {
-    AgeSummary none = new StalenessGrid(2, Origins.of(2, 2, 1, 0), 1, 0).summary().age();
+    AgeSummary none = new StalenessGrid(2, Origins.of(2, 2, 1, 0), 1, 0).part().summary().age();
     assertThat(none.mean()).isNaN();
     assertThat(none.max()).isNaN();
     assertThat(none.shares()).isEmpty();

@@ -39,7 +39,7 @@ class LinkClampInVirtualTimeTest {
       host.runUntil(1000);
       assertThat(predicted)
           .as("seed %d", SEED)
-          .isCloseTo(host.grid.summary().mean(), Percentage.withPercentage(10));
+          .isCloseTo(host.grid.part().summary().mean(), Percentage.withPercentage(10));
       assertThat(host.learners)
           .as("frozen while the clamp holds, seed %d", SEED)
           .extracting(Learner::capacityIntegral)
@@ -62,7 +62,7 @@ class LinkClampInVirtualTimeTest {
           .noneMatch(learner -> learner.gossip().isClamped());
       host.measureFromNow();
       host.runUntil(1000);
-      assertThat(host.grid.summary().mean()).as("seed %d", SEED).isBetween(0.95, 1.06);
+      assertThat(host.grid.part().summary().mean()).as("seed %d", SEED).isBetween(0.95, 1.06);
     }
   }
 

@@ -41,7 +41,7 @@ class OpportunisticCapacityTest {
       host.measureFromNow();
       long before = pushes(host);
       host.runUntil(burnIn + seconds);
-      assertThat(host.grid.summary().mean())
+      assertThat(host.grid.part().summary().mean())
           .as("seed %d", SEED)
           .isCloseTo(staleness, Percentage.withPercentage(4));
       assertThat((pushes(host) - before) / (n * seconds))
@@ -60,7 +60,7 @@ class OpportunisticCapacityTest {
       host.runUntil(60);
       host.measureFromNow();
       host.runUntil(1500);
-      assertThat(host.grid.summary().mean()).as("seed %d", SEED).isCloseTo(1, within(0.06));
+      assertThat(host.grid.part().summary().mean()).as("seed %d", SEED).isCloseTo(1, within(0.06));
     }
   }
 

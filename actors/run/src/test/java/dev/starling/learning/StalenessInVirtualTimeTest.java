@@ -123,7 +123,7 @@ class StalenessInVirtualTimeTest {
     host.runUntil(burnIn);
     host.measureFromNow();
     host.runUntil(burnIn + seconds);
-    return host.grid.summary();
+    return host.grid.part().summary();
   }
 
   private static VirtualHost host(int n, CapacitySettings capacity, double loss, long seed) {

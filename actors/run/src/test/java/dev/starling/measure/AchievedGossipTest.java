@@ -27,6 +27,6 @@ class AchievedGossipTest {
   }
 
   private static AchievedGossip predicting(double staleness) {
-    return new AchievedGossip(1, 1, 20, 1, 1 / staleness);
+    return new AchievedGossip(1, 1, 20, 1, 1 / staleness, AchievedGossip.NONE.anchors());
   }
 }

@@ -39,7 +39,7 @@ class GridOffsetTest {
 
     for (Node node : List.of(first, second)) {
       assertThat(node.grid.part().sum().rows()).isGreaterThan(1_400);
-      assertThat(node.grid.summary().mean()).isBetween(0.9, 1.1);
+      assertThat(node.grid.part().summary().mean()).isBetween(0.9, 1.1);
     }
   }
 

@@ -41,8 +41,8 @@ class LinkTableTest {
   @Test
   void shouldShowAMissingVersionAsMissing() {
     record(0, 10, 4, 0);
-    assertThat(grid.summary().neverHeard()).isEqualTo(1);
-    assertThat(grid.summary().coverage()).isCloseTo(5 / 6.0, within(1e-12));
+    assertThat(grid.part().summary().neverHeard()).isEqualTo(1);
+    assertThat(grid.part().summary().coverage()).isCloseTo(5 / 6.0, within(1e-12));
     LinkTable.Link silent = grid.links(log).stalest(1).get(0);
     assertThat(silent.source()).isZero();
     assertThat(silent.target()).isEqualTo(2);

@@ -46,7 +46,7 @@ class StalenessAcrossNodesTest {
       }
       divided.exchange();
       String what = "seed " + seed;
-      assertSame(what, divided.part().summary(), divided.whole.summary());
+      assertSame(what, divided.part().summary(), divided.whole.part().summary());
       assertThat(divided.part().sum().rows()).as(what).isCloseTo(300, ROUNDING);
       assertThat(divided.part().sum().meanSince(StalenessSum.NONE))
           .as(what)
@@ -54,7 +54,7 @@ class StalenessAcrossNodesTest {
       if (!churns) {
         assertThat(divided.part().summary().worstHolder())
             .as(what + ": from 32 of 260 rows, which churn would make unlike the others")
-            .isCloseTo(divided.whole.summary().worstHolder(), Percentage.withPercentage(15));
+            .isCloseTo(divided.whole.part().summary().worstHolder(), Percentage.withPercentage(15));
       }
     }
   }
@@ -71,7 +71,7 @@ class StalenessAcrossNodesTest {
     }
     assertThat(divided.part().worst().rows()).hasSize(rows);
     assertThat(divided.part().summary().worstHolder())
-        .isCloseTo(divided.whole.summary().worstHolder(), ROUNDING);
+        .isCloseTo(divided.whole.part().summary().worstHolder(), ROUNDING);
   }
 
   private static void assertSame(String what, StalenessSummary found, StalenessSummary wanted) {

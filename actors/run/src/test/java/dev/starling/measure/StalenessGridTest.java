@@ -20,17 +20,17 @@ class StalenessGridTest {
     grid.record(2, 0, vector(2, 9, 5, 6));
 
     // The pairs lack 1, 4, 3, 5, 1 and 0 versions, of which 0, 1, 1, 1, 0 and 0 are multiples of 4.
-    assertThat(grid.summary().meanVersions()).isEqualTo(14.0 / 6);
-    assertThat(grid.summary().mean()).isEqualTo(3.0 / 6);
+    assertThat(grid.part().summary().meanVersions()).isEqualTo(14.0 / 6);
+    assertThat(grid.part().summary().mean()).isEqualTo(3.0 / 6);
   }
 
   @Test
   void shouldJoinARowWhenAllLearnersAreThere() {
     grid.record(0, 0, vector(0, 10, 4, 2));
     grid.record(1, 0, vector(1, 7, 5, 0));
-    assertThat(grid.summary().rows()).isZero();
+    assertThat(grid.part().summary().rows()).isZero();
     grid.record(2, 0, vector(2, 9, 5, 6));
-    StalenessSummary summary = grid.summary();
+    StalenessSummary summary = grid.part().summary();
     // Holder 0 lacks 1 of 1 and 4 of 2; holder 1 lacks 3 of 0 and 6 of 2; holder 2 lacks 1 and 0.
     assertThat(summary.rows()).isEqualTo(1);
     assertThat(summary.mean()).isEqualTo(15 / 6.0);
@@ -51,11 +51,11 @@ class StalenessGridTest {
     grid.recordAwaiting(1, 0, vector(1, 0, 305, 0));
     grid.record(2, 0, vector(2, 309, 305, 306));
     // Holder 0 lacks 1 of 1 and 4 of 2, holder 2 lacks 1 of 0; that of 1 would be 616 of both.
-    assertThat(grid.summary().mean()).isEqualTo(6 / 4.0);
-    assertThat(grid.summary().byHolder()[1]).isNaN();
-    assertThat(grid.summary().max()).isEqualTo(4);
+    assertThat(grid.part().summary().mean()).isEqualTo(6 / 4.0);
+    assertThat(grid.part().summary().byHolder()[1]).isNaN();
+    assertThat(grid.part().summary().max()).isEqualTo(4);
     recordAll(1, 2);
-    assertThat(grid.summary().latestMean()).as("all hold a model again").isEqualTo(2);
+    assertThat(grid.part().summary().latestMean()).as("all hold a model again").isEqualTo(2);
   }
 
   @Test
@@ -85,7 +85,7 @@ class StalenessGridTest {
     recordAll(1, 1);
     recordAll(2, 4);
     assertThat(grid.sum().rows()).as("those of the burn-in too").isEqualTo(3);
-    assertThat(grid.sum().meanSince(before)).isEqualTo(grid.summary().mean());
+    assertThat(grid.sum().meanSince(before)).isEqualTo(grid.part().summary().mean());
     assertThat(grid.sum().meanSince(grid.sum())).isNaN();
   }
 
@@ -96,9 +96,9 @@ class StalenessGridTest {
     BitSet live = new BitSet();
     live.set(0, 2);
     grid.expect(live);
-    assertThat(grid.summary().mean()).as("origin 2 has left").isEqualTo(2);
-    assertThat(grid.summary().byHolder()[2]).isNaN();
-    assertThat(grid.summary().byOrigin()[2]).isNaN();
+    assertThat(grid.part().summary().mean()).as("origin 2 has left").isEqualTo(2);
+    assertThat(grid.part().summary().byHolder()[2]).isNaN();
+    assertThat(grid.part().summary().byOrigin()[2]).isNaN();
   }
 
   @Test
@@ -106,12 +106,12 @@ class StalenessGridTest {
     grid.measureFrom(2);
     recordAll(0, 1);
     recordAll(1, 2);
-    assertThat(grid.summary().rows()).isZero();
-    assertThat(grid.summary().mean()).isNaN();
-    assertThat(grid.summary().latestMean()).isEqualTo(2);
+    assertThat(grid.part().summary().rows()).isZero();
+    assertThat(grid.part().summary().mean()).isNaN();
+    assertThat(grid.part().summary().latestMean()).isEqualTo(2);
     recordAll(2, 3);
-    assertThat(grid.summary().rows()).isEqualTo(1);
-    assertThat(grid.summary().mean()).isEqualTo(3);
+    assertThat(grid.part().summary().rows()).isEqualTo(1);
+    assertThat(grid.part().summary().mean()).isEqualTo(3);
   }
 
   @Test
@@ -119,10 +119,10 @@ class StalenessGridTest {
     for (int index = 0; index < 65; index++) {
       grid.record(0, index, vector(0, 1, 0, 0));
     }
-    assertThat(grid.summary().rowsDropped()).isEqualTo(1);
+    assertThat(grid.part().summary().rowsDropped()).isEqualTo(1);
     grid.record(1, 0, vector(1, 0, 1, 0));
     grid.record(2, 0, vector(2, 0, 0, 1));
-    assertThat(grid.summary().rows()).as("too late").isZero();
+    assertThat(grid.part().summary().rows()).as("too late").isZero();
   }
 
   @Test
@@ -133,10 +133,10 @@ class StalenessGridTest {
     for (int i = 0; i < 3; i++) {
       sampled.record(i, 0, new VersionVector(one, i, 8));
     }
-    assertThat(sampled.summary().mean()).isEqualTo(8);
-    assertThat(sampled.summary().coverage()).isZero();
-    assertThat(sampled.summary().byOrigin()[tracked]).isEqualTo(8);
-    assertThat(sampled.summary().byHolder()[tracked]).as("holds nobody else").isNaN();
+    assertThat(sampled.part().summary().mean()).isEqualTo(8);
+    assertThat(sampled.part().summary().coverage()).isZero();
+    assertThat(sampled.part().summary().byOrigin()[tracked]).isEqualTo(8);
+    assertThat(sampled.part().summary().byHolder()[tracked]).as("holds nobody else").isNaN();
   }
 
   @Test
@@ -144,7 +144,7 @@ class StalenessGridTest {
     Origins self = Origins.of(1, 1, 1, 0);
     StalenessGrid alone = new StalenessGrid(1, self, 1, 0);
     alone.record(0, 0, new VersionVector(self, 0, 8));
-    assertThat(alone.summary().rows()).isZero();
+    assertThat(alone.part().summary().rows()).isZero();
   }
 
   @Test

@@ -10,7 +10,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RunDescriptionLimitsTest {
-  private static final RunDescription.Limits LONGER = new RunDescription.Limits(500, 2, 0, 0);
+  private static final RunDescription.Limits LONGER =
+      new RunDescription.Limits(500, 2, 0, 0, false, false);
 
   @Test
   void shouldMoveTheCosineHorizonWithTheLimits() {

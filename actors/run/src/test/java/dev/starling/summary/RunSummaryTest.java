@@ -34,7 +34,8 @@ class RunSummaryTest {
                     null,
                     null,
                     null,
-                    new LaggingLearner(2, null, 9, 9, "chance", null, null)))
+                    new LaggingLearner(2, null, 9, 9, "chance", null, null),
+                    null))
             .staleness(
                 new MeasuredStaleness(
                     2.0, null, null, null, null, null, null, null, null, 1.0, 0.1, 2.0, true, 0L,
@@ -218,7 +219,8 @@ class RunSummaryTest {
   @Test
   void shouldLeaveOutNumbersThatAreNotFinite() {
     ConsensusSummary diverged = new ConsensusSummary(Double.NaN);
-    UpdateSummary updates = new UpdateSummary(1, Double.POSITIVE_INFINITY, null, null, null, null);
+    UpdateSummary updates =
+        new UpdateSummary(1, Double.POSITIVE_INFINITY, null, null, null, null, null);
 
     assertThat(diverged.rms()).isNull();
     assertThat(updates.rate()).isNull();
@@ -273,7 +275,7 @@ class RunSummaryTest {
         .rmse(new Spread(10, 11, 12))
         .r2(new Spread(-0.1, 0.8, 0.9))
         .classes(new ClassesSummary("dog", 0.6, 0.75, List.of(new ClassScore("cat", 4, 0.5, 1.0))))
-        .updates(new UpdateSummary(1, 1.0, 1.0, 1.0, late, last))
+        .updates(new UpdateSummary(1, 1.0, 1.0, 1.0, late, last, null))
         .gossip(
             new GossipSummary(
                 1.0,

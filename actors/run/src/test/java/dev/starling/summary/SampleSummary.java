@@ -29,8 +29,8 @@ public final class SampleSummary {
         .accuracy(new AccuracySummary(0.845, 0.852, 0.860, 6.4))
         .loss(new Spread(0.412, 0.433, 0.461))
         .consensus(new ConsensusSummary(0.0021))
-        .bounds(BaselineSummary.of(true, 0.857, new Spread(0.176, 0.341, 0.521)))
-        .updates(new UpdateSummary(32_048, 83.4, null, null, null, null))
+        .bounds(new BaselineSummary(0.857, new Spread(0.176, 0.341, 0.521), "accuracy", null, null))
+        .updates(new UpdateSummary(32_048, 83.4, null, null, null, null, null))
         .gossip(gossip(276.1, null))
         .staleness(
             new MeasuredStaleness(

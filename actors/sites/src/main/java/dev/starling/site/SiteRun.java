@@ -7,10 +7,10 @@ import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.policy.AuditLog;
 import dev.starling.policy.RefusedException;
-import dev.starling.run.EarlyStopping;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
+import dev.starling.summary.EarlyStopping;
 import dev.starling.summary.RunEnd;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -382,7 +382,7 @@ final class SiteRun implements AutoCloseable {
     List<SiteState.Validation> parts = new ArrayList<>(List.of(learner.validation()));
     peers.linked().forEach(peer -> parts.add(peer.state().validation()));
     SiteState.Validation scores = SiteState.Validation.pooled(parts);
-    return earlyStopping.after(scores.accuracy(), scores.loss()).map(RunEnd::of).map(RunEnd::label);
+    return earlyStopping.after(scores.accuracy(), scores.loss()).map(RunEnd::label);
   }
 
   /**

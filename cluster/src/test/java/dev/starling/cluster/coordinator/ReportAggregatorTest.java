@@ -40,14 +40,13 @@ class ReportAggregatorTest {
   private static final int LEARNERS = 4;
 
   private final RunDescription run =
-      TestRun.describe(
-          "ledger", LEARNERS, "digits", new RunDescription.Limits(0, 60, 0, 0), TestRun.paced(10));
+      TestRun.describe("ledger", LEARNERS, "digits", TestRun.limits(0, 60), TestRun.paced(10));
   private final ReportAggregator statistics = new ReportAggregator(run);
 
   @Test
   void shouldCountAgainstThePatienceOnlyWhenEveryNodeHasEvaluatedAgain() {
     ReportAggregator patient =
-        new ReportAggregator(run.withLimits(new RunDescription.Limits(0, 60, 0, 2)));
+        new ReportAggregator(run.withLimits(new RunDescription.Limits(0, 60, 0, 2, false, false)));
     ScoredModels same =
         new ScoredModels(List.of(new LearnerScore(0, 10, 0.5, 0.8, false)), ConsensusMoments.NONE);
     patient.add(report("a", 1, 2, 2));
@@ -80,7 +79,7 @@ class ReportAggregatorTest {
   @Test
   void shouldEndUnderASharedLimitOnceALearnerHasFinishedAndTheTotalIsReached() {
     ReportAggregator shared =
-        new ReportAggregator(run.withLimits(new RunDescription.Limits(100, 0, 0, 0, true)));
+        new ReportAggregator(run.withLimits(new RunDescription.Limits(100, 0, 0, 0, true, false)));
     shared.add(report("a", 5, 2, 9));
     shared.add(finished(report("b", 5, 2, 30)));
     assertThat(shared.endReached(shared.progress())).as("390 of 400 updates").isEmpty();

@@ -218,11 +218,7 @@ final class VirtualNodes {
       int learners, long updates, double seconds, List<ChurnEvent> churn) {
     return RunDescriptionBuilder.builder(
             TestRun.describe(
-                "run",
-                learners,
-                "digits",
-                new RunDescription.Limits(updates, seconds, 0, 0),
-                TestRun.paced(1)))
+                "run", learners, "digits", TestRun.limits(updates, seconds), TestRun.paced(1)))
         .churn(new ChurnPlan(churn, 0))
         .build();
   }

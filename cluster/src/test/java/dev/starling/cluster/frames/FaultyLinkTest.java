@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.cluster.lane.LaneRig;
+import dev.starling.cluster.node.TestRun;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
@@ -13,15 +14,13 @@ import dev.starling.run.RunDescription;
 import dev.starling.wire.FrameFlyweight;
 import dev.starling.wire.FrameWriter;
 import java.nio.ByteBuffer;
-import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Pushes that tests delay and double, by draws alone and on real lanes. */
 class FaultyLinkTest {
   private static final int LEARNERS = 8;
-  private static final RunDescription.Clock PACED =
-      new RunDescription.Clock("paced", 20, 0, List.of(1.0));
+  private static final RunDescription.Clock PACED = TestRun.paced(20);
 
   private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(1_024));
   private final FrameFlyweight frame = new FrameFlyweight();

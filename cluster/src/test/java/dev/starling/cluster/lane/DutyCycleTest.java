@@ -2,17 +2,16 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.cluster.node.TestRun;
 import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.NanoClock;
 import org.junit.jupiter.api.Test;
 
 class DutyCycleTest {
-  private static final RunDescription.Clock SLOW =
-      new RunDescription.Clock("paced", 1, 0, List.of(1.0));
+  private static final RunDescription.Clock SLOW = TestRun.paced(1);
   private static final int MAX_CYCLES = 1_000;
   private static final int QUIET_CYCLES = 20;
   private static final long CYCLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -44,8 +43,7 @@ class DutyCycleTest {
   @Test
   void shouldKeepTheScheduleOfATimedRunOnTheMachinesTimeThroughStalls() {
     int pauses = 5;
-    RunDescription timed =
-        LaneRig.describe(2, SLOW, 100).withLimits(new RunDescription.Limits(0, 10, 0, 0));
+    RunDescription timed = LaneRig.describe(2, SLOW, 100).withLimits(TestRun.limits(0, 10));
     try (FuzzedLane lane = new FuzzedLane(timed)) {
       NanoClock laneClock = lane.leaveStallsOut();
       long startNs = laneClock.nanoTime();

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.cluster.node.TestRun;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.UpdatePace;
+import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +29,7 @@ class ExchangeOnLanesTest {
   /** Leaves no trace in a parameter. */
   private static final double NO_STEP = 1e-30;
 
-  private static final RunDescription.Clock SLOW =
-      new RunDescription.Clock("paced", 2, 0, List.of(1.0));
+  private static final RunDescription.Clock SLOW = TestRun.paced(2);
 
   @Test
   void shouldEndAtTheMeanOfTheModelsThatItBeganWith() throws Exception {
@@ -74,7 +77,11 @@ class ExchangeOnLanesTest {
         .commonInit(false)
         .steps(
             new RunDescription.Steps(
-                1, 1, new OptimizerSettings(StepSchedule.constant(NO_STEP), 0, 0), false, true))
+                new UpdateSettings(1, 0, false, UpdatePace.NATURAL),
+                1,
+                new OptimizerSettings(StepSchedule.constant(NO_STEP), 0, 0),
+                true,
+                false))
         .gossip(
             new RunDescription.Gossip(
                 "exchange",
@@ -82,7 +89,9 @@ class ExchangeOnLanesTest {
                 rate,
                 CapacitySettings.Law.feedForward(1),
                 GossipMixingRule.half(),
-                AlgorithmSettings.GOSSIP))
+                AlgorithmSettings.GOSSIP,
+                0,
+                ControlSettings.OFF))
         .build();
   }
 

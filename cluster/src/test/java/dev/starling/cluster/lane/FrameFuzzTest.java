@@ -3,6 +3,7 @@ package dev.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.cluster.node.TestRun;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.settings.GossipMixingRule;
@@ -36,8 +37,7 @@ class FrameFuzzTest {
           LaneCounter.DROPPED_INSANE,
           LaneCounter.DROPPED_MISFIT);
 
-  private static final RunDescription.Clock PACED =
-      new RunDescription.Clock("paced", 20, 0, List.of(1.0));
+  private static final RunDescription.Clock PACED = TestRun.paced(20);
 
   /** Heap bytes per frame: slots of exchanges are made when they are first used. */
   private static final double MEAN_HEAP_BYTES = 16;

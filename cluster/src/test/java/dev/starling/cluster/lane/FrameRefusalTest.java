@@ -3,6 +3,7 @@ package dev.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.cluster.node.TestRun;
 import dev.starling.gossiprate.NodeDemand;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
@@ -16,7 +17,6 @@ import dev.starling.wire.FrameWriter;
 import io.aeron.logbuffer.Header;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.util.Arrays;
-import java.util.List;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
@@ -44,7 +44,7 @@ class FrameRefusalTest {
 
   @BeforeAll
   static void open() {
-    RunDescription.Clock slow = new RunDescription.Clock("paced", 1, 0, List.of(1.0));
+    RunDescription.Clock slow = TestRun.paced(1);
     lane = new FuzzedLane(LaneRig.describe(2, slow, 0));
   }
 

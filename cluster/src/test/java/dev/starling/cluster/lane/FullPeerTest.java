@@ -6,13 +6,13 @@ import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.SharedDriver;
 import dev.starling.cluster.aeron.UdpPort;
+import dev.starling.cluster.node.TestRun;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.Test;
@@ -27,8 +27,7 @@ class FullPeerTest {
   private static final int CYCLES = 1_000;
 
   private static final int LEARNERS = 2;
-  private static final RunDescription RUN =
-      LaneRig.describe(LEARNERS, new RunDescription.Clock("paced", 1, 0, List.of(1.0)), 100);
+  private static final RunDescription RUN = LaneRig.describe(LEARNERS, TestRun.paced(1), 100);
 
   @TempDir private Path drivers;
 

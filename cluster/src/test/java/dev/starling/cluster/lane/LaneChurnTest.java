@@ -3,6 +3,7 @@ package dev.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.settings.UpdatePace;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.params.ParameterVector;
@@ -18,7 +19,7 @@ class LaneChurnTest {
   private static final int RESTARTS = 1_000;
   private static final long SEED = 20261120;
   private static final RunDescription.Clock NATURAL =
-      new RunDescription.Clock("natural", 20, 0, List.of(1.0));
+      new RunDescription.Clock("natural", new UpdatePace(20, 0), List.of(1.0), 0, false);
 
   @Test
   void shouldOutliveAThousandRestartsWhileFramesArrive() throws Exception {

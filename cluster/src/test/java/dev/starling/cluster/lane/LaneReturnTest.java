@@ -2,6 +2,7 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.cluster.node.TestRun;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
@@ -10,15 +11,13 @@ import dev.starling.run.RunDescription;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Learners that come back to a lane, before its clocks run and while they do. */
 class LaneReturnTest {
-  private static final RunDescription.Clock PACED =
-      new RunDescription.Clock("paced", 50, 0, List.of(1.0));
+  private static final RunDescription.Clock PACED = TestRun.paced(50);
 
   @TempDir private Path folder;
 

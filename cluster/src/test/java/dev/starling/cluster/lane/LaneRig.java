@@ -16,8 +16,10 @@ import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.node.TestRun;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.Counter;
 import dev.starling.learning.message.LearnerCounter;
@@ -25,6 +27,8 @@ import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.UpdatePace;
+import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.measure.CounterTotals;
 import dev.starling.run.AnnealVote;
@@ -274,14 +278,18 @@ public final class LaneRig implements AutoCloseable {
         .id(RUN)
         .seed(20261120)
         .learners(learners)
-        .data(new RunDescription.Data("digits", "iid", DataPlacement.SHARED))
+        .data(TestRun.data("digits", DataPlacement.SHARED))
         .model("softmax")
         .topology("complete")
         .commonInit(true)
-        .limits(new RunDescription.Limits(0, 3600, 0, 0))
+        .limits(TestRun.limits(0, 3600))
         .steps(
             new RunDescription.Steps(
-                1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true))
+                new UpdateSettings(1, 0, false, UpdatePace.NATURAL),
+                32,
+                new OptimizerSettings(StepSchedule.constant(0.1), 0, 0),
+                true,
+                false))
         .clock(clock)
         .gossip(
             new RunDescription.Gossip(
@@ -290,7 +298,9 @@ public final class LaneRig implements AutoCloseable {
                 gossipRate,
                 CapacitySettings.Law.feedForward(1),
                 GossipMixingRule.half(),
-                AlgorithmSettings.GOSSIP))
+                AlgorithmSettings.GOSSIP,
+                0,
+                ControlSettings.OFF))
         .versions(new VersionSettings(1024, 64))
         .divergence(
             DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH))

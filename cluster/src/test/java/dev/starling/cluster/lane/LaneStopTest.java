@@ -2,9 +2,11 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.cluster.node.TestRun;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.settings.UpdatePace;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
@@ -18,8 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what lanes report before training starts and after it stops. */
 class LaneStopTest {
   private static final int LEARNERS = 4;
-  private static final RunDescription.Clock PACED =
-      new RunDescription.Clock("paced", 200, 0, List.of(1.0));
+  private static final RunDescription.Clock PACED = TestRun.paced(200);
 
   /** All that a lane can do with its time. */
   private static final List<LaneCounter> SPENT =
@@ -94,7 +95,8 @@ class LaneStopTest {
 
   @Test
   void shouldDateTheLastPushOfALinkByTheMachinesTimeWhichIncludesStalls() throws Exception {
-    RunDescription.Clock natural = new RunDescription.Clock("natural", 20, 0, List.of(1.0));
+    RunDescription.Clock natural =
+        new RunDescription.Clock("natural", new UpdatePace(20, 0), List.of(1.0), 0, false);
     try (LaneRig rig = new LaneRig(1, LaneRig.describe(LEARNERS, natural, 100))) {
       rig.begin();
       rig.awaitMore(LearnerCounter.PUSHES_MIXED, 20);

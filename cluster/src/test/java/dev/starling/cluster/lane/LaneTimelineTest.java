@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.starling.cluster.node.TestRun;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
@@ -26,8 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LaneTimelineTest {
-  private static final RunDescription.Clock PACED =
-      new RunDescription.Clock("paced", 50, 0, List.of(1.0));
+  private static final RunDescription.Clock PACED = TestRun.paced(50);
 
   @TempDir Path folder;
 

@@ -7,6 +7,7 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.SharedDriver;
 import dev.starling.cluster.aeron.UdpPort;
 import dev.starling.cluster.aeron.WireTap;
+import dev.starling.cluster.node.TestRun;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
@@ -28,8 +29,7 @@ class SealedLanesTest {
   /** Where the number of the sender begins in a sealed frame. */
   private static final int SENDER = 16;
 
-  private static final RunDescription RUN =
-      LaneRig.describe(2, new RunDescription.Clock("paced", 1, 0, List.of(1.0)), 100);
+  private static final RunDescription RUN = LaneRig.describe(2, TestRun.paced(1), 100);
 
   private final Route hereRoute = route("here", "127.0.0.1", 1001);
   private final Route thereRoute = route("there", "127.0.0.2", 2001);

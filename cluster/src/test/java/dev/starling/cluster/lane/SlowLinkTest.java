@@ -2,20 +2,19 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.cluster.node.TestRun;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** A node whose link carries less than its learners ask for, on real lanes and a real driver. */
 class SlowLinkTest {
   private static final int LEARNERS = 8;
-  private static final RunDescription.Clock PACED =
-      new RunDescription.Clock("paced", 20, 0, List.of(1.0));
+  private static final RunDescription.Clock PACED = TestRun.paced(20);
 
   @Test
   void shouldHoldPushesBackAndClampTheRateOfAllAlike() throws Exception {

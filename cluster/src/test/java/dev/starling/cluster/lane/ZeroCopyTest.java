@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.frames.FrameWatch;
+import dev.starling.cluster.node.TestRun;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.run.RunDescription;
 import io.aeron.logbuffer.FragmentHandler;
@@ -17,7 +18,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -41,8 +41,7 @@ class ZeroCopyTest {
   private static final int ROOM_BYTES =
       EmbeddedDriver.MAX_PAYLOAD_BYTES + DataHeaderFlyweight.HEADER_LENGTH;
 
-  private static final RunDescription.Clock SLOW =
-      new RunDescription.Clock("paced", 2, 0, List.of(1.0));
+  private static final RunDescription.Clock SLOW = TestRun.paced(2);
 
   @Test
   @EnabledOnOs(OS.LINUX)

@@ -194,8 +194,7 @@ class CheckpointedRunTest {
   }
 
   private static RunDescription run(String id, long updates, Checkpoints checkpoints) {
-    return TestRun.describe(
-            id, LEARNERS, "digits", new RunDescription.Limits(updates, 0, 0, 0), TestRun.paced(50))
+    return TestRun.describe(id, LEARNERS, "digits", TestRun.limits(updates, 0), TestRun.paced(50))
         .withCheckpoints(checkpoints);
   }
 

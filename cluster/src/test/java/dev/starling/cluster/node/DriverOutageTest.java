@@ -77,7 +77,7 @@ class DriverOutageTest {
   }
 
   private static RunDescription paced() {
-    RunDescription.Limits none = new RunDescription.Limits(1_000_000, 0, 0, 0);
+    RunDescription.Limits none = TestRun.limits(1_000_000, 0);
     return TestRun.describe("driver-killed", 6, "digits", none, TestRun.paced(40));
   }
 }

@@ -93,7 +93,7 @@ class RollingRestartTest {
 
   private static RunDescription describe(String id, int learners, long updates, double rate) {
     return TestRun.describe(
-        id, learners, "digits", new RunDescription.Limits(updates, 0, 0, 0), TestRun.paced(rate));
+        id, learners, "digits", TestRun.limits(updates, 0), TestRun.paced(rate));
   }
 
   private static double mean(RunResult result, ToDoubleFunction<LearnerScore> value) {

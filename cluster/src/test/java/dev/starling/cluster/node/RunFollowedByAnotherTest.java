@@ -150,7 +150,6 @@ class RunFollowedByAnotherTest {
   }
 
   private static RunDescription paced(String id, long updates) {
-    return TestRun.describe(
-        id, LEARNERS, "digits", new RunDescription.Limits(updates, 0, 0, 0), TestRun.paced(40));
+    return TestRun.describe(id, LEARNERS, "digits", TestRun.limits(updates, 0), TestRun.paced(40));
   }
 }

@@ -76,8 +76,7 @@ class RunOnOneNodeTest {
         ConfigFactory.parseString(
             "akka.cluster.sharding.passivation.default-idle-strategy.idle-entity.timeout = 1s");
     RunDescription run =
-        TestRun.describe(
-            "idle", 4, "digits", new RunDescription.Limits(0, 4, 0, 0), TestRun.paced(50));
+        TestRun.describe("idle", 4, "digits", TestRun.limits(0, 4), TestRun.paced(50));
     try (ClusterNode node = TestRun.startNode(1, impatient)) {
       RunResult result = TestRun.resultOf(new TestRun().run(node, run));
       assertThat(result.end()).isEqualTo(RunEnd.SECONDS);
@@ -88,8 +87,7 @@ class RunOnOneNodeTest {
   @Test
   void shouldRefuseASecondRunWhileOneIsUnderWayAndRunItAfterwards() {
     RunDescription endless =
-        TestRun.describe(
-            "first", 2, "digits", new RunDescription.Limits(0, 600, 0, 0), TestRun.paced(50));
+        TestRun.describe("first", 2, "digits", TestRun.limits(0, 600), TestRun.paced(50));
     try (ClusterNode node = TestRun.startNode(1)) {
       TestRun first = new TestRun();
       node.submit(endless, first.events::add);
@@ -143,8 +141,7 @@ class RunOnOneNodeTest {
   @Test
   void shouldReportWhileItGoesOnWhenLearnersAreMany() {
     RunDescription many =
-        TestRun.describe(
-            "many", 300, "digits", new RunDescription.Limits(0, 120, 0, 0), TestRun.natural());
+        TestRun.describe("many", 300, "digits", TestRun.limits(0, 120), TestRun.natural());
     try (ClusterNode node = TestRun.startNode(1)) {
       TestRun run = new TestRun();
       node.submit(many, run.events::add);
@@ -186,7 +183,7 @@ class RunOnOneNodeTest {
   }
 
   private static RunDescription.Limits limits(long updates) {
-    return new RunDescription.Limits(updates, 0, 0, 0);
+    return TestRun.limits(updates, 0);
   }
 
   private static long total(RunResult result, Counter counter) {

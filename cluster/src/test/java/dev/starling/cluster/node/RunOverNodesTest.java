@@ -205,6 +205,6 @@ class RunOverNodesTest {
 
   private static RunDescription paced(String id, long updates, double rate) {
     return TestRun.describe(
-        id, LEARNERS, "digits", new RunDescription.Limits(updates, 0, 0, 0), TestRun.paced(rate));
+        id, LEARNERS, "digits", TestRun.limits(updates, 0), TestRun.paced(rate));
   }
 }

@@ -12,6 +12,7 @@ import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataSet;
 import dev.starling.data.source.DataSources;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.measure.LearnerScore;
@@ -225,12 +226,11 @@ class RunOverOwnDataTest {
   private static RunDescription over(
       String source, String id, int learners, long updates, String capacity, double rate) {
     RunDescription base =
-        TestRun.describe(
-            id, learners, source, new RunDescription.Limits(updates, 0, 0, 0), TestRun.paced(40));
+        TestRun.describe(id, learners, source, TestRun.limits(updates, 0), TestRun.paced(40));
     return base.with()
         .id(id)
         .learners(learners)
-        .data(new RunDescription.Data(source, "iid", DataPlacement.LOCAL))
+        .data(TestRun.data(source, DataPlacement.LOCAL))
         .gossip(
             new RunDescription.Gossip(
                 "push",
@@ -238,7 +238,9 @@ class RunOverOwnDataTest {
                 rate,
                 CapacitySettings.Law.feedForward(1),
                 GossipMixingRule.half(),
-                AlgorithmSettings.GOSSIP))
+                AlgorithmSettings.GOSSIP,
+                0,
+                ControlSettings.OFF))
         .build();
   }
 }

@@ -28,7 +28,7 @@ class RunWithChurnTest {
     RunDescription run =
         describe(
             "churn",
-            new RunDescription.Limits(0, 4, 0, 0),
+            TestRun.limits(0, 4),
             ChurnEvent.of(1, 5, ChurnEvent.Kind.JOIN),
             ChurnEvent.of(1, 4, ChurnEvent.Kind.JOIN),
             ChurnEvent.speed(1, 1, 0.1),
@@ -62,7 +62,7 @@ class RunWithChurnTest {
     RunDescription run =
         describe(
             "leaving",
-            new RunDescription.Limits(100, 0, 0, 0),
+            TestRun.limits(100, 0),
             ChurnEvent.speed(0, 0, 1e-3),
             ChurnEvent.of(1, 0, ChurnEvent.Kind.LEAVE));
     try (ClusterNode node = TestRun.startNode(1)) {
@@ -81,8 +81,7 @@ class RunWithChurnTest {
               events.add(ChurnEvent.of(1 + 0.2 * i, i % 3, ChurnEvent.Kind.LEAVE));
               events.add(ChurnEvent.of(1.1 + 0.2 * i, i % 3, ChurnEvent.Kind.JOIN));
             });
-    RunDescription run =
-        describe("rows", new RunDescription.Limits(0, 3, 0, 0), events.toArray(new ChurnEvent[0]));
+    RunDescription run = describe("rows", TestRun.limits(0, 3), events.toArray(new ChurnEvent[0]));
     try (ClusterNode node = TestRun.startNode(1)) {
       StalenessSummary staleness =
           TestRun.resultOf(new TestRun().run(node, run)).progress().staleness();

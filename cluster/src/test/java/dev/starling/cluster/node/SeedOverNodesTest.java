@@ -65,11 +65,7 @@ class SeedOverNodesTest {
   private static RunResult train(ClusterNode node, int number) {
     RunDescription description =
         TestRun.describe(
-            "seeded-" + number,
-            LEARNERS,
-            "digits",
-            new RunDescription.Limits(UPDATES, 0, 0, 0),
-            TestRun.paced(60));
+            "seeded-" + number, LEARNERS, "digits", TestRun.limits(UPDATES, 0), TestRun.paced(60));
     return TestRun.resultOf(new TestRun().run(node, description));
   }
 

@@ -10,11 +10,15 @@ import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.data.SourceSpec;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.UpdatePace;
+import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.measure.RunProgress;
 import dev.starling.run.Checkpoints;
@@ -23,6 +27,8 @@ import dev.starling.run.DataPlacement;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunDescriptionBuilder;
+import dev.starling.run.shard.TablePlan;
+import dev.starling.saved.DataPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,8 +90,28 @@ public final class TestRun {
     return HostPort.parse(node.address(), 0);
   }
 
+  /** Returns limits without early stopping; 0 means no limit. */
+  public static RunDescription.Limits limits(long updates, double seconds) {
+    return new RunDescription.Limits(updates, seconds, 0, 0, false, false);
+  }
+
+  /** Returns a whole table with an IID split. */
+  public static RunDescription.Data data(String source, DataPlacement placement) {
+    return new RunDescription.Data(
+        SourceSpec.parse(source),
+        "iid",
+        placement,
+        false,
+        "",
+        TablePlan.NONE,
+        DataPlan.NONE,
+        List.of(),
+        "",
+        true);
+  }
+
   public static RunDescription describe(String id, int learners, long updates) {
-    return describe(id, learners, "digits", new RunDescription.Limits(updates, 0, 0, 0), natural());
+    return describe(id, learners, "digits", limits(updates, 0), natural());
   }
 
   public static RunDescription describe(
@@ -98,14 +124,18 @@ public final class TestRun {
         .id(id)
         .seed(7)
         .learners(learners)
-        .data(new RunDescription.Data(data, "iid", DataPlacement.SHARED))
+        .data(data(data, DataPlacement.SHARED))
         .model("softmax")
         .topology("complete")
         .commonInit(true)
         .limits(limits)
         .steps(
             new RunDescription.Steps(
-                1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true))
+                new UpdateSettings(1, 0, false, UpdatePace.NATURAL),
+                32,
+                new OptimizerSettings(StepSchedule.constant(0.1), 0, 0),
+                true,
+                false))
         .clock(clock)
         .gossip(
             new RunDescription.Gossip(
@@ -114,7 +144,9 @@ public final class TestRun {
                 0,
                 CapacitySettings.Law.feedForward(1),
                 GossipMixingRule.half(),
-                AlgorithmSettings.GOSSIP))
+                AlgorithmSettings.GOSSIP,
+                0,
+                ControlSettings.OFF))
         .versions(new VersionSettings(1024, 64))
         .divergence(
             DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH))
@@ -162,11 +194,11 @@ public final class TestRun {
   }
 
   static RunDescription.Clock natural() {
-    return new RunDescription.Clock("natural", 20, 0, List.of(1.0));
+    return new RunDescription.Clock("natural", new UpdatePace(20, 0), List.of(1.0), 0, false);
   }
 
   public static RunDescription.Clock paced(double updateRate) {
-    return new RunDescription.Clock("paced", updateRate, 0, List.of(1.0));
+    return new RunDescription.Clock("paced", new UpdatePace(updateRate, 0), List.of(1.0), 0, false);
   }
 
   /** Submits and waits for the last word. */

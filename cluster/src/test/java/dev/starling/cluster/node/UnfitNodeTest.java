@@ -121,10 +121,6 @@ class UnfitNodeTest {
 
   private static RunDescription paced(String id) {
     return TestRun.describe(
-        id,
-        LEARNERS,
-        "csv:own.csv",
-        new RunDescription.Limits(100_000, 0, 0, 0),
-        TestRun.paced(20));
+        id, LEARNERS, "csv:own.csv", TestRun.limits(100_000, 0), TestRun.paced(20));
   }
 }

@@ -17,7 +17,7 @@ public record TrainingProgress(
   static TrainingProgress of(MetricsRow row) {
     return new TrainingProgress(
         row.seconds(),
-        row.updates().min(),
+        row.updatesMin(),
         row.accuracy() == null ? OptionalDouble.empty() : OptionalDouble.of(row.accuracy().min()),
         row.loss() == null ? OptionalDouble.empty() : OptionalDouble.of(row.loss().max()));
   }

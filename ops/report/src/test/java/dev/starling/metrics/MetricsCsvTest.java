@@ -76,8 +76,8 @@ class MetricsCsvTest {
     MetricsRow row = MetricsCsv.read(file).get(0);
 
     assertThat(row.seconds()).isEqualTo(2);
-    assertThat(row.updates().mean()).isEqualTo(3.5);
-    assertThat(row.gossip()).isNull();
+    assertThat(row.updatesMean()).isEqualTo(3.5);
+    assertThat(row.hasGossip()).isFalse();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.NodePorts;
 import dev.starling.measure.NodeLink;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.ReturnedLearner;
@@ -133,7 +134,12 @@ class LanFailureTest {
     cluster.kill(victim);
     cluster.node(cluster.oldest()).awaitWord(" recovered ", 60);
     run.awaitUpdates(
-        run.rows().stream().mapToLong(row -> row.updates().max()).max().orElseThrow() + 200, 60);
+        run.rows().stream()
+                .mapToLong(row -> row.count(MetricsColumn.UPDATES_MAX))
+                .max()
+                .orElseThrow()
+            + 200,
+        60);
     cluster.stopRun();
     RunSummary summary = run.awaitEnd(60);
 
@@ -283,7 +289,7 @@ class LanFailureTest {
   /** A lost learner's work after its last report is unknown, so a small error is allowed. */
   private static void assertEveryLearnerCountsOnce(LanRun run, RunSummary summary) {
     List<MetricsRow> rows = run.rows();
-    double most = rows.get(rows.size() - 1).updates().max();
+    double most = rows.get(rows.size() - 1).count(MetricsColumn.UPDATES_MAX);
     assertThat((double) summary.updates().total())
         .isBetween(LEARNERS * (double) summary.run().updatesPerLearner(), LEARNERS * (most + 30));
     assertThat(run.models()).hasSize(LEARNERS);
@@ -305,13 +311,13 @@ class LanFailureTest {
     long before =
         rows.stream()
             .filter(row -> row.seconds() < lastWord)
-            .mapToLong(row -> row.updates().min())
+            .mapToLong(row -> row.updatesMin())
             .max()
             .orElse(0);
     assertThat(rows)
         .filteredOn(row -> row.seconds() > lastWord)
         .isNotEmpty()
-        .allMatch(row -> row.updates().min() >= before - forgotten);
+        .allMatch(row -> row.updatesMin() >= before - forgotten);
   }
 
   /**

@@ -29,7 +29,7 @@ final class LanRun {
     submitter.await(
         updates + " updates",
         START_SECONDS + seconds,
-        () -> rows().stream().anyMatch(row -> row.updates().min() >= updates));
+        () -> rows().stream().anyMatch(row -> row.updatesMin() >= updates));
   }
 
   private Path metrics() {

@@ -3,7 +3,6 @@ package dev.starling.sim.experiment;
 import dev.starling.baseline.BaselineProgress;
 import dev.starling.baseline.CentralisedSgd;
 import dev.starling.baseline.LocalOnlyBaseline;
-import dev.starling.baseline.ProgressListener;
 import dev.starling.config.IdleKey;
 import dev.starling.keys.Keys;
 import dev.starling.model.Evaluation;
@@ -31,7 +30,6 @@ record LearnerTrial(
     TrialHost host, TrialPlan plan, Map<String, String> settings, List<CustomFigure> customFigures)
     implements Trial {
   private static final int FIGURES = LearnerFigure.values().length;
-  private static final ProgressListener UNHEARD = share -> {};
 
   /** Approximate cost of a mini-batch, in pushes. */
   private static final double BATCH_WORK = 3;
@@ -241,7 +239,7 @@ record LearnerTrial(
     RunAssembly assembly = RunAssembly.open(plan.config(seed).describe("trial"));
     RunDescription run = assembly.description();
     long updates = run.limits().updates();
-    BaselineProgress progress = new BaselineProgress(Long.MAX_VALUE, UNHEARD);
+    BaselineProgress progress = new BaselineProgress(Long.MAX_VALUE, share -> {});
     double seconds = updates / run.clock().updateRate();
     List<Evaluation> scores =
         plan.method() == TrialMethod.CENTRALISED

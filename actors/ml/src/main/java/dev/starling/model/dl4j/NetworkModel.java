@@ -63,12 +63,8 @@ final class NetworkModel implements LibraryModel {
     updater = layered.newUpdater();
     parameters = layered.network().params();
     gradients = layered.network().getGradientsViewArray();
-    statistics = RunningStatistics.of(layered);
-    frozen =
-        blocks.stream()
-            .filter(ParameterBlock::isFrozen)
-            .flatMapToInt(ParameterBlock::indices)
-            .toArray();
+    statistics = RunningStatistics.of(blocks);
+    frozen = ParameterBlock.indicesOf(blocks, ParameterBlock::isFrozen);
     labels = new LabelMatrix(maxBatch, outputs);
     weightedLoss = WeightedLoss.in(layered.last());
     results = ParameterVector.allocate(Math.multiplyExact(maxBatch, outputs));
@@ -101,9 +97,7 @@ final class NetworkModel implements LibraryModel {
   @Override
   public TensorSpans tensors() {
     return TensorSpans.of(
-        blocks.stream()
-            .map(ParameterBlock::from)
-            .collect(Collectors.toMap(from -> from, statistics::kindAt)));
+        blocks.stream().collect(Collectors.toMap(ParameterBlock::from, ParameterBlock::kind)));
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.starling.model.dl4j;
 
+import dev.starling.params.TensorSpans;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.deeplearning4j.nn.api.Trainable;
 import org.deeplearning4j.nn.api.TrainingConfig;
@@ -9,6 +11,7 @@ import org.deeplearning4j.nn.graph.vertex.GraphVertex;
 import org.deeplearning4j.nn.graph.vertex.impl.FrozenVertex;
 import org.deeplearning4j.nn.layers.FrozenLayer;
 import org.deeplearning4j.nn.layers.FrozenLayerWithBackprop;
+import org.deeplearning4j.nn.params.BatchNormalizationParamInitializer;
 import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.api.ops.impl.transforms.pairwise.arithmetic.Axpy;
 import org.nd4j.linalg.factory.Nd4j;
@@ -26,7 +29,8 @@ import org.nd4j.linalg.learning.regularization.WeightDecay;
  * @param to index in θ after the last
  * @param updater as configured; only used to find out whether the learning rate is 0
  */
-record ParameterBlock(int from, int to, IUpdater updater, List<WeightDecay> decays) {
+record ParameterBlock(
+    int from, int to, TensorSpans.Kind kind, IUpdater updater, List<WeightDecay> decays) {
 
   /** Lists the blocks of a network. Must be called before {@link PlainSteps#in}. */
   static List<ParameterBlock> in(Dl4jNetwork layered) {
@@ -46,7 +50,7 @@ record ParameterBlock(int from, int to, IUpdater updater, List<WeightDecay> deca
 
   private static ParameterBlock of(Trainable part, String name, int from, int to) {
     if (isWrappedAsFrozen(part) || part.getConfig().isPretrainParam(name)) {
-      return new ParameterBlock(from, to, new Sgd(0), List.of());
+      return new ParameterBlock(from, to, kindOf(part, name), new Sgd(0), List.of());
     }
     TrainingConfig config = part.getConfig();
     List<Regularization> all = config.getRegularizationByParam(name);
@@ -57,7 +61,16 @@ record ParameterBlock(int from, int to, IUpdater updater, List<WeightDecay> deca
                 .filter(WeightDecay.class::isInstance)
                 .map(WeightDecay.class::cast)
                 .toList();
-    return new ParameterBlock(from, to, config.getUpdaterByParam(name), decays);
+    return new ParameterBlock(from, to, kindOf(part, name), config.getUpdaterByParam(name), decays);
+  }
+
+  private static TensorSpans.Kind kindOf(Trainable part, String name) {
+    if (part.updaterDivideByMinibatch(name)) {
+      return TensorSpans.Kind.WEIGHTS;
+    }
+    return name.equals(BatchNormalizationParamInitializer.GLOBAL_VAR)
+        ? TensorSpans.Kind.VARIANCE
+        : TensorSpans.Kind.STATISTIC;
   }
 
   private static boolean isWrappedAsFrozen(Trainable part) {
@@ -102,8 +115,12 @@ record ParameterBlock(int from, int to, IUpdater updater, List<WeightDecay> deca
     return sum;
   }
 
-  IntStream indices() {
-    return IntStream.range(from, to);
+  /** Returns the indices in θ of the selected blocks. */
+  static int[] indicesOf(List<ParameterBlock> blocks, Predicate<ParameterBlock> isSelected) {
+    return blocks.stream()
+        .filter(isSelected)
+        .flatMapToInt(block -> IntStream.range(block.from, block.to))
+        .toArray();
   }
 
   /** Returns a view of this block in a vector that is laid out like θ. */

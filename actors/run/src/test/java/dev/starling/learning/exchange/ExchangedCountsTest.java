@@ -52,7 +52,9 @@ class ExchangedCountsTest {
     }
     for (StalenessGrid grid : grids) {
       StalenessPart part = grid.part();
-      assertThat(part.max()).as("seed %d: of rows that belong together", seed).isLessThan(LACKS);
+      assertThat(part.histogram().max())
+          .as("seed %d: of rows that belong together", seed)
+          .isLessThan(LACKS);
       assertThat(part.batches().rows() + part.dropped())
           .as("seed %d: rows joined and dropped, by half of their pairs", seed)
           .isLessThanOrEqualTo(rows / 2.0);
@@ -65,14 +67,14 @@ class ExchangedCountsTest {
   void shouldWaitForTheCountsOfTheOtherNode() {
     record(here, 0, 1);
     record(here, 1, 1);
-    assertThat(here.summary().rows()).isZero();
+    assertThat(here.part().summary().rows()).isZero();
     record(there, 2, 1);
     assertThat(there.takeOwn().isEmpty()).as("3 has not recorded yet").isTrue();
     record(there, 3, 1);
     here.recordOwn(there.takeOwn());
     assertThat(here.part().batches().rows()).as("6 of 12 pairs").isEqualTo(0.5);
-    assertThat(here.summary().mean()).isEqualTo(1);
-    assertThat(here.summary().byHolder()[2]).as("lives elsewhere").isNaN();
+    assertThat(here.part().summary().mean()).isEqualTo(1);
+    assertThat(here.part().summary().byHolder()[2]).as("lives elsewhere").isNaN();
     assertThat(there.takeOwn().isEmpty()).as("told already").isTrue();
   }
 

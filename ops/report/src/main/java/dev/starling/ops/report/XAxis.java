@@ -1,5 +1,6 @@
 package dev.starling.ops.report;
 
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 
 /** The quantity on a curve's x axis. */
@@ -25,8 +26,8 @@ public enum XAxis {
   double of(MetricsRow row) {
     return switch (this) {
       case SECONDS -> row.seconds();
-      case UPDATES -> row.updates().mean();
-      case BYTES -> row.gossip() == null ? 0 : row.gossip().bytes();
+      case UPDATES -> row.updatesMean();
+      case BYTES -> row.count(MetricsColumn.GOSSIP_BYTES);
     };
   }
 }

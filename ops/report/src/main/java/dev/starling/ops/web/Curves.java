@@ -2,6 +2,7 @@ package dev.starling.ops.web;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.summary.Spread;
 import java.util.ArrayList;
@@ -63,16 +64,12 @@ final class Curves {
   void writeTo(ObjectNode json) {
     List<MetricsRow> points = points();
     put(json, "seconds", points, MetricsRow::seconds);
-    put(json, "updates", points, row -> row.updates().mean());
+    put(json, "updates", points, row -> row.updatesMean());
     putSpread(json, "accuracy", points, MetricsRow::accuracy);
     putSpread(json, "loss", points, MetricsRow::loss);
-    put(json, "staleness", points, row -> staleness(row, MetricsRow.Staleness::recent));
-    put(json, "law", points, row -> staleness(row, MetricsRow.Staleness::law));
-    put(json, "bytes", points, row -> row.gossip() == null ? null : (Long) row.gossip().bytes());
-  }
-
-  private static Double staleness(MetricsRow row, Function<MetricsRow.Staleness, Double> figure) {
-    return row.staleness() == null ? null : figure.apply(row.staleness());
+    put(json, "staleness", points, row -> row.number(MetricsColumn.STALENESS_RECENT));
+    put(json, "law", points, row -> row.number(MetricsColumn.STALENESS_LAW));
+    put(json, "bytes", points, row -> row.cells().get(MetricsColumn.GOSSIP_BYTES));
   }
 
   private static void putSpread(

@@ -2,6 +2,7 @@ package dev.starling.ops.web;
 
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.summary.Spread;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -68,33 +69,38 @@ final class PrometheusText {
 
   private void add(MetricsRow row, int learners) {
     gauge("starling_run_seconds", "Run time so far.", row.seconds());
-    counter("starling_updates", "Total updates of all learners.", row.updates().mean() * learners);
+    counter("starling_updates", "Total updates of all learners.", row.updatesMean() * learners);
     spread("starling_accuracy_ratio", "Validation accuracy, from 0 to 1.", row.accuracy());
     spread(
         "starling_loss",
         "Mean validation loss; in a group, the training loss that the trainers report.",
         row.loss());
-    if (row.staleness() != null) {
-      gauge(
-          "starling_staleness_updates",
-          "Mean staleness: updates of a peer that a learner has not yet mixed.",
-          row.staleness().recent());
-      gauge(
-          "starling_staleness_steps",
-          "Mean staleness in SGD steps, which longer updates do not lower.",
-          row.staleness().steps());
-      gauge(
-          "starling_staleness_law_updates",
-          "Predicted mean staleness for the achieved update and gossip rates.",
-          row.staleness().law());
-    }
-    if (row.gossip() != null) {
-      counter("starling_models_sent", "Models sent.", row.gossip().sent());
+
+    gauge(
+        "starling_staleness_updates",
+        "Mean staleness: updates of a peer that a learner has not yet mixed.",
+        row.number(MetricsColumn.STALENESS_RECENT));
+    gauge(
+        "starling_staleness_steps",
+        "Mean staleness in SGD steps, which longer updates do not lower.",
+        row.number(MetricsColumn.STALENESS_STEPS));
+    gauge(
+        "starling_staleness_law_updates",
+        "Predicted mean staleness for the achieved update and gossip rates.",
+        row.number(MetricsColumn.STALENESS_LAW));
+
+    if (row.hasGossip()) {
+      counter("starling_models_sent", "Models sent.", row.count(MetricsColumn.PUSHES_SENT));
       counter(
-          "starling_models_mixed", "Models received completely and mixed.", row.gossip().mixed());
-      counter("starling_sent_bytes", "Bytes sent with models.", row.gossip().bytes());
+          "starling_models_mixed",
+          "Models received completely and mixed.",
+          row.count(MetricsColumn.PUSHES_MIXED));
       counter(
-          "starling_frames_dropped", "Frames (model fragments) dropped.", row.gossip().dropped());
+          "starling_sent_bytes", "Bytes sent with models.", row.count(MetricsColumn.GOSSIP_BYTES));
+      counter(
+          "starling_frames_dropped",
+          "Frames (model fragments) dropped.",
+          row.count(MetricsColumn.FRAMES_DROPPED));
     }
   }
 

@@ -84,7 +84,7 @@ public record RunFacts(
    */
   double shareDone(MetricsRow row, Anneal anneal) {
     long planned = anneal.shorten(updates);
-    double made = areUpdatesShared ? row.updates().mean() : (double) row.updates().min();
+    double made = areUpdatesShared ? row.updatesMean() : (double) row.updatesMin();
     double byUpdates = planned > 0 ? made / planned : 0;
     double bySeconds = seconds > 0 ? row.seconds() / seconds : 0;
     return Math.min(1, Math.max(byUpdates, bySeconds));

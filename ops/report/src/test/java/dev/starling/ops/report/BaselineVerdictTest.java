@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class BaselineVerdictTest {
   private static final BaselineSummary BOUNDS =
-      BaselineSummary.of(true, 0.857, new Spread(0.18, 0.34, 0.52));
+      new BaselineSummary(0.857, new Spread(0.18, 0.34, 0.52), "accuracy", null, null);
 
   @Test
   void shouldBePleasedWithinTwoPointsOfCentralised() {
@@ -51,7 +51,8 @@ class BaselineVerdictTest {
 
   @Test
   void shouldSayWhenTrainingAloneIsAsGood() {
-    BaselineSummary iid = BaselineSummary.of(true, 0.857, new Spread(0.84, 0.85, 0.86));
+    BaselineSummary iid =
+        new BaselineSummary(0.857, new Spread(0.84, 0.85, 0.86), "accuracy", null, null);
 
     assertThat(ofWorst(0.845, iid).outcome()).isEqualTo(Outcome.NOT_NEEDED);
   }
@@ -88,7 +89,7 @@ class BaselineVerdictTest {
 
   @Test
   void shouldEvaluateRegressionByItsLoss() {
-    BaselineSummary bounds = BaselineSummary.of(false, 1.0, new Spread(2, 3, 4));
+    BaselineSummary bounds = new BaselineSummary(1.0, new Spread(2, 3, 4), "loss", null, null);
 
     assertThat(ofLoss(1.04, bounds).outcome()).isEqualTo(Outcome.WORKED);
     assertThat(ofLoss(1.5, bounds).outcome()).isEqualTo(Outcome.HELPED);
@@ -98,7 +99,8 @@ class BaselineVerdictTest {
   @Test
   void shouldSayThatLearnersDivergedAndThatARunWasInterrupted() {
     RunIdentity run = SampleSummary.whole().run();
-    BaselineSummary bounds = BaselineSummary.of(true, 0.11, new Spread(0.1, 0.1, 0.1));
+    BaselineSummary bounds =
+        new BaselineSummary(0.11, new Spread(0.1, 0.1, 0.1), "accuracy", null, null);
     RunSummary diverged =
         RunSummary.builder(run)
             .bounds(bounds)

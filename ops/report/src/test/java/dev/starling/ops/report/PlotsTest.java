@@ -43,13 +43,15 @@ class PlotsTest {
 
   @Test
   void shouldDrawTheValidationScoresOfTheBaselinesBesideValidationCurves() {
-    BaselineSummary bounds = BaselineSummary.of(true, 0.5, new Spread(0.1, 0.2, 0.3));
-    BaselineSummary otherTest = BaselineSummary.of(true, 0.9, new Spread(0.5, 0.6, 0.7));
+    BaselineSummary bounds =
+        new BaselineSummary(0.5, new Spread(0.1, 0.2, 0.3), "accuracy", null, null);
+    BaselineSummary otherTest =
+        new BaselineSummary(0.9, new Spread(0.5, 0.6, 0.7), "accuracy", null, null);
     Spread local = new Spread(0.3, 0.4, 0.5);
 
-    assertThat(accuracyWith(bounds.withValidation(0.8, local)))
-        .isEqualTo(accuracyWith(otherTest.withValidation(0.8, local)))
-        .isNotEqualTo(accuracyWith(bounds.withValidation(0.7, local)));
+    assertThat(accuracyWith(validated(bounds, 0.8, local)))
+        .isEqualTo(accuracyWith(validated(otherTest, 0.8, local)))
+        .isNotEqualTo(accuracyWith(validated(bounds, 0.7, local)));
   }
 
   private static String accuracyWith(BaselineSummary bounds) {
@@ -211,5 +213,14 @@ class PlotsTest {
         .distinct()
         .boxed()
         .toList();
+  }
+
+  private static BaselineSummary validated(BaselineSummary test, double centralised, Spread local) {
+    return new BaselineSummary(
+        test.centralised(),
+        test.isolated(),
+        test.measure(),
+        new BaselineSummary.Validation(centralised, local),
+        null);
   }
 }

@@ -166,7 +166,7 @@ class ProblemDetectorTest {
         .startsWith("the learning rate ")
         .endsWith(" made the loss worse than that of an untrained model");
     assertThat(onlyOf(judge(bad, PETS)).cause()).startsWith("mlp:64 cannot predict the target");
-    BaselineSummary bounds = BaselineSummary.of(true, 0.95, BAD_LOSS);
+    BaselineSummary bounds = new BaselineSummary(0.95, BAD_LOSS, "accuracy", null, null);
     assertThat(onlyOf(judge(bad.toBuilder().bounds(bounds).build(), PETS)).cause())
         .isEqualTo("too little gossip for strongly non-IID partitions");
     assertThat(onlyOf(judge(bad.toBuilder().bounds(bounds).gossip(null).build(), PETS)).cause())
@@ -201,7 +201,7 @@ class ProblemDetectorTest {
   void shouldNotBlameGossipForASingleLearner() {
     RunSummary alone =
         ofAccuracy(0.6, 0.6).toBuilder()
-            .bounds(BaselineSummary.of(true, 0.95, BAD_LOSS))
+            .bounds(new BaselineSummary(0.95, BAD_LOSS, "accuracy", null, null))
             .gossip(null)
             .build();
 
@@ -211,7 +211,9 @@ class ProblemDetectorTest {
   @Test
   void shouldNotBlameGossipForTheStagesOfOnePipeline() {
     RunSummary bad =
-        ofAccuracy(0.6, 0.6).toBuilder().bounds(BaselineSummary.of(true, 0.95, BAD_LOSS)).build();
+        ofAccuracy(0.6, 0.6).toBuilder()
+            .bounds(new BaselineSummary(0.95, BAD_LOSS, "accuracy", null, null))
+            .build();
 
     assertThat(under(bad, "run.learners=2", "run.stages=2").cause())
         .startsWith("mlp:64 can learn these data");
@@ -270,11 +272,13 @@ class ProblemDetectorTest {
   @Test
   void shouldBlameTheFeaturesWhenNobodyFindsAnythingInThem() {
     RunSummary bad = ofAccuracy(0.5, 0.6).toBuilder().loss(new Spread(2, 3, 4)).build();
-    BaselineSummary guessing = BaselineSummary.of(true, 0.74, new Spread(0.4, 0.6, 0.75));
+    BaselineSummary guessing =
+        new BaselineSummary(0.74, new Spread(0.4, 0.6, 0.75), "accuracy", null, null);
 
     assertThat(onlyOf(judge(bad.toBuilder().bounds(guessing).build(), PETS)).cause())
         .startsWith("mlp:64 cannot predict the target from these features, since the centralised");
-    BaselineSummary alone = BaselineSummary.of(true, 0.74, new Spread(0.8, 0.85, 0.9));
+    BaselineSummary alone =
+        new BaselineSummary(0.74, new Spread(0.8, 0.85, 0.9), "accuracy", null, null);
     assertThat(onlyOf(judge(bad.toBuilder().bounds(alone).build(), PETS)).cause())
         .endsWith(" made the loss worse than that of an untrained model");
   }
@@ -318,7 +322,9 @@ class ProblemDetectorTest {
   void shouldNotExplainTheBestModelByTheTrainingAfterIt() {
     List<MetricsRow> rows = List.of(row(100, 0.9, 0.3), row(1000, 0.6, 0.9), row(2000, 0.6, 0.69));
     RunSummary overfitted =
-        withBestAfter(100).toBuilder().fit(new FitSummary("accuracy", 1, 0.6, 40)).build();
+        withBestAfter(100).toBuilder()
+            .fit(new FitSummary("accuracy", 1, 0.6, 40, null, null))
+            .build();
 
     assertThat(diagnose(withBestAfter(100), rows, PETS).cause())
         .startsWith("mlp:64 cannot predict");
@@ -376,7 +382,8 @@ class ProblemDetectorTest {
 
   @Test
   void shouldBlameTheLearningRateDespiteStalenessIfMixingCannotBeTheCause() {
-    BaselineSummary failing = BaselineSummary.of(true, 0.74, new Spread(0.8, 0.85, 0.9));
+    BaselineSummary failing =
+        new BaselineSummary(0.74, new Spread(0.8, 0.85, 0.9), "accuracy", null, null);
     RunDescription iid = RunConfig.load(Optional.empty(), List.of("data.split=iid")).describe();
 
     assertThat(onlyOf(judge(stale("latency").toBuilder().bounds(failing).build(), PETS)).cause())

@@ -61,7 +61,7 @@ public record LossCurves(
     for (int i = 0; i < rows.size(); i++) {
       MetricsRow row = rows.get(i);
       boolean isLast = i > 0 && i == rows.size() - 1;
-      double updates = row.updates().mean();
+      double updates = row.updatesMean();
       Double trainingLoss = row.number(MetricsColumn.TRAINING_LOSS);
       double interval = updates - updatesBefore;
       if (trainingLoss != null && !(isLast && interval < MIN_LAST_INTERVAL * intervalBefore)) {

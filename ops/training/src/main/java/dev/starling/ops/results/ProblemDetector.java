@@ -599,13 +599,13 @@ public final class ProblemDetector {
       return false;
     }
     MetricsRow last = scored.get(scored.size() - 1);
-    if (bestUpdates().filter(best -> best < last.updates().mean() / 2).isPresent()) {
+    if (bestUpdates().filter(best -> best < last.updatesMean() / 2).isPresent()) {
       return false; // The loss was lower still before the second half.
     }
     List<MetricsRow> earlier = scored.subList(0, scored.size() - 1);
     MetricsRow before =
         earlier.stream()
-            .filter(row -> row.updates().mean() >= last.updates().mean() / 2)
+            .filter(row -> row.updatesMean() >= last.updatesMean() / 2)
             .findFirst()
             .orElse(earlier.get(earlier.size() - 1));
     return last.loss().median() < (1 - STILL_FALLING) * before.loss().median();

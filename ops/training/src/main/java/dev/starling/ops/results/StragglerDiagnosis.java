@@ -3,6 +3,7 @@ package dev.starling.ops.results;
 import static dev.starling.summary.NumberFormats.count;
 import static dev.starling.summary.NumberFormats.precise;
 
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.Problem;
@@ -40,7 +41,9 @@ final class StragglerDiagnosis {
     // The last row scores the whole validation set and the others a sample, so a rise in the last
     // row alone proves nothing.
     double endLoss = Math.min(last.loss().median(), scored.get(scored.size() - 2).loss().median());
-    int finishedAt = (int) scored.stream().takeWhile(row -> row.updates().max() < limit).count();
+    int finishedAt =
+        (int)
+            scored.stream().takeWhile(row -> row.count(MetricsColumn.UPDATES_MAX) < limit).count();
     if (finishedAt == scored.size()) {
       return Optional.empty();
     }
@@ -49,7 +52,7 @@ final class StragglerDiagnosis {
     double startLoss =
         Math.min(
             firstFinished.loss().median(), scored.get(Math.max(0, finishedAt - 1)).loss().median());
-    if (firstFinished.updates().min() >= MAX_PROGRESS * limit
+    if (firstFinished.updatesMin() >= MAX_PROGRESS * limit
         || endLoss <= RISEN_LOSS_FACTOR * startLoss) {
       return Optional.empty();
     }
@@ -59,7 +62,8 @@ final class StragglerDiagnosis {
                 .formatted(precise(startLoss), precise(endLoss)),
             "slow learners trained on alone and pulled the model toward their data; the slowest had made only %s of %s updates by then"
                 .formatted(
-                    count(firstFinished.updates().min()), count(firstFinished.updates().max())),
+                    count(firstFinished.updatesMin()),
+                    count(firstFinished.count(MetricsColumn.UPDATES_MAX))),
             isPrivate
                 ? "an --update-rate that the slowest machine can sustain"
                 : "--seconds as the only limit, so that all learners stop together"));

@@ -49,18 +49,21 @@ public record EarlierRun(
   }
 
   private MetricsRow withEarlierCounts(MetricsRow row) {
-    MetricsRow.Gossip before =
+    MetricsRow before =
         rows.stream()
             .filter(each -> each.seconds() < run.checkpoints().fromSeconds())
             .reduce((first, next) -> next)
-            .map(MetricsRow::gossip)
+            .filter(MetricsRow::hasGossip)
             .orElse(null);
-    MetricsRow.Gossip now = row.gossip();
-    if (before == null || now == null) {
+
+    if (before == null || !row.hasGossip()) {
       return row;
     }
-    return row.with(MetricsColumn.GOSSIP_BYTES, before.bytes() + now.bytes())
-        .with(MetricsColumn.FRAMES_DROPPED, before.dropped() + now.dropped());
+    MetricsRow sum = row;
+    for (MetricsColumn total : List.of(MetricsColumn.GOSSIP_BYTES, MetricsColumn.FRAMES_DROPPED)) {
+      sum = sum.with(total, before.count(total) + row.count(total));
+    }
+    return sum;
   }
 
   /** Returns the time of the last row; -1 if there is none. */

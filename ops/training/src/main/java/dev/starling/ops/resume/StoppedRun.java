@@ -69,8 +69,7 @@ public final class StoppedRun {
     List<MetricsRow> rows =
         Files.isRegularFile(directory.metrics()) ? directory.readMetrics() : List.of();
     long kept = found.stream().mapToLong(CheckpointSurvey.Header::updates).sum();
-    double made =
-        rows.isEmpty() ? 0 : rows.get(rows.size() - 1).updates().mean() * first.learners();
+    double made = rows.isEmpty() ? 0 : rows.get(rows.size() - 1).updatesMean() * first.learners();
     ResumeSummary resumed =
         new ResumeSummary(
             note.part() + 1,

@@ -11,6 +11,7 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.RunProgress;
 import dev.starling.measure.Symptom;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;
@@ -123,13 +124,13 @@ final class LiveLine implements ProgressLine {
   static String of(MetricsRow row) {
     Spread accuracy = row.accuracy();
     Spread loss = row.loss();
-    String line = fixed(row.seconds(), 1) + " s  " + count(row.updates().min()) + " updates";
+    String line = fixed(row.seconds(), 1) + " s  " + count(row.updatesMin()) + " updates";
     if (accuracy != null) {
       line += GAP + accuracy(accuracy.min(), accuracy.median(), accuracy.max());
     } else if (loss != null) {
       line += GAP + loss(loss.min(), loss.median(), loss.max());
     }
-    return row.staleness() == null ? line : line + clause("  S %s", row.staleness().mean(), 2);
+    return line + clause("  S %s", row.number(MetricsColumn.STALENESS_MEAN), 2);
   }
 
   private static String staleness(RunProgress now) {

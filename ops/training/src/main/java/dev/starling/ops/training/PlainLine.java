@@ -57,7 +57,7 @@ final class PlainLine implements ProgressLine {
 
   /** Formats quality and updates only, for a run whose percentage done is shown separately. */
   static String of(MetricsRow row, int learners) {
-    String updates = NumberFormats.count(row.updates().min()) + " updates each";
+    String updates = NumberFormats.count(row.updatesMin()) + " updates each";
     Spread accuracy = row.accuracy();
     Spread loss = row.loss();
     if (accuracy != null) {

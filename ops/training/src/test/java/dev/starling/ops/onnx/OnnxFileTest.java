@@ -137,7 +137,8 @@ class OnnxFileTest {
             List.of(),
             List.of(),
             "",
-            Schemas.plants(Schemas.weight()));
+            Schemas.plants(Schemas.weight()),
+            List.of());
     assertThat(OnnxFile.obstacle(own))
         .get()
         .asString()

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StragglerDiagnosisTest {
-  private static final Limits PER_LEARNER = new Limits(1000, 20, 0, 0);
+  private static final Limits PER_LEARNER = new Limits(1000, 20, 0, 0, false, false);
   private static final List<MetricsRow> SPOILED = List.of(row(100, 0.6), row(500, 1), row(600, 1));
 
   @Test
@@ -28,7 +28,8 @@ class StragglerDiagnosisTest {
 
   @Test
   void shouldIgnoreARunInWhichNoLearnerHasFinished() {
-    assertThat(StragglerDiagnosis.of(SPOILED, new Limits(2000, 20, 0, 0), false)).isEmpty();
+    assertThat(StragglerDiagnosis.of(SPOILED, new Limits(2000, 20, 0, 0, false, false), false))
+        .isEmpty();
   }
 
   @Test
@@ -52,8 +53,10 @@ class StragglerDiagnosisTest {
 
   @Test
   void shouldIgnoreRunsWhoseLearnersStopTogether() {
-    assertThat(StragglerDiagnosis.of(SPOILED, new Limits(0, 20, 0, 0), false)).isEmpty();
-    assertThat(StragglerDiagnosis.of(SPOILED, new Limits(1000, 0, 0, 0, true), false)).isEmpty();
+    assertThat(StragglerDiagnosis.of(SPOILED, new Limits(0, 20, 0, 0, false, false), false))
+        .isEmpty();
+    assertThat(StragglerDiagnosis.of(SPOILED, new Limits(1000, 0, 0, 0, true, false), false))
+        .isEmpty();
   }
 
   /** Returns a row of two learners, of which the faster has made 1,000 updates. */

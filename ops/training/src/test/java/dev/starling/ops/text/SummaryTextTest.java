@@ -257,7 +257,7 @@ class SummaryTextTest {
     RunSummary run = summary(true);
     RunSummary diverged =
         RunSummary.builder(run.run())
-            .bounds(BaselineSummary.of(true, 0.11, new Spread(0.1, 0.1, 0.1)))
+            .bounds(new BaselineSummary(0.11, new Spread(0.1, 0.1, 0.1), "accuracy", null, null))
             .divergence(new DivergenceSummary(16, 40, null))
             .build();
     assertThat(text(diverged))
@@ -339,8 +339,8 @@ class SummaryTextTest {
         .accuracy(new AccuracySummary(0.845, 0.852, 0.860, 6.4))
         .loss(new Spread(0.412, 0.433, 0.461))
         .consensus(new ConsensusSummary(0.0021))
-        .bounds(BaselineSummary.of(true, 0.857, new Spread(0.176, 0.341, 0.521)))
-        .updates(new UpdateSummary(32_048, 83.4, null, null, null, null))
+        .bounds(new BaselineSummary(0.857, new Spread(0.176, 0.341, 0.521), "accuracy", null, null))
+        .updates(new UpdateSummary(32_048, 83.4, null, null, null, null, null))
         .gossip(
             new GossipSummary(
                 276.1,

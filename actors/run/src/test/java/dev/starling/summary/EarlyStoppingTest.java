@@ -1,34 +1,35 @@
-package dev.starling.run;
+package dev.starling.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.run.RunDescription;
 import org.junit.jupiter.api.Test;
 
 class EarlyStoppingTest {
   @Test
   void shouldEndAfterSoManyEvaluationsWithoutALowerLoss() {
-    EarlyStopping end = new EarlyStopping(new RunDescription.Limits(10, 0, 0, 2));
+    EarlyStopping end = new EarlyStopping(new RunDescription.Limits(10, 0, 0, 2, false, false));
 
     assertThat(end.after(0.9, 1.0)).isEmpty();
     assertThat(end.after(0.9, 1.0)).isEmpty();
     assertThat(end.after(0.9, 0.9)).isEmpty();
     assertThat(end.after(0.9, 0.95)).isEmpty();
     assertThat(end.after(0.9, Double.NaN)).isEmpty();
-    assertThat(end.after(0.9, 0.9)).contains(EarlyStopping.Cause.PATIENCE);
+    assertThat(end.after(0.9, 0.9)).contains(RunEnd.PATIENCE);
   }
 
   @Test
   void shouldEndWhenTheWorstLearnerIsAccurateEnough() {
-    EarlyStopping end = new EarlyStopping(new RunDescription.Limits(10, 0, 0.8, 0));
+    EarlyStopping end = new EarlyStopping(new RunDescription.Limits(10, 0, 0.8, 0, false, false));
 
     assertThat(end.after(0.79, 1)).isEmpty();
     assertThat(end.after(Double.NaN, 1)).isEmpty();
-    assertThat(end.after(0.8, 1)).contains(EarlyStopping.Cause.ACCURACY);
+    assertThat(end.after(0.8, 1)).contains(RunEnd.ACCURACY);
   }
 
   @Test
   void shouldNeverEndWithoutALimit() {
-    EarlyStopping end = new EarlyStopping(new RunDescription.Limits(10, 0, 0, 0));
+    EarlyStopping end = new EarlyStopping(new RunDescription.Limits(10, 0, 0, 0, false, false));
 
     for (int i = 0; i < 100; i++) {
       assertThat(end.after(1, 1)).isEmpty();

@@ -1,5 +1,6 @@
-package dev.starling.run;
+package dev.starling.summary;
 
+import dev.starling.run.RunDescription;
 import java.util.Optional;
 
 /**
@@ -12,12 +13,6 @@ public final class EarlyStopping {
   private double lowestLoss = Double.POSITIVE_INFINITY;
   private int evaluationsWithoutGain;
 
-  /** The reason for stopping early. */
-  public enum Cause {
-    ACCURACY,
-    PATIENCE
-  }
-
   public EarlyStopping(RunDescription.Limits limits) {
     accuracy = limits.untilAccuracy();
     patience = limits.patience();
@@ -29,15 +24,15 @@ public final class EarlyStopping {
    * @param worstAccuracy in [0, 1]; NaN for regression, or if no learner was evaluated
    * @param worstLoss NaN if no learner was evaluated, which does not count against the patience
    */
-  public Optional<Cause> after(double worstAccuracy, double worstLoss) {
+  public Optional<RunEnd> after(double worstAccuracy, double worstLoss) {
     if (accuracy > 0 && worstAccuracy >= accuracy) {
-      return Optional.of(Cause.ACCURACY);
+      return Optional.of(RunEnd.ACCURACY);
     }
     if (patience == 0 || Double.isNaN(worstLoss)) {
       return Optional.empty();
     }
     evaluationsWithoutGain = worstLoss < lowestLoss ? 0 : evaluationsWithoutGain + 1;
     lowestLoss = Math.min(lowestLoss, worstLoss);
-    return evaluationsWithoutGain >= patience ? Optional.of(Cause.PATIENCE) : Optional.empty();
+    return evaluationsWithoutGain >= patience ? Optional.of(RunEnd.PATIENCE) : Optional.empty();
   }
 }
