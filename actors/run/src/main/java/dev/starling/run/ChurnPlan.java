@@ -3,7 +3,9 @@ package dev.starling.run;
 import dev.starling.keys.Keys;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The schedule of joins, leaves, crashes and speed changes of a run. An event that does not apply,
@@ -56,8 +58,20 @@ public record ChurnPlan(List<ChurnEvent> events, double detectionSeconds) {
             "a run in which learners join needs a time limit:" + " run.seconds above 0");
       }
     }
-    if (liveAtFirst(learners).isEmpty()) {
+    if (absentAtFirst() == learners) {
       throw new IllegalArgumentException("churn must leave at least one learner at the start");
     }
+  }
+
+  /** Counts the learners whose first event is a join, in memory proportional to the events. */
+  private int absentAtFirst() {
+    Set<Integer> seen = new HashSet<>();
+    int absent = 0;
+    for (ChurnEvent event : events) {
+      if (seen.add(event.learner()) && event.kind() == ChurnEvent.Kind.JOIN) {
+        absent++;
+      }
+    }
+    return absent;
   }
 }
