@@ -6,6 +6,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.lang3.SystemUtils;
 
 /**
  * The environment in which the benchmarks ran.
@@ -27,8 +28,8 @@ record BenchEnvironment(
         Runtime.getRuntime().availableProcessors()
             + " × "
             + SystemFiles.field(CPU_INFO, "model name").orElse(UNKNOWN),
-        property("os.name") + " " + property("os.version") + " " + property("os.arch"),
-        property("java.version") + " (" + property("java.vendor") + ")",
+        String.join(" ", SystemUtils.OS_NAME, SystemUtils.OS_VERSION, SystemUtils.OS_ARCH),
+        SystemUtils.JAVA_VERSION + " (" + SystemUtils.JAVA_VENDOR + ")",
         OpenBlas.kernels(),
         commitOfTree());
   }
@@ -40,10 +41,6 @@ record BenchEnvironment(
         "java      " + java,
         "blas      OpenBLAS, kernels " + kernels,
         "commit    " + commit);
-  }
-
-  private static String property(String name) {
-    return System.getProperty(name, UNKNOWN);
   }
 
   private static String commitOfTree() {

@@ -8,7 +8,6 @@ import dev.starling.ops.bench.comparison.Pace;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +76,7 @@ public final class BenchRun {
     Files.createDirectories(folder);
     BenchEnvironment machine = BenchEnvironment.here();
     StringBuilder table = new StringBuilder();
-    StringBuilder csv = new StringBuilder(BenchTable.csvHead());
+    StringBuilder csv = new StringBuilder(BenchTable.CSV_HEAD);
     List<ComparisonResult> results = new ArrayList<>();
     show(String.join("\n", machine.lines()) + "\n", table, out);
     String described = "";
@@ -102,12 +101,12 @@ public final class BenchRun {
         results.add(result);
         csv.append(BenchTable.csv(result, pace.rounds()));
         show(BenchTable.text(result), table, out);
-        write(folder.resolve(TABLE), table);
-        write(folder.resolve(CSV), csv);
+        Files.writeString(folder.resolve(TABLE), table);
+        Files.writeString(folder.resolve(CSV), csv);
       }
     }
     try {
-      write(folder.resolve(PLOT), BenchPlot.svg(machine, results));
+      Files.writeString(folder.resolve(PLOT), BenchPlot.svg(machine, results));
     } catch (UncheckedIOException cannotWrite) {
       throw cannotWrite;
     } catch (RuntimeException | LinkageError | InternalError cannotDraw) {
@@ -122,9 +121,5 @@ public final class BenchRun {
     table.append(text);
     out.print(text);
     out.flush();
-  }
-
-  private static void write(Path file, CharSequence text) throws IOException {
-    Files.writeString(file, text, StandardCharsets.UTF_8);
   }
 }

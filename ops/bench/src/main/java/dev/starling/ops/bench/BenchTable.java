@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Formats results as text and CSV. Stateless. */
 final class BenchTable {
-  private static final String CSV_HEAD =
+  static final String CSV_HEAD =
       "benchmark,case,contender,unit,min,median,max,ratioMin,ratioMedian,ratioMax,rounds\n";
 
   private BenchTable() {}
@@ -21,27 +21,16 @@ final class BenchTable {
     Comparison comparison = result.comparison();
     StringBuilder text = new StringBuilder();
     text.append(String.format("%s (%s)%n", comparison.name(), comparison.unit()));
-    boolean isFirst = true;
     for (ComparisonResult.Line line : result.lines()) {
-      text.append(
-          String.format(
-              Locale.ROOT,
-              "  %-26s %-30s %s",
-              line.contender(),
-              line.figure().text(),
-              isFirst ? "" : "starling / this " + line.ratio().text()));
-      isFirst = false;
-      text.setLength(text.toString().stripTrailing().length());
-      text.append(System.lineSeparator());
+      String ratio =
+          line.equals(result.lines().get(0)) ? "" : "starling / this " + line.ratio().text();
+      String row = "  %-26s %-30s %s".formatted(line.contender(), line.figure().text(), ratio);
+      text.append(row.stripTrailing()).append(System.lineSeparator());
       if (!line.note().isEmpty()) {
         text.append(String.format("    %s%n", line.note()));
       }
     }
     return text.append(String.format("  limited by %s%n", comparison.limit())).toString();
-  }
-
-  static String csvHead() {
-    return CSV_HEAD;
   }
 
   static String csv(ComparisonResult result, int rounds) {

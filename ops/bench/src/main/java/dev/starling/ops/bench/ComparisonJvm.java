@@ -29,16 +29,11 @@ final class ComparisonJvm {
    * @param index position of {@code comparison} in its benchmark
    */
   static ComparisonResult measure(String benchmark, Comparison comparison, int index, Pace pace) {
-    List<String> arguments =
-        List.of(
-            benchmark,
-            String.valueOf(index),
-            String.valueOf(pace.rounds()),
-            String.valueOf(pace.seconds()));
-    try (ChildProcess child = ChildJvm.startWithInheritedErrors(ComparisonJvm.class, arguments)) {
-      List<Interleaving.Measurements> figures =
-          List.of(Orders.decode(child.answer(), Interleaving.Measurements[].class));
-      return Interleaving.result(benchmark, comparison, figures);
+    try (ChildProcess child =
+        ChildJvm.startWithInheritedErrors(
+            ComparisonJvm.class, benchmark, index, pace.rounds(), pace.seconds())) {
+      ComparisonResult.Line[] lines = Orders.decode(child.answer(), ComparisonResult.Line[].class);
+      return new ComparisonResult(benchmark, comparison, List.of(lines));
     }
   }
 

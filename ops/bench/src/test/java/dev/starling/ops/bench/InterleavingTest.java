@@ -44,7 +44,7 @@ class InterleavingTest {
         Interleaving.run("test", comparison(named("a", 1, 2, 9)), new Pace(3, 0, 1, true));
 
     assertThat(BenchTable.text(result).lines().toList().get(1)).endsWith("2 (1 to 9)");
-    assertThat(BenchTable.csvHead()).endsWith(",rounds\n");
+    assertThat(BenchTable.CSV_HEAD).endsWith(",rounds\n");
     assertThat(BenchTable.csv(result, 3)).endsWith(",3\n");
   }
 
@@ -64,14 +64,11 @@ class InterleavingTest {
 
   @Test
   void shouldBringFiguresOverFromAnotherJvmAsTheyAre() {
-    Interleaving.Measurements figures =
-        new Interleaving.Measurements("bare loop", new double[] {0.1, 1e9 / 3, Double.NaN}, "");
+    Samples ratio = new Samples(0.1, Double.POSITIVE_INFINITY, Double.NaN);
+    ComparisonResult.Line line =
+        new ComparisonResult.Line("bare loop", Samples.of(0.1, 1e9 / 3), ratio, "");
 
-    Interleaving.Measurements brought =
-        Orders.decode(Orders.encode(figures), Interleaving.Measurements.class);
-
-    assertThat(brought.rounds()).isEqualTo(figures.rounds());
-    assertThat(brought).extracting("contender", "note").containsExactly("bare loop", "");
+    assertThat(Orders.decode(Orders.encode(line), ComparisonResult.Line.class)).isEqualTo(line);
   }
 
   private static Comparison comparison(Contender... contenders) {
@@ -79,23 +76,17 @@ class InterleavingTest {
   }
 
   private Contender named(String name, double... figures) {
-    return new Contender() {
+    return new Contender(name) {
       private int next;
 
-      @Override
-      public String name() {
-        return name;
+      {
+        own(() -> calls.add("close " + name));
       }
 
       @Override
       public double measure(double seconds) {
         calls.add(name);
         return figures[next++ % figures.length];
-      }
-
-      @Override
-      public void close() {
-        calls.add("close " + name);
       }
     };
   }

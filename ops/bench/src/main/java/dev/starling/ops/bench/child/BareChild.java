@@ -1,6 +1,7 @@
 package dev.starling.ops.bench.child;
 
 import dev.starling.cluster.aeron.DriverClock;
+import dev.starling.ops.bench.comparison.Stopwatch;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
@@ -13,8 +14,6 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -36,10 +35,8 @@ public final class BareChild {
   private static final long MAX_PARK_NS = 100_000;
   private static final float BOUND = 1e30f;
   private static final float WEIGHT = 0.5f;
-  private static final double NANOS = 1e9;
   private static final double WARMUP = 0.1;
 
-  private final NanoClock clock = SystemNanoClock.INSTANCE;
   private final ParameterVector theta;
   private final ExclusivePublication publication;
   private final Subscription subscription;
@@ -81,38 +78,39 @@ public final class BareChild {
     String role = words.get(1);
     double seconds = Double.parseDouble(words.get(2));
     work(role, seconds * WARMUP);
-    receivedBytes = 0;
-    long begunNs = clock.nanoTime();
-    work(role, seconds);
-    double rate = receivedBytes * NANOS / (clock.nanoTime() - begunNs);
+    double rate = work(role, seconds);
     if (refused > 0) {
       throw new IllegalStateException(refused + " frames were not finite");
     }
     return Double.toString(rate);
   }
 
-  private void work(String role, double seconds) {
+  /** Returns the model bytes received per second. */
+  private double work(String role, double seconds) {
     boolean sends = role.equals("send") || role.equals("both");
     boolean publishes = role.equals("publish") || role.equals("both-raw");
     boolean mixes = role.equals("receive") || role.equals("both");
     boolean polls = role.equals("poll") || role.equals("both-raw");
     IdleStrategy idle = new BackoffIdleStrategy(10, 0, 1_000, MAX_PARK_NS);
-    long untilNs = clock.nanoTime() + (long) (seconds * NANOS);
-    while (clock.nanoTime() < untilNs) {
-      int work = 0;
-      for (int i = 0; i < BURST && (sends || publishes); i++) {
-        if (sends ? !send() : !publish()) {
-          break;
-        }
-        work++;
-      }
-      if (mixes) {
-        work += subscription.poll(this::mix, BURST);
-      } else if (polls) {
-        work += subscription.poll(this::count, BURST);
-      }
-      idle.idle(work);
-    }
+    return Stopwatch.rate(
+        seconds,
+        () -> {
+          receivedBytes = 0;
+          int work = 0;
+          for (int i = 0; i < BURST && (sends || publishes); i++) {
+            if (sends ? !send() : !publish()) {
+              break;
+            }
+            work++;
+          }
+          if (mixes) {
+            work += subscription.poll(this::mix, BURST);
+          } else if (polls) {
+            work += subscription.poll(this::count, BURST);
+          }
+          idle.idle(work);
+          return receivedBytes;
+        });
   }
 
   private boolean send() {

@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.child;
 
+import dev.starling.ops.bench.comparison.Stopwatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -24,7 +25,6 @@ public final class SocketChild {
   private static final long RETRY_NS = 10_000_000;
   private static final long MAX_WAIT_MS = 5;
   private static final long MAX_START_NS = 30_000_000_000L;
-  private static final double NANOS = 1e9;
   private static final double WARMUP = 0.1;
 
   private final SocketChannel channel;
@@ -35,7 +35,6 @@ public final class SocketChild {
   private final float[] piece = new float[PIECE];
   private int sent;
   private int mixed;
-  private long receivedBytes;
 
   private SocketChild(SocketChannel channel, Selector selector, int parameters) {
     this.selector = selector;
@@ -102,21 +101,19 @@ public final class SocketChild {
   }
 
   private double work(double seconds) {
-    run(seconds * WARMUP);
-    receivedBytes = 0;
-    long begunNs = SystemNanoClock.INSTANCE.nanoTime();
-    run(seconds);
-    return receivedBytes * NANOS / (SystemNanoClock.INSTANCE.nanoTime() - begunNs);
+    Stopwatch.rate(seconds * WARMUP, this::dutyCycle);
+    return Stopwatch.rate(seconds, this::dutyCycle);
   }
 
-  private void run(double seconds) {
-    long untilNs = SystemNanoClock.INSTANCE.nanoTime() + (long) (seconds * NANOS);
+  /** Returns the model bytes received. */
+  private double dutyCycle() {
     try {
-      while (SystemNanoClock.INSTANCE.nanoTime() < untilNs) {
-        if (write() + read() == 0) {
-          selector.select(ready -> {}, MAX_WAIT_MS);
-        }
+      int written = write();
+      int read = read();
+      if (written + read == 0) {
+        selector.select(ready -> {}, MAX_WAIT_MS);
       }
+      return read;
     } catch (IOException fault) {
       throw new UncheckedIOException(fault);
     }
@@ -143,7 +140,7 @@ public final class SocketChild {
       int count = in.remaining() / Float.BYTES;
       in.asFloatBuffer().get(piece, 0, count);
       model.mix(mixed, piece, count);
-      receivedBytes += (long) count * Float.BYTES;
+
       mixed = (mixed + count) % model.length();
       in.clear().limit(bytesFrom(mixed));
     }

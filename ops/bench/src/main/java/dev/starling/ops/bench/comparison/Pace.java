@@ -12,8 +12,6 @@ public record Pace(int rounds, int warmups, double seconds, boolean small) {
   /** Smoke test: runs everything once, briefly. */
   public static final Pace SMOKE = new Pace(1, 0, 0.01, true);
 
-  private static final int WARMUPS = 2;
-
   public Pace {
     if (rounds < 1 || !(seconds > 0)) {
       throw new IllegalArgumentException(
@@ -23,10 +21,6 @@ public record Pace(int rounds, int warmups, double seconds, boolean small) {
               + seconds
               + " s");
     }
-  }
-
-  public static Pace of(int rounds, double seconds) {
-    return new Pace(rounds, WARMUPS, seconds, false);
   }
 
   /** Returns {@code tiny} for a small workload, otherwise {@code large}. */

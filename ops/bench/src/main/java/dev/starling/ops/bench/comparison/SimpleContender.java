@@ -2,21 +2,26 @@ package dev.starling.ops.bench.comparison;
 
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Supplier;
-import org.agrona.CloseHelper;
 
-/**
- * A contender that needs no state of its own.
- *
- * @param measurement takes the seconds to run, and returns the figure
- * @param remark on the last measurement
- * @param resources closed with the contender
- */
-public record SimpleContender(
-    String name, DoubleUnaryOperator measurement, Supplier<String> remark, AutoCloseable resources)
-    implements Contender {
-  /** Creates a contender without a remark. */
-  public SimpleContender(String name, DoubleUnaryOperator measurement, AutoCloseable resources) {
-    this(name, measurement, () -> "", resources);
+/** A contender that needs no state of its own. */
+public final class SimpleContender extends Contender {
+  private final DoubleUnaryOperator measurement;
+  private final Supplier<String> remark;
+
+  /**
+   * @param measurement takes the seconds to run, and returns the figure
+   * @param remark on the last measurement
+   * @param resources closed with the contender
+   */
+  public SimpleContender(
+      String name,
+      DoubleUnaryOperator measurement,
+      Supplier<String> remark,
+      AutoCloseable resources) {
+    super(name);
+    this.measurement = measurement;
+    this.remark = remark;
+    own(resources);
   }
 
   @Override
@@ -27,10 +32,5 @@ public record SimpleContender(
   @Override
   public String note() {
     return remark.get();
-  }
-
-  @Override
-  public void close() {
-    CloseHelper.close(resources);
   }
 }

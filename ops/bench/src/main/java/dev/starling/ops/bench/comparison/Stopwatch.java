@@ -1,6 +1,7 @@
 package dev.starling.ops.bench.comparison;
 
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.DoubleSupplier;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -11,21 +12,18 @@ public final class Stopwatch {
 
   private Stopwatch() {}
 
-  /** A batch of work that takes much longer than reading the clock. */
-  @FunctionalInterface
-  public interface Work {
-    /** Runs the batch and returns the number of units processed. */
-    double run();
-  }
-
-  /** Returns units per second, measured over {@code seconds} or one batch, whichever is longer. */
-  public static double rate(double seconds, Work work) {
+  /**
+   * Returns units per second, measured over {@code seconds} or one batch, whichever is longer.
+   *
+   * @param work runs a batch and returns the number of units processed
+   */
+  public static double rate(double seconds, DoubleSupplier work) {
     long begun = CLOCK.nanoTime();
     long enough = begun + (long) (seconds * NS_PER_SECOND);
     double done = 0;
     long now;
     do {
-      done += work.run();
+      done += work.getAsDouble();
       now = CLOCK.nanoTime();
     } while (now < enough);
     return done * NS_PER_SECOND / (now - begun);

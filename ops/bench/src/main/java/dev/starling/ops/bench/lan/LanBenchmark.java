@@ -12,7 +12,6 @@ import dev.starling.ops.bench.lan.TorchLanTrainer.Method;
 import dev.starling.run.RunAssembly;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Measures the time and the bytes to a target accuracy on three machines with rate-limited links,
@@ -24,8 +23,7 @@ import java.util.Optional;
  * tried. Starling takes the same rate, without tuning.
  */
 public final class LanBenchmark extends Benchmark {
-  private static final int DEFAULT_ROUNDS = 3;
-  private static final double DEFAULT_LIMIT_SECONDS = 120;
+  private static final Pace PACE = new Pace(3, 0, 120, false);
   private static final int UNLIMITED = 0;
   private static final int FAST_ETHERNET_MEGABITS = 100;
   private static final List<Integer> MEGABITS =
@@ -41,22 +39,13 @@ public final class LanBenchmark extends Benchmark {
   public LanBenchmark() {
     super(
         "lan",
-        "time and bytes to a target accuracy over shaped links, beside PyTorch (only if named; needs root)");
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+        "time and bytes to a target accuracy over shaped links, beside PyTorch (only if named; needs root)",
+        PACE);
   }
 
   @Override
   public void requireEnvironment() {
     new ShapedLan(1, FAST_ETHERNET_MEGABITS).close();
-  }
-
-  @Override
-  public Pace pace(Optional<Integer> rounds, Optional<Double> seconds) {
-    return new Pace(rounds.orElse(DEFAULT_ROUNDS), 0, seconds.orElse(DEFAULT_LIMIT_SECONDS), false);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.starling.ops.bench.lan;
 
-import dev.starling.ops.bench.process.ChildStart;
+import dev.starling.ops.bench.process.ChildJvm;
 import dev.starling.ops.bench.process.TemporaryFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -105,12 +105,9 @@ final class LanCluster implements AutoCloseable {
       throws IOException {
     List<String> command = new ArrayList<>(lan.prefix(machine));
     command.addAll(pinning);
-    command.addAll(ChildStart.starling(arguments));
-    command.addAll(List.of("--cluster-name", cluster));
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(log.toFile())
-        .start();
+    ProcessBuilder builder = ChildJvm.starling(command, arguments);
+    builder.command().addAll(List.of("--cluster-name", cluster));
+    return builder.redirectOutput(log.toFile()).start();
   }
 
   Path keepLogs() {

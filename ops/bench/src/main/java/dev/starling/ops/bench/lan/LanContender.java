@@ -6,18 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
-import org.agrona.CloseHelper;
 
 /**
  * Measures a {@link LanTrainer} with one seed per round. All rounds run at the first call, and the
  * trainer is then closed, because idle Starling nodes would take CPU time from PyTorch.
  */
-final class LanContender implements Contender {
-  private final String name;
+final class LanContender extends Contender {
   private final Supplier<LanTrainer> trainers;
   private final Figure figure;
   private final int rounds;
-  private final AutoCloseable shared;
   private final List<Double> figures = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private int round;
@@ -37,16 +34,11 @@ final class LanContender implements Contender {
    */
   LanContender(
       String name, Supplier<LanTrainer> trainers, Figure figure, int rounds, AutoCloseable shared) {
-    this.name = name;
+    super(name);
     this.trainers = trainers;
     this.figure = figure;
     this.rounds = rounds;
-    this.shared = shared;
-  }
-
-  @Override
-  public String name() {
-    return name;
+    own(shared);
   }
 
   /** Returns the next seed's figure; {@code seconds} is the time limit of a run. */
@@ -93,10 +85,5 @@ final class LanContender implements Contender {
   @Override
   public String note() {
     return String.join("; ", notes);
-  }
-
-  @Override
-  public void close() {
-    CloseHelper.close(shared);
   }
 }

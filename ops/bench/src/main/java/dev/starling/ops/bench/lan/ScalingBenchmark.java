@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
@@ -20,18 +19,13 @@ import java.util.function.IntFunction;
  * All contenders form one case, so that they share the runs of the one learner.
  */
 public final class ScalingBenchmark extends Benchmark {
-  private static final int DEFAULT_ROUNDS = 1;
-  private static final double DEFAULT_SECONDS = 12;
+  private static final Pace PACE = new Pace(1, 0, 12, false);
 
   public ScalingBenchmark() {
     super(
         "scaling",
-        "speed-up of two cores, JVMs and machines over one learner, beside PyTorch (only if named; takes minutes)");
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+        "speed-up of two cores, JVMs and machines over one learner, beside PyTorch (only if named; takes minutes)",
+        PACE);
   }
 
   @Override
@@ -49,11 +43,6 @@ public final class ScalingBenchmark extends Benchmark {
       throw new UncheckedIOException(
           "bench scaling needs two cores and taskset (util-linux): " + fault.getMessage(), fault);
     }
-  }
-
-  @Override
-  public Pace pace(Optional<Integer> rounds, Optional<Double> seconds) {
-    return new Pace(rounds.orElse(DEFAULT_ROUNDS), 0, seconds.orElse(DEFAULT_SECONDS), false);
   }
 
   @Override

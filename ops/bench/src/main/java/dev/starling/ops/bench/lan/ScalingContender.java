@@ -9,8 +9,7 @@ import java.util.Locale;
 import java.util.function.IntFunction;
 
 /** Converts a trainer's test loss into a speed-up, with one seed per round. Used by one thread. */
-final class ScalingContender implements Contender {
-  private final String name;
+final class ScalingContender extends Contender {
   private final Trainer trainer;
   private final IntFunction<SpeedUp> baselineBySeed;
   private final List<String> notes = new ArrayList<>();
@@ -31,14 +30,9 @@ final class ScalingContender implements Contender {
   }
 
   ScalingContender(String name, Trainer trainer, IntFunction<SpeedUp> baselineBySeed) {
-    this.name = name;
-    this.trainer = trainer;
+    super(name);
+    this.trainer = own(trainer);
     this.baselineBySeed = baselineBySeed;
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override
@@ -60,10 +54,5 @@ final class ScalingContender implements Contender {
   @Override
   public String note() {
     return String.join("; ", notes) + (trainer.note().isEmpty() ? "" : "; " + trainer.note());
-  }
-
-  @Override
-  public void close() {
-    trainer.close();
   }
 }

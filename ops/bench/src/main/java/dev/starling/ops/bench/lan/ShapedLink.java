@@ -1,8 +1,8 @@
 package dev.starling.ops.bench.lan;
 
 import dev.starling.ops.bench.process.Host;
+import dev.starling.ops.bench.process.TorchScript;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,7 +17,6 @@ import java.util.List;
 public final class ShapedLink implements AutoCloseable {
   private static final int ENDS = 2;
   private static final String SEGMENT = "tso off tx-udp-segmentation off";
-  private static final String RELAY_SCRIPT = "/dev/starling/ops/bench/delay_relay.py";
 
   /** The queue before a rate limit holds one round trip, and at least this time. */
   private static final int MIN_QUEUE_MS = 20;
@@ -159,10 +158,7 @@ public final class ShapedLink implements AutoCloseable {
 
   private void startRelay(NetworkNamespace middle) throws IOException {
     List<String> command = middle.prefix();
-    try (InputStream script = ShapedLink.class.getResourceAsStream(RELAY_SCRIPT)) {
-      command.addAll(
-          List.of("python3", "-c", new String(script.readAllBytes(), StandardCharsets.UTF_8)));
-    }
+    command.addAll(List.of("python3", "-c", TorchScript.text("delay_relay.py")));
     command.addAll(List.of("tap0", "tap1", Integer.toString(oneWayMicros())));
     relay = new ProcessBuilder(command).redirectErrorStream(true).start();
     String line = relay.inputReader(StandardCharsets.UTF_8).readLine();

@@ -2,7 +2,7 @@ package dev.starling.ops.bench.lan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.starling.ops.bench.process.ChildStart;
+import dev.starling.ops.bench.process.ChildJvm;
 import dev.starling.ops.bench.process.TemporaryFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,10 +46,8 @@ record StarlingScalingRuns(ScalingWorkload workload, Cores cores) {
 
   private static Launcher pinned(List<String> pinning, String... arguments) {
     return (options, log) -> {
-      List<String> command = new ArrayList<>(pinning);
-      command.addAll(ChildStart.starling(List.of(arguments)));
-      command.addAll(options);
-      ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+      ProcessBuilder builder = ChildJvm.starling(pinning, List.of(arguments));
+      builder.command().addAll(options);
       return builder.redirectOutput(log.toFile()).start();
     };
   }

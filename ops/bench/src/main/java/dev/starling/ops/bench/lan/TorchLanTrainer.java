@@ -1,12 +1,9 @@
 package dev.starling.ops.bench.lan;
 
-import dev.starling.ops.bench.process.ChildProcess;
+import dev.starling.ops.bench.process.ChildGroup;
 import dev.starling.ops.bench.process.TorchScript;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
+import java.util.Optional;
 
 /** PyTorch's side of {@link LanBenchmark}: one process of {@code lan_torch.py} per machine. */
 final class TorchLanTrainer implements LanTrainer {
@@ -37,53 +34,47 @@ final class TorchLanTrainer implements LanTrainer {
 
   /** Returns whether a Python has PyTorch; prints a notice if none has. */
   static boolean isInstalled() {
-    List<ChildProcess> started = TorchScript.start(SCRIPT, List.of(List.of()));
-    CloseHelper.closeAll(started);
-    return !started.isEmpty();
+    Optional<ChildGroup> started =
+        TorchScript.start(SCRIPT, 1, rank -> List.of(), rank -> List.of());
+    started.ifPresent(ChildGroup::close);
+    return started.isPresent();
   }
 
   @Override
   public Cost costToTarget(int seed, boolean hasStraggler, double limitSeconds) {
     int port = FIRST_PORT + runs++;
-    List<List<String>> arguments =
-        IntStream.range(0, LanWorkload.NODES)
-            .mapToObj(rank -> arguments(rank, seed, port))
-            .toList();
-    List<ChildProcess> ranks = TorchScript.start(SCRIPT, arguments, lan::prefix);
-    if (ranks.isEmpty()) {
-      throw new IllegalStateException("PyTorch did not start in the network namespaces");
-    }
-    try (Throttle unused =
-        hasStraggler ? Throttle.of(ranks.get(ranks.size() - 1).handle()) : null) {
+    try (ChildGroup ranks =
+            TorchScript.start(
+                    SCRIPT, LanWorkload.NODES, rank -> arguments(rank, seed, port), lan::prefix)
+                .orElseThrow(
+                    () ->
+                        new IllegalStateException(
+                            "PyTorch did not start in the network namespaces"));
+        Throttle unused =
+            hasStraggler
+                ? Throttle.of(ranks.children().get(LanWorkload.NODES - 1).handle())
+                : null) {
       long bytesBefore = lan.sentBytes(LanWorkload.NODES);
-      ranks.forEach(rank -> rank.tell(Double.toString(limitSeconds)));
-      double seconds = Double.parseDouble(ranks.get(0).answer());
+      double seconds = ranks.askFirst(limitSeconds);
       return new Cost(seconds, lan.sentBytes(LanWorkload.NODES) - bytesBefore);
-    } finally {
-      CloseHelper.closeAll(ranks);
     }
   }
 
   private List<String> arguments(int rank, int seed, int port) {
-    String options =
-        String.format(
-            Locale.ROOT,
-            "--method %s --setting %d --lr %s --interface eth0 --rendezvous tcp://%s:%d --rank %d --ranks %d --hidden %d --batch %d --seed %d --accuracy %s --evaluation-seconds %s --data",
-            method.option(),
-            method.setting(),
-            method.learningRate(),
-            ShapedLan.address(0),
-            port,
-            rank,
-            LanWorkload.NODES,
-            LanWorkload.HIDDEN,
-            LanWorkload.BATCH,
-            seed,
-            workload.accuracy(),
-            LanWorkload.EVALUATION_MILLIS / 1000.0);
-    List<String> words = new ArrayList<>(List.of(options.split(" ", -1)));
-    words.add(data.folder(seed).toString());
-    return words;
+    return List.of(
+        "--method=" + method.option(),
+        "--setting=" + method.setting(),
+        "--lr=" + method.learningRate(),
+        "--interface=eth0",
+        "--rendezvous=tcp://" + ShapedLan.address(0) + ":" + port,
+        "--rank=" + rank,
+        "--ranks=" + LanWorkload.NODES,
+        "--hidden=" + LanWorkload.HIDDEN,
+        "--batch=" + LanWorkload.BATCH,
+        "--seed=" + seed,
+        "--accuracy=" + workload.accuracy(),
+        "--evaluation-seconds=" + LanWorkload.EVALUATION_MILLIS / 1000.0,
+        "--data=" + data.folder(seed));
   }
 
   @Override

@@ -1,11 +1,9 @@
 package dev.starling.ops.bench.lan;
 
 import dev.starling.learning.settings.StepSchedule;
-import dev.starling.ops.bench.process.ChildProcess;
+import dev.starling.ops.bench.process.ChildGroup;
 import dev.starling.ops.bench.process.TorchScript;
 import java.util.List;
-import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
 
 /** PyTorch's side of {@link ScalingBenchmark}: one process per core, connected over loopback. */
 final class TorchScalingTrainer implements TunedTrainer.Runs {
@@ -26,17 +24,11 @@ final class TorchScalingTrainer implements TunedTrainer.Runs {
   @Override
   public double train(Tuning tuning, int seed, double seconds) {
     runs++;
-    List<List<String>> arguments =
-        IntStream.range(0, ranks).mapToObj(rank -> arguments(tuning, rank, seed)).toList();
-    List<ChildProcess> scripts = TorchScript.start(TorchLanTrainer.SCRIPT, arguments, cores::pin);
-    if (scripts.isEmpty()) {
-      throw new IllegalStateException("PyTorch did not start under taskset");
-    }
-    try {
-      scripts.forEach(script -> script.tell(Double.toString(seconds)));
-      return Double.parseDouble(scripts.get(0).answer());
-    } finally {
-      CloseHelper.closeAll(scripts);
+    try (ChildGroup scripts =
+        TorchScript.start(
+                TorchLanTrainer.SCRIPT, ranks, rank -> arguments(tuning, rank, seed), cores::pin)
+            .orElseThrow(() -> new IllegalStateException("PyTorch did not start under taskset"))) {
+      return scripts.askFirst(seconds);
     }
   }
 

@@ -6,10 +6,13 @@ import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.ops.bench.child.BareChild;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.SimpleContender;
+import dev.starling.ops.bench.process.ChildGroup;
 import dev.starling.ops.bench.process.ChildJvm;
 import dev.starling.ops.bench.process.ChildProcess;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.agrona.CloseHelper;
 
 /**
@@ -20,22 +23,18 @@ final class BarePair implements AutoCloseable {
   private static final int TERM_BYTES = 16 << 20;
   private static final int FIRST_STREAM = 7;
 
-  private final List<ChildProcess> drivers;
-  private final List<ChildProcess> children;
-
-  private BarePair(List<ChildProcess> drivers, List<ChildProcess> children) {
-    this.drivers = drivers;
-    this.children = children;
-  }
+  private final List<ChildProcess> drivers = new ArrayList<>();
+  private final ChildGroup children;
 
   /** Starts two JVMs that share one media driver. */
   static BarePair overIpc(int parameters) {
-    return start(parameters, List.of("aeron:ipc", "aeron:ipc"), DataPlane.DEFAULT_UDP_MTU_BYTES, 1);
+    return new BarePair(
+        parameters, List.of("aeron:ipc", "aeron:ipc"), DataPlane.DEFAULT_UDP_MTU_BYTES, 1);
   }
 
   /** Starts two JVMs with a media driver each, as on two machines. */
   static BarePair overUdp(int parameters, int mtuBytes) {
-    return start(
+    return new BarePair(
         parameters,
         PairAddresses.udpPorts().stream()
             .map(endpoint -> "aeron:udp?endpoint=" + endpoint + "|mtu=" + mtuBytes)
@@ -47,38 +46,31 @@ final class BarePair implements AutoCloseable {
   /**
    * @param channels the Aeron channels on which the first and the second JVM receive
    */
-  private static BarePair start(int parameters, List<String> channels, int mtuBytes, int drivers) {
-    BarePair pair = new BarePair(new ArrayList<>(), new ArrayList<>());
+  private BarePair(int parameters, List<String> channels, int mtuBytes, int driverCount) {
+    String prefix = "starling-bench-" + ProcessHandle.current().pid() + "-";
+    IntFunction<Path> directory =
+        i -> EmbeddedDriver.defaultParent().resolve(prefix + i % driverCount);
     try {
-      List<String> directories = new ArrayList<>();
-      for (int i = 0; i < drivers; i++) {
-        String directory =
-            EmbeddedDriver.defaultParent()
-                .resolve("starling-bench-" + ProcessHandle.current().pid() + "-" + i)
-                .toString();
-        directories.add(directory);
-        pair.drivers.add(
+      for (int i = 0; i < driverCount; i++) {
+        drivers.add(
             ChildJvm.start(
-                DriverProcess.class,
-                List.of(directory, Integer.toString(TERM_BYTES), Integer.toString(mtuBytes))));
+                List.of(), DriverProcess.class, directory.apply(i), TERM_BYTES, mtuBytes));
       }
-      for (int i = 0; i < channels.size(); i++) {
-        int other = 1 - i;
-        pair.children.add(
-            ChildJvm.start(
-                BareChild.class,
-                List.of(
-                    directories.get(i % drivers),
-                    Integer.toString(parameters),
-                    channels.get(other),
-                    Integer.toString(FIRST_STREAM + other),
-                    channels.get(i),
-                    Integer.toString(FIRST_STREAM + i))));
-      }
-      pair.children.forEach(ChildProcess::greeting);
-      return pair;
+      children =
+          ChildGroup.start(
+              2,
+              i ->
+                  ChildJvm.start(
+                      List.of(),
+                      BareChild.class,
+                      directory.apply(i),
+                      parameters,
+                      channels.get(1 - i),
+                      FIRST_STREAM + 1 - i,
+                      channels.get(i),
+                      FIRST_STREAM + i));
     } catch (RuntimeException | Error fault) {
-      CloseHelper.quietClose(pair);
+      CloseHelper.quietCloseAll(drivers);
       throw fault;
     }
   }
@@ -92,16 +84,16 @@ final class BarePair implements AutoCloseable {
   Contender as(String name, String first, String second) {
     return new SimpleContender(
         name,
-        seconds ->
-            ChildProcess.sum(children, i -> "go " + (i == 0 ? first : second) + " " + seconds),
+        seconds -> children.sum(i -> "go " + (i == 0 ? first : second) + " " + seconds),
+        () -> "",
         this);
   }
 
   @Override
   public void close() {
-    CloseHelper.closeAll(children);
+    children.close();
     CloseHelper.closeAll(drivers);
-    children.clear();
+
     drivers.clear();
   }
 }

@@ -4,6 +4,7 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.comparison.SimpleContender;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,14 +27,18 @@ public final class GossipBenchmark extends Benchmark {
             String.format("MLP of %,d parameters", which.parameters()),
             "steps/s of both, each with a push mixed",
             () -> contenders(which, pace),
-            "the SGD step, plus two finiteness checks, a copy and a mix of the whole" + " model"));
+            "the SGD step, plus two finiteness checks, a copy and a mix of the whole model"));
   }
 
   private static List<Contender> contenders(SteppingCase which, Pace pace) {
     List<Contender> all = new ArrayList<>();
     NodeGroup nodes = NodeGroup.overIpc(which.images(), 2);
-    all.add(new SteppingPair(nodes, which, true));
-    all.add(new SteppingPair(nodes, which, false));
+    all.add(new SteppingPair(nodes, which));
+    List<String> alone =
+        which.keys("algorithm.name=gossip", "gossip.capacity=fixed", "gossip.rate=0");
+    all.add(
+        new SimpleContender(
+            "gossip off", seconds -> nodes.run(alone, false, seconds).steps(), () -> "", nodes));
     if (!pace.small()) {
       which.overGloo(2, "ring").ifPresent(all::add);
     }

@@ -9,9 +9,9 @@ import dev.starling.ops.bench.comparison.Stopwatch;
 import dev.starling.ops.bench.lan.LinkShape;
 import dev.starling.ops.bench.lan.ShapedLink;
 import dev.starling.ops.bench.nodes.LinkContender.WarmUp;
+import dev.starling.ops.bench.process.ChildGroup;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -20,8 +20,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * mixing, beside plain TCP over the same link.
  */
 public final class LanTransferBenchmark extends Benchmark {
-  private static final int DEFAULT_ROUNDS = 5;
-  private static final double DEFAULT_SECONDS = 1.5;
+  private static final Pace PACE = new Pace(5, 0, 1.5, false);
 
   /** The packet size that a node chooses on Ethernet. */
   private static final int MTU_BYTES = 1472;
@@ -72,22 +71,13 @@ public final class LanTransferBenchmark extends Benchmark {
     super(
         "transfer-lan",
         "model throughput over shaped Ethernet links, including mixing, in both directions,"
-            + " beside plain TCP (only if named; needs root)");
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+            + " beside plain TCP (only if named; needs root)",
+        PACE);
   }
 
   @Override
   public void requireEnvironment() {
     new ShapedLink(WITHOUT_BBR.shape()).close();
-  }
-
-  @Override
-  public Pace pace(Optional<Integer> rounds, Optional<Double> seconds) {
-    return new Pace(rounds.orElse(DEFAULT_ROUNDS), 0, seconds.orElse(DEFAULT_SECONDS), false);
   }
 
   @Override
@@ -142,15 +132,15 @@ public final class LanTransferBenchmark extends Benchmark {
 
   /** Closes the link too, so it must be the last contender. */
   private static Contender plainTcp(ShapedLink link, WarmUp warmUp) {
-    PeerPair pair = PeerPair.overTcp(MODEL.parameters(), link.hosts());
+    ChildGroup pair = PeerPair.overTcp(MODEL.parameters(), link.hosts());
     return new LinkContender(
         "plain TCP",
         warmUp,
         (warmUpSeconds, seconds) -> {
-          pair.measure(warmUpSeconds);
+          pair.sum(end -> "go peer " + warmUpSeconds);
           long begunNs = SystemNanoClock.INSTANCE.nanoTime();
           double cpuBefore = pair.cpuSeconds();
-          double bytesPerSecond = pair.measure(seconds);
+          double bytesPerSecond = pair.sum(end -> "go peer " + seconds);
           double passed = (SystemNanoClock.INSTANCE.nanoTime() - begunNs) / Stopwatch.NS_PER_SECOND;
           return new Traffic(bytesPerSecond, (pair.cpuSeconds() - cpuBefore) / passed, 0, 0);
         },

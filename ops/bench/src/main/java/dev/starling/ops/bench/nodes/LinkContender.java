@@ -6,13 +6,12 @@ import dev.starling.ops.bench.comparison.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import org.agrona.CloseHelper;
 
 /**
  * A contender of {@link LanTransferBenchmark}. Each measurement follows a warm-up, and the note
  * gives the medians of CPU time and frame age over all measurements.
  */
-final class LinkContender implements Contender {
+final class LinkContender extends Contender {
   private static final double NS_PER_MS = 1e6;
 
   /** Transfers models in both directions. */
@@ -28,22 +27,15 @@ final class LinkContender implements Contender {
    */
   record WarmUp(double firstSeconds, double laterSeconds) {}
 
-  private final String name;
   private final WarmUp warmUp;
   private final Transfer transfer;
-  private final AutoCloseable resources;
   private final List<Traffic> rounds = new ArrayList<>();
 
   LinkContender(String name, WarmUp warmUp, Transfer transfer, AutoCloseable resources) {
-    this.name = name;
+    super(name);
     this.warmUp = warmUp;
     this.transfer = transfer;
-    this.resources = resources;
-  }
-
-  @Override
-  public String name() {
-    return name;
+    own(resources);
   }
 
   @Override
@@ -70,10 +62,5 @@ final class LinkContender implements Contender {
 
   private double median(ToDoubleFunction<Traffic> figure) {
     return Samples.of(rounds.stream().mapToDouble(figure).toArray()).median();
-  }
-
-  @Override
-  public void close() {
-    CloseHelper.close(resources);
   }
 }

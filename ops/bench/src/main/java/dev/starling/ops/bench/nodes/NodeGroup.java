@@ -92,15 +92,14 @@ final class NodeGroup implements AutoCloseable {
       for (int i = 0; i < hosts.size(); i++) {
         pair.nodes.add(
             ChildJvm.start(
-                hosts.get(i),
+                hosts.get(i).prefix(),
                 NodeChild.class,
-                List.of(
-                    cluster,
-                    "node-" + i,
-                    hosts.get(i).address(),
-                    Integer.toString(mtuBytes),
-                    first,
-                    transport.name())));
+                cluster,
+                "node-" + i,
+                hosts.get(i).address(),
+                mtuBytes,
+                first,
+                transport.name()));
         String address = pair.nodes.get(i).greeting();
         first = i == 0 ? address : first;
       }

@@ -2,15 +2,10 @@ package dev.starling.ops.bench.nodes;
 
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
-import dev.starling.ops.bench.comparison.SimpleContender;
-import dev.starling.ops.bench.process.ChildProcess;
 import dev.starling.ops.bench.process.TorchScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 
 /**
  * The workload of the benchmarks that both step and mix: SGD of an MLP on generated images.
@@ -53,21 +48,11 @@ record SteppingCase(GeneratedImages.Shape images, int hidden) {
     int port = PairAddresses.tcpPorts().get(0);
     int features = images.side() * images.side();
     int samples = images.samples() / processes;
-    List<List<String>> arguments =
-        IntStream.range(0, processes)
-            .mapToObj(
-                rank ->
-                    Stream.of(rank, port, BATCH, hidden, features, samples, processes, mixing)
-                        .map(String::valueOf)
-                        .toList())
-            .toList();
-    List<ChildProcess> ranks = TorchScript.start("gossip_torch.py", arguments);
-    return ranks.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new SimpleContender(
-                "PyTorch + gloo",
-                seconds -> ChildProcess.sum(ranks, rank -> Double.toString(seconds)),
-                () -> CloseHelper.closeAll(ranks)));
+    return TorchScript.start(
+            "gossip_torch.py",
+            processes,
+            rank -> List.of(rank, port, BATCH, hidden, features, samples, processes, mixing),
+            rank -> List.of())
+        .map(ranks -> ranks.as("PyTorch + gloo", rank -> ""));
   }
 }

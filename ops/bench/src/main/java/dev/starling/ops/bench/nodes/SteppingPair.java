@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Starling's contender: two free-running learners that push once per step, or never. The staleness
- * law sets the gossip rate without feedback: r̂/S* pushes per second for two learners, where r̂ is
- * their current steps per second. The pushes per step therefore stay constant if the machine slows
- * down. With gossip on, steps without a matching push are not counted.
+ * Starling's contender: two free-running learners that push once per step. The staleness law sets
+ * the gossip rate without feedback: r̂/S* pushes per second for two learners, where r̂ is their
+ * current steps per second. The pushes per step therefore stay constant if the machine slows down.
+ * Steps without a matching push are not counted.
  */
-final class SteppingPair implements Contender {
+final class SteppingPair extends Contender {
   /**
    * S*, set for slightly more than one push per step, since some pushes find the previous one still
    * in flight.
@@ -19,29 +19,18 @@ final class SteppingPair implements Contender {
 
   private final NodeGroup nodes;
   private final List<String> keys;
-  private final boolean gossips;
   private String note = "";
 
-  SteppingPair(NodeGroup nodes, SteppingCase which, boolean gossips) {
-    this.nodes = nodes;
-    keys =
-        gossips
-            ? which.keys("gossip.feedback=false", "gossip.staleness-target=" + STALENESS_TARGET)
-            : which.keys("algorithm.name=gossip", "gossip.capacity=fixed", "gossip.rate=0");
-    this.gossips = gossips;
-  }
-
-  @Override
-  public String name() {
-    return gossips ? STARLING : "gossip off";
+  SteppingPair(NodeGroup nodes, SteppingCase which) {
+    super(STARLING);
+    this.nodes = own(nodes);
+    keys = which.keys("gossip.feedback=false", "gossip.staleness-target=" + STALENESS_TARGET);
   }
 
   @Override
   public double measure(double seconds) {
     NodeGroup.Rates rates = nodes.run(keys, false, seconds);
-    if (!gossips) {
-      return rates.steps();
-    }
+
     note =
         String.format(
             Locale.ROOT, "%.2f pushes per step; %s", rates.pushes() / rates.steps(), nodes.note());
@@ -51,10 +40,5 @@ final class SteppingPair implements Contender {
   @Override
   public String note() {
     return note;
-  }
-
-  @Override
-  public void close() {
-    nodes.close();
   }
 }

@@ -33,13 +33,11 @@ public final class TransferBenchmark extends Benchmark {
     return comparisons;
   }
 
-  private static final String BARE = "bare loop";
-
   private static List<Contender> contenders(TransferCase which, Pace pace) {
     List<Contender> all = new ArrayList<>();
     all.add(which.on(NodeGroup.overIpc(which.images(), 2), false));
     BarePair bare = BarePair.overIpc(which.parameters());
-    all.add(bare.as(BARE, "both", "both"));
+    all.add(bare.as(Contender.BARE, "both", "both"));
     all.add(bare.as("bare loop, one way", "send", "receive"));
     all.add(bare.as("raw Aeron, one way", "publish", "poll"));
     all.add(new BareMixing("memcpy, one thread", which.parameters(), false));

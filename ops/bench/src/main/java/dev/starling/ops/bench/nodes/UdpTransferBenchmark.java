@@ -19,8 +19,6 @@ public final class UdpTransferBenchmark extends Benchmark {
    */
   private static final int[] MTUS = {1472, 8960, 65_504};
 
-  private static final String RAW = "raw Aeron";
-
   public UdpTransferBenchmark() {
     super(
         "transfer-udp",
@@ -63,9 +61,9 @@ public final class UdpTransferBenchmark extends Benchmark {
     all.add(which.on(nodes, false));
     all.add(which.on(nodes, true));
     BarePair bare = BarePair.overUdp(which.parameters(), mtu);
-    all.add(bare.as(RAW, "both-raw", "both-raw"));
+    all.add(bare.as("raw Aeron", "both-raw", "both-raw"));
     all.add(bare.as("raw Aeron, one way", "publish", "poll"));
-    all.add(bare.as("bare loop", "both", "both"));
+    all.add(bare.as(Contender.BARE, "both", "both"));
     all.add(PeerPair.overTcp(which.parameters()));
     return all;
   }

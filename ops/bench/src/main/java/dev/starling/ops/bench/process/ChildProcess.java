@@ -8,9 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -30,19 +28,16 @@ public final class ChildProcess implements AutoCloseable {
 
   private String greeting;
 
-  ChildProcess(String name, Process process, Path log) {
+  /** Starts a child. */
+  ChildProcess(String name, ProcessBuilder builder, Path log) {
     this.name = name;
-    this.process = process;
     this.log = log;
-    answers = process.inputReader(StandardCharsets.UTF_8);
-  }
-
-  /** Lets all children execute their commands at once, and returns the sum of their replies. */
-  public static double sum(List<ChildProcess> children, IntFunction<String> orders) {
-    for (int i = 0; i < children.size(); i++) {
-      children.get(i).tell(orders.apply(i));
+    try {
+      process = builder.start();
+    } catch (IOException fault) {
+      throw new UncheckedIOException(name + " cannot be started: " + fault.getMessage(), fault);
     }
-    return children.stream().mapToDouble(child -> Double.parseDouble(child.answer())).sum();
+    answers = process.inputReader(StandardCharsets.UTF_8);
   }
 
   /** Returns the child's first reply, and blocks until the child is ready and has sent it. */
@@ -119,8 +114,8 @@ public final class ChildProcess implements AutoCloseable {
       }
       if (!process.waitFor(MAX_LEAVING_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-      } else if (process.exitValue() == 0) {
-        deleteLog();
+      } else if (process.exitValue() == 0 && log != null) {
+        TemporaryFiles.remove(log);
       }
     } catch (IOException gone) {
       process.destroyForcibly();
@@ -132,11 +127,5 @@ public final class ChildProcess implements AutoCloseable {
 
   private String where() {
     return log == null ? "" : ": see " + TemporaryFiles.keep(log);
-  }
-
-  private void deleteLog() {
-    if (log != null) {
-      TemporaryFiles.remove(log);
-    }
   }
 }

@@ -1,12 +1,12 @@
 package dev.starling.ops.bench.process;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.IoUtil;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Tracks the benchmarks' temporary files, so that they are deleted even after Ctrl-C. Thread-safe.
@@ -17,13 +17,13 @@ public final class TemporaryFiles {
   private TemporaryFiles() {}
 
   /** Creates a folder, which the caller must {@link #remove}. */
-  public static Path folder(String prefix) throws IOException {
-    return noted(Files.createTempDirectory(prefix));
+  public static Path folder(String prefix) {
+    return noted(Uncheck.get(() -> Files.createTempDirectory(prefix)));
   }
 
   /** Creates an empty file, which the caller must {@link #remove}. */
-  public static Path file(String prefix, String suffix) throws IOException {
-    return noted(Files.createTempFile(prefix, suffix));
+  public static Path file(String prefix, String suffix) {
+    return noted(Uncheck.get(() -> Files.createTempFile(prefix, suffix)));
   }
 
   private static Path noted(Path file) {

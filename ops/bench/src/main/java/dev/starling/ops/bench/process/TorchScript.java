@@ -2,8 +2,6 @@ package dev.starling.ops.bench.process;
 
 import dev.starling.params.KernelSet;
 import dev.starling.params.OpenBlas;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -11,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Starts PyTorch baseline scripts in child processes. A script greets with its version of PyTorch,
@@ -29,27 +29,28 @@ public final class TorchScript {
   private TorchScript() {}
 
   /**
-   * Starts one concurrent process per argument list. The script is a resource of the parent
-   * package.
+   * Starts concurrent processes of a script, which is a resource of the parent package.
    *
+   * @param arguments of each process, by rank
+   * @param prefixes the words before the interpreter in the command of each process
    * @return empty, after a notice on standard error, if no Python has PyTorch
    */
-  public static List<ChildProcess> start(String script, List<List<String>> arguments) {
-    return start(script, arguments, index -> List.of());
-  }
-
-  /**
-   * Starts processes like {@link #start(String, List)}.
-   *
-   * @param prefixes the words before the interpreter in the command of each process
-   */
-  public static List<ChildProcess> start(
-      String script, List<List<String>> arguments, IntFunction<List<String>> prefixes) {
+  public static Optional<ChildGroup> start(
+      String script,
+      int ranks,
+      IntFunction<List<?>> arguments,
+      IntFunction<List<String>> prefixes) {
+    String text = text(script);
     String chosen = System.getenv(PYTHON);
     for (String python : chosen == null ? PYTHONS : List.of(chosen)) {
-      Optional<List<ChildProcess>> started = start(python, script, arguments, prefixes);
-      if (started.isPresent()) {
-        return started.get();
+      try {
+        return Optional.of(
+            ChildGroup.start(
+                ranks,
+                rank -> launch(prefixes.apply(rank), python, text, arguments.apply(rank)),
+                child -> child.handle().destroy()));
+      } catch (UncheckedIOException | IllegalStateException noPythonWithTorch) {
+        // The next interpreter may have it.
       }
     }
     System.err.println(
@@ -58,51 +59,28 @@ public final class TorchScript {
             + " Python that has it in "
             + PYTHON
             + ".");
-    return List.of();
-  }
-
-  private static Optional<List<ChildProcess>> start(
-      String python,
-      String script,
-      List<List<String>> arguments,
-      IntFunction<List<String>> prefixes) {
-    List<ChildProcess> started = new ArrayList<>();
-    try {
-      for (List<String> each : arguments) {
-        started.add(
-            new ChildProcess(
-                "PyTorch",
-                launch(prefixes.apply(started.size()), python, text(script), each),
-                null));
-      }
-      started.forEach(ChildProcess::greeting);
-      return Optional.of(started);
-    } catch (IOException | UncheckedIOException | IllegalStateException noPythonWithTorch) {
-      // The caller tries the next interpreter.
-    }
-    started.forEach(each -> each.handle().destroy());
     return Optional.empty();
   }
 
-  private static Process launch(
-      List<String> prefix, String python, String text, List<String> arguments) throws IOException {
+  private static ChildProcess launch(
+      List<String> prefix, String python, String text, List<?> arguments) {
     List<String> command = new ArrayList<>(prefix);
     command.addAll(List.of(python, "-c", text));
-    command.addAll(arguments);
+    arguments.forEach(argument -> command.add(argument.toString()));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(Map.of("OMP_NUM_THREADS", "1", "OPENBLAS_NUM_THREADS", "1"));
     // A PyTorch that is built on an old OpenBLAS would take slow kernels on a new processor.
     KernelSet.named(OpenBlas.kernels())
         .ifPresent(set -> builder.environment().put(OpenBlas.VARIABLE, set.coreName()));
     builder.redirectError(ProcessBuilder.Redirect.DISCARD);
-    return builder.start();
+    return new ChildProcess("PyTorch", builder, null);
   }
 
-  private static String text(String script) {
-    try (InputStream in = TorchScript.class.getResourceAsStream(RESOURCES + script)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException fault) {
-      throw new UncheckedIOException(fault);
-    }
+  /** Returns the source of a script that is a resource of the parent package. */
+  public static String text(String script) {
+    return Uncheck.get(
+        () ->
+            IOUtils.toString(
+                TorchScript.class.getResource(RESOURCES + script), StandardCharsets.UTF_8));
   }
 }

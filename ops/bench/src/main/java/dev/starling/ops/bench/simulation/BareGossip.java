@@ -1,7 +1,6 @@
 package dev.starling.ops.bench.simulation;
 
-import dev.starling.ops.bench.comparison.Contender;
-import dev.starling.ops.bench.comparison.Stopwatch;
+import dev.starling.ops.bench.comparison.LoopContender;
 import java.util.SplittableRandom;
 
 /**
@@ -9,7 +8,7 @@ import java.util.SplittableRandom;
  * of one-byte counters by element-wise maximum. Has no time, clocks, graph or measurements. If the
  * rows exceed the cache, they are prefetched a few pushes ahead to hide the cache misses.
  */
-final class BareGossip implements Contender {
+final class BareGossip extends LoopContender {
   private static final int BLOCK = 32;
   private static final int BLOCKS_PER_CALL = 300;
   private static final int CACHE_LINE = 8;
@@ -32,6 +31,7 @@ final class BareGossip implements Contender {
   private long touched;
 
   BareGossip(int learners, int origins) {
+    super(BARE);
     this.learners = learners;
     width = origins / Long.BYTES;
     rows = new long[ALIGNED + learners * width];
@@ -40,25 +40,15 @@ final class BareGossip implements Contender {
   }
 
   @Override
-  public String name() {
-    return "bare loop";
-  }
-
-  @Override
-  public double measure(double seconds) {
-    double rate = Stopwatch.rate(seconds, this::pushBlocks);
-    if (touched != 0) {
-      throw new IllegalStateException("rows of zeros do not add up to " + touched);
-    }
-    return rate;
-  }
-
-  private double pushBlocks() {
+  protected double runBatch() {
     for (int block = 0; block < BLOCKS_PER_CALL; block++) {
       draw();
       for (int i = 0; i < BLOCK; i++) {
         push(ALIGNED + sources[i] * width, ALIGNED + targets[i] * width);
       }
+    }
+    if (touched != 0) {
+      throw new IllegalStateException("rows of zeros do not add up to " + touched);
     }
     return (double) BLOCKS_PER_CALL * BLOCK;
   }

@@ -1,9 +1,7 @@
 package dev.starling.ops.bench.simulation;
 
 import dev.starling.data.DataSet;
-import dev.starling.ops.bench.comparison.Contender;
-import dev.starling.ops.bench.comparison.Stopwatch;
-import dev.starling.ops.bench.training.BareTraining;
+import dev.starling.ops.bench.comparison.LoopContender;
 import java.util.SplittableRandom;
 
 /**
@@ -11,7 +9,7 @@ import java.util.SplittableRandom;
  * on one sample, then its model and version vector are mixed into another learner's. Has no clocks,
  * event ordering, protocol or counters, and checks the model once for finite values.
  */
-final class BareLearners implements Contender {
+final class BareLearners extends LoopContender {
   private static final int PUSHES_PER_CALL = 10_000;
 
   /** Same limit as in Starling's learners: up to this many, every origin is tracked. */
@@ -36,6 +34,7 @@ final class BareLearners implements Contender {
   private int insane;
 
   BareLearners(int learners, DataSet data, boolean learns) {
+    super(BARE);
     this.learners = learners;
     this.data = data;
     this.learns = learns;
@@ -48,20 +47,7 @@ final class BareLearners implements Contender {
   }
 
   @Override
-  public String name() {
-    return BareTraining.NAME;
-  }
-
-  @Override
-  public double measure(double seconds) {
-    double rate = Stopwatch.rate(seconds, this::push);
-    if (insane > 0) {
-      throw new IllegalStateException(insane + " models diverged");
-    }
-    return rate;
-  }
-
-  private double push() {
+  protected double runBatch() {
     for (int i = 0; i < PUSHES_PER_CALL; i++) {
       long bits = random.nextLong();
       int source = (int) (((bits >>> 32) * learners) >>> 32);
@@ -72,6 +58,9 @@ final class BareLearners implements Contender {
       }
       mix(source * weights, target * weights);
       raise(source * origins, target * origins);
+    }
+    if (insane > 0) {
+      throw new IllegalStateException(insane + " models diverged");
     }
     return PUSHES_PER_CALL;
   }

@@ -1,13 +1,11 @@
 package dev.starling.ops.bench.simulation;
 
-import dev.starling.ops.bench.comparison.Contender;
-import dev.starling.ops.bench.comparison.Stopwatch;
+import dev.starling.ops.bench.comparison.LoopContender;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import org.agrona.CloseHelper;
 
 /**
  * Upper bound for pushes among many learners: one of n models, drawn at random, is validated and
@@ -15,11 +13,10 @@ import org.agrona.CloseHelper;
  * event ordering, protocol or counters. Models and versions have the same cache locality as
  * Starling's.
  */
-final class BareModels implements Contender {
+final class BareModels extends LoopContender {
   private static final int PUSHES_PER_CALL = 1_000;
   private static final float WEIGHT = 0.5f;
 
-  private final String name;
   private final ParameterVector[] models;
   private final long[][] versions;
   private final ParameterView pushed = new ParameterView();
@@ -32,23 +29,14 @@ final class BareModels implements Contender {
    * @param origins length of each learner's version vector
    */
   BareModels(String name, int learners, int parameters, int origins) {
-    this.name = name;
+    super(name);
     models = new ParameterVector[learners];
-    Arrays.setAll(models, i -> ParameterVector.allocate(parameters));
+    Arrays.setAll(models, i -> own(ParameterVector.allocate(parameters)));
     versions = new long[learners][origins];
   }
 
   @Override
-  public String name() {
-    return name;
-  }
-
-  @Override
-  public double measure(double seconds) {
-    return Stopwatch.rate(seconds, this::push);
-  }
-
-  private double push() {
+  protected double runBatch() {
     for (int i = 0; i < PUSHES_PER_CALL; i++) {
       long bits = random.nextLong();
       int source = (int) (((bits >>> 32) * models.length) >>> 32);
@@ -67,10 +55,5 @@ final class BareModels implements Contender {
     for (int k = 0; k < known.length; k++) {
       known[k] = Math.max(known[k], received[k]);
     }
-  }
-
-  @Override
-  public void close() {
-    CloseHelper.closeAll(models);
   }
 }

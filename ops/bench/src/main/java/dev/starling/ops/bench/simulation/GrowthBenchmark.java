@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -88,19 +89,19 @@ public final class GrowthBenchmark extends Benchmark {
             "the version rows: 256 kB in total fit the L2 cache, 256 MB fit no cache"));
   }
 
-  /** Creates a contender from a learner count and the shared data set. */
-  @FunctionalInterface
-  private interface Maker {
-    Contender make(int learners, DataSet data);
-  }
-
   /**
    * Builds a comparison of the largest size against the smaller ones.
    *
+   * @param maker creates a contender from a learner count and the shared data set
    * @param bare model counts for which a bare loop is measured too
    */
   private static Comparison comparison(
-      String name, String unit, int[] sizes, Maker maker, List<Integer> bare, String limit) {
+      String name,
+      String unit,
+      int[] sizes,
+      BiFunction<Integer, DataSet, Contender> maker,
+      List<Integer> bare,
+      String limit) {
     int most = last(sizes);
     return new Comparison(
         name + ", ratios of " + label(most),
@@ -109,7 +110,7 @@ public final class GrowthBenchmark extends Benchmark {
           DataSet data = data(sizes);
           Stream<Contender> grown =
               IntStream.concat(IntStream.of(most), Arrays.stream(sizes, 0, sizes.length - 1))
-                  .mapToObj(n -> maker.make(n, data));
+                  .mapToObj(n -> maker.apply(n, data));
           return Stream.concat(grown, bare.stream().map(GrowthBenchmark::bare)).toList();
         },
         limit);
@@ -163,6 +164,6 @@ public final class GrowthBenchmark extends Benchmark {
   private static Contender grown(int size, DataSet data, double updateRate, double pushRate) {
     VirtualLearners learners = new VirtualLearners(crowd(size, updateRate, pushRate), data);
     return new SimpleContender(
-        label(size), seconds -> learners.measure(seconds) / pushRate, learners);
+        label(size), seconds -> learners.measure(seconds) / pushRate, learners::note, learners);
   }
 }

@@ -13,28 +13,22 @@ import org.agrona.CloseHelper;
  * clusters are instantiated many times, because the noise in heap usage after a collection is as
  * large as one such cluster.
  */
-final class HeapOfLearners implements Contender {
+final class HeapOfLearners extends Contender {
   private static final double MEGABYTE = 1e6;
 
   /** Enough for every learner to have stepped, pushed and mixed. */
   private static final double VIRTUAL_SECONDS = 10;
 
-  private final String name;
   private final int learnersInAll;
   private final VirtualLearners.Crowd crowd;
   private final DataSet data;
   private final MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
 
   HeapOfLearners(String name, int learnersInAll, VirtualLearners.Crowd crowd, DataSet data) {
-    this.name = name;
+    super(name);
     this.learnersInAll = learnersInAll;
     this.crowd = crowd;
     this.data = data;
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.starling.ops.bench.simulation;
 
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
+import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
 import dev.starling.sim.staleness.StalenessExperiment;
 import java.util.List;
@@ -31,7 +32,9 @@ public final class VersionEngineBenchmark extends Benchmark {
     return new Comparison(
         String.format(Locale.ROOT, "n = %,d", learners),
         "events/s",
-        () -> List.of(new VersionEngine(learners), new BareGossip(learners, ORIGINS)),
+        () ->
+            List.of(
+                new VersionEngine(Contender.STARLING, learners), new BareGossip(learners, ORIGINS)),
         limit);
   }
 }

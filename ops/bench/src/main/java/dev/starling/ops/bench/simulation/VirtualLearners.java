@@ -19,10 +19,9 @@ import dev.starling.sim.VirtualOptions;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
 
 /** Starling's learners in virtual time, each with its own samples. */
-final class VirtualLearners implements Contender {
+final class VirtualLearners extends Contender {
   private static final int PUSHES_PER_CALL = 20_000;
   private static final long SEED = 1;
 
@@ -46,12 +45,13 @@ final class VirtualLearners implements Contender {
   record Crowd(int learners, String model, int batch, double updateRate, double pushRate) {}
 
   VirtualLearners(Crowd crowd, DataSet data) {
+    super(STARLING);
     this.crowd = crowd;
     this.data = data;
     int learners = crowd.learners();
-    model = Models.parse(crowd.model()).create(data.features(), data.classes(), crowd.batch());
-    gradient = ParameterVector.allocate(model.parameters());
-    batch = Batch.allocate(crowd.batch(), data.features());
+    model = own(Models.parse(crowd.model()).create(data.features(), data.classes(), crowd.batch()));
+    gradient = own(ParameterVector.allocate(model.parameters()));
+    batch = own(Batch.allocate(crowd.batch(), data.features()));
     nsPerCall = (long) (PUSHES_PER_CALL * Stopwatch.NS_PER_SECOND / (learners * crowd.pushRate()));
     LearnerSettings settings =
         LearnerSettings.defaults()
@@ -68,7 +68,7 @@ final class VirtualLearners implements Contender {
             (id, incarnation) ->
                 new Learner(id, settings, task(id), topology, SEED, incarnation, shared),
             VirtualOptions.DEFAULT);
-    cluster.start();
+    own(cluster).start();
   }
 
   private PartitionTask task(int learner) {
@@ -76,11 +76,6 @@ final class VirtualLearners implements Contender {
         IntStream.iterate(learner, row -> row < data.size(), row -> row + crowd.learners())
             .toArray();
     return new PartitionTask(data, rows, model, gradient, batch, crowd.batch());
-  }
-
-  @Override
-  public String name() {
-    return STARLING;
   }
 
   @Override
@@ -100,10 +95,5 @@ final class VirtualLearners implements Contender {
     cluster.runUntil(cluster.nowNs() + nsPerCall);
     calls++;
     return 1;
-  }
-
-  @Override
-  public void close() {
-    CloseHelper.closeAll(cluster, model, gradient, batch);
   }
 }

@@ -4,19 +4,17 @@ import dev.starling.data.DataSet;
 import dev.starling.model.Layer;
 import dev.starling.model.Model;
 import dev.starling.model.Models;
-import dev.starling.ops.bench.comparison.Contender;
-import dev.starling.ops.bench.comparison.Stopwatch;
+import dev.starling.ops.bench.comparison.LoopContender;
 import dev.starling.params.Kernels;
 import dev.starling.params.MatrixView;
 import dev.starling.params.ParameterVector;
 import java.util.List;
-import org.agrona.CloseHelper;
 
 /**
  * Upper bound for a step: only the matrix multiplications and, under plain SGD, the parameter
  * update. There is no batch gathering, activation function or loss.
  */
-final class BareProducts implements Contender {
+final class BareProducts extends LoopContender {
   private static final int STEPS_PER_CALL = 20;
   private static final float STEP_SIZE = 1e-9f;
 
@@ -40,34 +38,26 @@ final class BareProducts implements Contender {
   private final MatrixView output = new MatrixView();
 
   BareProducts(DataSet data, StepCase step) {
+    super("GEMM alone");
     rows = step.batch();
     updates = !step.isAdamW();
     try (Model model = step.createModel(data)) {
       layers = Models.layers(model);
-      theta = ParameterVector.allocate(model.parameters());
+      theta = own(ParameterVector.allocate(model.parameters()));
     }
-    gradient = ParameterVector.allocate(theta.length());
+    gradient = own(ParameterVector.allocate(theta.length()));
     values = new ParameterVector[layers.size() + 1];
-    values[0] = ParameterVector.allocate(rows * layers.get(0).inputs());
-    byInput = ParameterVector.allocate(values[0].length());
+    values[0] = own(ParameterVector.allocate(rows * layers.get(0).inputs()));
+    byInput = own(ParameterVector.allocate(values[0].length()));
     for (int i = 0; i < layers.size(); i++) {
-      values[i + 1] = ParameterVector.allocate(rows * layers.get(i).outputs());
+      values[i + 1] = own(ParameterVector.allocate(rows * layers.get(i).outputs()));
     }
     values[0].fill(1f / data.features());
     theta.fill(1f / data.features());
   }
 
   @Override
-  public String name() {
-    return "GEMM alone";
-  }
-
-  @Override
-  public double measure(double seconds) {
-    return Stopwatch.rate(seconds, this::steps);
-  }
-
-  private double steps() {
+  protected double runBatch() {
     for (int i = 0; i < STEPS_PER_CALL; i++) {
       for (int layer = 0; layer < layers.size(); layer++) {
         wrap(layer, values[layer], theta);
@@ -98,11 +88,5 @@ final class BareProducts implements Contender {
     input.wrap(inputs, 0, rows, layer.inputs());
     weights.wrap(parameters, layer.weights(), layer.inputs(), layer.outputs());
     output.wrap(values[index + 1], 0, rows, layer.outputs());
-  }
-
-  @Override
-  public void close() {
-    CloseHelper.closeAll(values);
-    CloseHelper.closeAll(theta, gradient, byInput);
   }
 }

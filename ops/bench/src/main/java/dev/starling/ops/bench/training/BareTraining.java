@@ -4,8 +4,7 @@ import dev.starling.model.Batch;
 import dev.starling.model.Model;
 import dev.starling.model.Models;
 import dev.starling.model.PartitionTask;
-import dev.starling.ops.bench.comparison.Contender;
-import dev.starling.ops.bench.comparison.Stopwatch;
+import dev.starling.ops.bench.comparison.LoopContender;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
@@ -14,23 +13,19 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.CloseHelper;
 
 /**
  * Upper bound for a node: steps the same learners in turn, each step followed by as many pushes as
  * the staleness law prescribes. A push validates θ, copies it once, validates the copy and mixes it
  * into another model. Has no clocks, transport, versions or actors.
  */
-public final class BareTraining implements Contender {
-  public static final String NAME = "bare loop";
+final class BareTraining extends LoopContender {
 
   private static final float STEP_SIZE = 0.01f;
   private static final float BOUND = Float.MAX_VALUE;
 
   private final double pushesPerStep;
-  private final Model model;
   private final ParameterVector gradient;
-  private final Batch batch;
   private final ParameterVector copy;
   private final ParameterView received = new ParameterView();
   private final List<ParameterVector> models = new ArrayList<>();
@@ -39,34 +34,26 @@ public final class BareTraining implements Contender {
   private double due;
 
   BareTraining(RunDescription run, double pushesPerStep) {
+    super(BARE);
     this.pushesPerStep = pushesPerStep;
     RunAssembly assembly = RunAssembly.open(run);
     var train = assembly.data().train();
     int rows = run.steps().batch();
-    model = Models.parse(run.model()).create(train.features(), train.classes(), rows);
-    gradient = ParameterVector.allocate(model.parameters());
-    batch = Batch.allocate(rows, train.features());
-    copy = ParameterVector.allocate(model.parameters());
+    Model model = own(Models.parse(run.model()).create(train.features(), train.classes(), rows));
+    gradient = own(ParameterVector.allocate(model.parameters()));
+    Batch batch = own(Batch.allocate(rows, train.features()));
+    copy = own(ParameterVector.allocate(model.parameters()));
     received.wrap(copy, 0, copy.length());
     for (int id = 0; id < run.learners(); id++) {
       tasks.add(
           new PartitionTask(train, assembly.partitions().rows(id), model, gradient, batch, rows));
-      models.add(ParameterVector.allocate(model.parameters()));
+      models.add(own(ParameterVector.allocate(model.parameters())));
       tasks.get(id).initialise(models.get(id), random);
     }
   }
 
   @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public double measure(double seconds) {
-    return Stopwatch.rate(seconds, this::steps);
-  }
-
-  private double steps() {
+  protected double runBatch() {
     for (int id = 0; id < models.size(); id++) {
       ParameterVector theta = models.get(id);
       tasks.get(id).nextBatch(theta, random);
@@ -85,11 +72,5 @@ public final class BareTraining implements Contender {
         Kernels.mix(to, 0, received, 0.5f);
       }
     }
-  }
-
-  @Override
-  public void close() {
-    CloseHelper.closeAll(models);
-    CloseHelper.closeAll(model, gradient, batch, copy);
   }
 }

@@ -8,31 +8,27 @@ import dev.starling.learning.message.Wake;
 import dev.starling.model.Batch;
 import dev.starling.model.Model;
 import dev.starling.model.PartitionTask;
-import dev.starling.ops.bench.comparison.Contender;
-import dev.starling.ops.bench.comparison.Stopwatch;
+import dev.starling.ops.bench.comparison.LoopContender;
 import dev.starling.params.ParameterVector;
 import dev.starling.topology.Topologies;
 import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
 
 /** Starling's contender: a single learner with all the data, stepped in a tight loop. */
-final class LearnerSteps implements Contender {
+final class LearnerSteps extends LoopContender {
   private static final long SEED = 1;
   private static final int STEPS_PER_CALL = 20;
 
   private final int batchSize;
-  private final Model model;
-  private final ParameterVector gradient;
-  private final Batch batch;
   private final Learner learner;
   private final LearnerEffects effects = new IgnoredEffects();
   private long nowNs;
 
   LearnerSteps(DataSet data, StepCase step) {
+    super(STARLING);
     batchSize = step.batch();
-    model = step.createModel(data);
-    gradient = ParameterVector.allocate(model.parameters());
-    batch = Batch.allocate(batchSize, data.features());
+    Model model = own(step.createModel(data));
+    ParameterVector gradient = own(ParameterVector.allocate(model.parameters()));
+    Batch batch = own(Batch.allocate(batchSize, data.features()));
     int[] rows = IntStream.range(0, data.size()).toArray();
     learner =
         new Learner(
@@ -42,29 +38,15 @@ final class LearnerSteps implements Contender {
             Topologies.parse("complete", 1, SEED),
             SEED,
             0);
-    learner.start(nowNs, effects);
+    own(learner).start(nowNs, effects);
   }
 
   @Override
-  public String name() {
-    return STARLING;
-  }
-
-  @Override
-  public double measure(double seconds) {
-    return Stopwatch.rate(seconds, this::steps);
-  }
-
-  private double steps() {
+  protected double runBatch() {
     for (int i = 0; i < STEPS_PER_CALL; i++) {
       learner.onStep(++nowNs, effects);
     }
     return (double) STEPS_PER_CALL * batchSize;
-  }
-
-  @Override
-  public void close() {
-    CloseHelper.closeAll(learner, model, gradient, batch);
   }
 
   /** Ignores effects: a single learner requests only its next step, which the loop runs anyway. */

@@ -39,12 +39,15 @@ final class MeasuredNode implements AutoCloseable {
   /**
    * Work done during one measurement.
    *
-   * @param pushes pushes mixed completely
-   * @param laneBytes heap bytes allocated by the lanes
-   * @param allBytes heap bytes allocated by all threads that were alive throughout
+   * @param pushesPerStep pushes mixed completely
+   * @param laneBytesPerUpdate heap bytes allocated by the lanes
+   * @param allBytesPerUpdate heap bytes allocated by all threads that were alive throughout
    */
   record Done(
-      double seconds, long steps, long updates, long pushes, long laneBytes, long allBytes) {}
+      double stepsPerSecond,
+      double pushesPerStep,
+      double laneBytesPerUpdate,
+      double allBytesPerUpdate) {}
 
   /** Starts a node and the run, and blocks until the learners' clocks are running. */
   static MeasuredNode start(RunDescription run, int lanes) {
@@ -75,7 +78,7 @@ final class MeasuredNode implements AutoCloseable {
   Done during(double seconds) {
     Stopwatch.pause(seconds);
     long[] ids = threads.getAllThreadIds();
-    boolean[] lanes = lanes(ids);
+    ThreadInfo[] infos = threads.getThreadInfo(ids);
     long[] bytesBefore = threads.getThreadAllocatedBytes(ids);
     long[] countsBefore = counts();
     long begunNs = clock.nanoTime();
@@ -93,15 +96,15 @@ final class MeasuredNode implements AutoCloseable {
       // The JVM reports −1 for a thread that has terminated.
       long allocated = Math.max(0, bytes[i] - bytesBefore[i]);
       allBytes += allocated;
-      laneBytes += lanes[i] ? allocated : 0;
+      laneBytes += infos[i] != null && infos[i].getThreadName().startsWith(LANE) ? allocated : 0;
     }
+    double steps = counts[0] - countsBefore[0];
+    double updates = counts[1] - countsBefore[1];
     return new Done(
-        passed,
-        counts[0] - countsBefore[0],
-        counts[1] - countsBefore[1],
-        counts[2] - countsBefore[2],
-        laneBytes,
-        allBytes);
+        steps / passed,
+        (counts[2] - countsBefore[2]) / steps,
+        laneBytes / updates,
+        allBytes / updates);
   }
 
   /** Returns the steps, updates and mixed pushes, summed over all learners. */
@@ -114,15 +117,6 @@ final class MeasuredNode implements AutoCloseable {
           sums[2] += learner.counters().get(LearnerCounter.PUSHES_MIXED);
         });
     return sums;
-  }
-
-  private boolean[] lanes(long[] ids) {
-    ThreadInfo[] infos = threads.getThreadInfo(ids);
-    boolean[] lanes = new boolean[ids.length];
-    for (int i = 0; i < ids.length; i++) {
-      lanes[i] = infos[i] != null && infos[i].getThreadName().startsWith(LANE);
-    }
-    return lanes;
   }
 
   /** Ends the run first, because closing a node with active learners waits ten seconds for them. */

@@ -5,6 +5,7 @@ import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.training.MeasuredNode.Done;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +34,7 @@ public final class NodeBenchmark extends Benchmark {
             "steps/s",
             () ->
                 List.of(
-                    node(Contender.STARLING, run, done -> done.steps() / done.seconds()),
+                    node(Contender.STARLING, run, Done::stepsPerSecond),
                     new BareTraining(run, HARMONIC)),
             "the SGD steps and mixes, plus clocks, frames and one mailbox run per step"),
         new Comparison(
@@ -41,46 +42,30 @@ public final class NodeBenchmark extends Benchmark {
             "steps/s",
             () ->
                 List.of(
-                    node(Contender.STARLING, anchored, done -> done.steps() / done.seconds()),
-                    node(PLAIN, run, done -> done.steps() / done.seconds())),
+                    node(Contender.STARLING, anchored, Done::stepsPerSecond),
+                    node(PLAIN, run, Done::stepsPerSecond)),
             "each step and each mix also reads and writes the anchor and the pending steps"),
         new Comparison(
             "heap allocated by the lanes",
             "bytes/update",
-            () ->
-                List.of(
-                    node(
-                        Contender.STARLING,
-                        run,
-                        done -> (double) done.laneBytes() / done.updates())),
+            () -> List.of(node(Contender.STARLING, run, Done::laneBytesPerUpdate)),
             "the actors' mailbox, one message per mini-batch: frames allocate nothing"),
         new Comparison(
             "heap allocated by all threads",
             "bytes/update",
-            () ->
-                List.of(
-                    node(
-                        Contender.STARLING,
-                        run,
-                        done -> (double) done.allBytes() / done.updates())),
+            () -> List.of(node(Contender.STARLING, run, Done::allBytesPerUpdate)),
             "the same mailbox"));
   }
 
-  private static Contender node(
-      String name, RunDescription run, ToDoubleFunction<MeasuredNode.Done> figure) {
-    return new Contender() {
+  private static Contender node(String name, RunDescription run, ToDoubleFunction<Done> figure) {
+    return new Contender(name) {
       private String note = "";
-
-      @Override
-      public String name() {
-        return name;
-      }
 
       @Override
       public double measure(double seconds) {
         try (MeasuredNode node = MeasuredNode.start(run, 1)) {
-          MeasuredNode.Done done = node.during(seconds);
-          note = String.format(Locale.ROOT, "%.2f pushes per step", pushesPerStep(done));
+          Done done = node.during(seconds);
+          note = String.format(Locale.ROOT, "%.2f pushes per step", done.pushesPerStep());
           return figure.applyAsDouble(done);
         }
       }
@@ -90,10 +75,6 @@ public final class NodeBenchmark extends Benchmark {
         return note;
       }
     };
-  }
-
-  private static double pushesPerStep(MeasuredNode.Done done) {
-    return (double) done.pushes() / done.steps();
   }
 
   /**

@@ -2,14 +2,10 @@ package dev.starling.ops.bench.training;
 
 import dev.starling.data.DataSet;
 import dev.starling.ops.bench.comparison.Contender;
-import dev.starling.ops.bench.comparison.SimpleContender;
 import dev.starling.ops.bench.process.ChildJvm;
-import dev.starling.ops.bench.process.ChildProcess;
-import dev.starling.ops.bench.process.PeerClasses;
 import dev.starling.ops.bench.process.TorchScript;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Single-threaded training with other libraries, each in a child process. A baseline that is not
@@ -22,40 +18,21 @@ final class StepBaselines {
 
   /** Starts DL4J and waits for its warm-up. */
   static Optional<Contender> dl4j(DataSet data, int hidden, int batch) {
-    return PeerClasses.classPath("DL4J")
-        .map(
-            classPath -> {
-              ChildProcess child =
-                  ChildJvm.start(
-                      "dev.starling.peers.Dl4jPeer", classPath, arguments(data, batch, hidden));
-              child.greeting();
-              return contender("DL4J", child, "go peer ");
-            });
+    Object[] arguments = {batch, hidden, data.features(), data.classes(), data.size()};
+    return ChildJvm.startPeers("DL4J", "dev.starling.peers.Dl4jPeer", 1, index -> arguments);
   }
 
   /** Starts PyTorch and waits until it is ready. */
   static Optional<Contender> torch(DataSet data, StepCase step) {
-    List<String> arguments =
-        arguments(data, step.model(), step.isAdamW() ? "adamw" : "sgd", step.batch());
-    return TorchScript.start("sgd_torch.py", List.of(arguments)).stream()
-        .findFirst()
+    String optimizer = step.isAdamW() ? "adamw" : "sgd";
+    List<?> arguments =
+        List.of(
+            step.model(), optimizer, step.batch(), data.features(), data.classes(), data.size());
+    return TorchScript.start("sgd_torch.py", 1, rank -> arguments, rank -> List.of())
         .map(
-            child ->
-                contender(
-                    "PyTorch" + (child.greeting().endsWith(NOT_FUSED) ? NOT_FUSED : ""),
-                    child,
-                    ""));
-  }
-
-  /** Returns the given arguments, followed by the shape of the data. */
-  private static List<String> arguments(DataSet data, Object... first) {
-    return Stream.concat(Stream.of(first), Stream.of(data.features(), data.classes(), data.size()))
-        .map(String::valueOf)
-        .toList();
-  }
-
-  private static Contender contender(String name, ChildProcess child, String order) {
-    return new SimpleContender(
-        name, seconds -> Double.parseDouble(child.ask(order + seconds)), child);
+            script -> {
+              boolean isFused = !script.children().get(0).greeting().endsWith(NOT_FUSED);
+              return script.as("PyTorch" + (isFused ? "" : NOT_FUSED), rank -> "");
+            });
   }
 }
