@@ -11,7 +11,7 @@ import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.run.InputLog;
 import dev.starling.run.NetworkOptions;
-import dev.starling.sim.staleness.VersionMatrix;
+import dev.starling.sim.staleness.ReadableVersions;
 import dev.starling.version.Origins;
 import java.util.BitSet;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +33,8 @@ class VersionsOfAWholeRunTest {
     NetworkOptions network = NetworkOptions.PERFECT.withLoss(loss, 0).withDuplication(duplication);
     CapacitySettings capacity = new CapacitySettings.Fixed(StrictMath.log(LEARNERS));
     try (BowlCluster run = BowlCluster.of(LEARNERS, seed, capacity, network)) {
-      VersionMatrix matrix = new VersionMatrix(Origins.of(LEARNERS, LEARNERS, LEARNERS, seed));
+      ReadableVersions matrix =
+          new ReadableVersions(Origins.of(LEARNERS, LEARNERS, LEARNERS, seed));
       for (int id = 0; id < LEARNERS; id++) {
         run.cluster.record(id, new Events(run.cluster, matrix, id));
       }
@@ -46,7 +47,8 @@ class VersionsOfAWholeRunTest {
     }
   }
 
-  private static void assertSameStaleness(VirtualCluster cluster, VersionMatrix matrix, long seed) {
+  private static void assertSameStaleness(
+      VirtualCluster cluster, ReadableVersions matrix, long seed) {
     for (int origin = 0; origin < LEARNERS; origin++) {
       catchUp(cluster, matrix, origin);
       long newest = cluster.learner(origin).versions().own();
@@ -59,7 +61,7 @@ class VersionsOfAWholeRunTest {
   }
 
   /** Tells the matrix of the updates that {@code learner} has made since. */
-  private static void catchUp(VirtualCluster cluster, VersionMatrix matrix, int learner) {
+  private static void catchUp(VirtualCluster cluster, ReadableVersions matrix, int learner) {
     long own = cluster.learner(learner).versions().own();
     while (matrix.version(learner, learner) < own) {
       matrix.update(learner);
@@ -67,7 +69,8 @@ class VersionsOfAWholeRunTest {
   }
 
   /** Hands the pushes that one learner receives on to the matrix. */
-  private record Events(VirtualCluster cluster, VersionMatrix matrix, int id) implements InputLog {
+  private record Events(VirtualCluster cluster, ReadableVersions matrix, int id)
+      implements InputLog {
 
     @Override
     public void onFrame(FrameView frame, long nowNs) {

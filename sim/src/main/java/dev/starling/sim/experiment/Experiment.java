@@ -1,5 +1,6 @@
 package dev.starling.sim.experiment;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param refused the points that cannot be run, each with the reason
  * @param text the file with the overrides applied, as HOCON
  */
+@RecordBuilder
 public record Experiment(
     String name,
     String claim,
@@ -35,20 +37,14 @@ public record Experiment(
     PlotAxes axes,
     List<SweepPoint> points,
     List<String> refused,
-    String text) {
+    String text)
+    implements ExperimentBuilder.With {
 
   public Experiment {
     keys = List.copyOf(keys);
     figures = List.copyOf(figures);
     points = List.copyOf(points);
     refused = List.copyOf(refused);
-  }
-
-  /** Returns a copy with other points. */
-  public Experiment withPoints(List<SweepPoint> others) {
-    return new Experiment(
-        name, claim, refutedBy, remark, engine, keys, figures, across, against, ranking, axes,
-        others, refused, text);
   }
 
   /** Returns the total number of runs. */

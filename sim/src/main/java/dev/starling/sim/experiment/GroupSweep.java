@@ -22,15 +22,13 @@ final class GroupSweep implements SweepEngine {
   }
 
   @Override
-  public boolean isOneValue(String key, ConfigValue value) {
-    return key.equals(GroupKey.SPEEDS.key())
-        && value instanceof ConfigList list
-        && list.stream().noneMatch(ConfigList.class::isInstance);
+  public boolean takesList(String key) {
+    return key.equals(GroupKey.SPEEDS.key());
   }
 
   @Override
   public List<SweptFigure> figures() {
-    return List.of(GroupFigure.values());
+    return List.copyOf(GroupTrial.FIGURES);
   }
 
   @Override

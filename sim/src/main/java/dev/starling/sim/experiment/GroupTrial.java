@@ -6,8 +6,10 @@ import dev.starling.group.Roster;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.sim.group.GroupLink;
 import dev.starling.sim.group.GroupTraining;
+import dev.starling.sim.group.GroupTraining.Outcome;
 import dev.starling.sim.staleness.StalenessTheory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +21,17 @@ import java.util.stream.Stream;
  * @param settings the value of every key, as text; a number may be a {@link RateFormula} in n
  */
 record GroupTrial(Map<GroupKey, String> settings) implements Trial {
-  private static final List<Double> UNKNOWN =
-      Stream.of(GroupFigure.values()).map(figure -> Double.NaN).toList();
+  static final List<OutcomeFigure<Outcome>> FIGURES =
+      List.of(
+          new OutcomeFigure<>("staleness", "mean staleness (steps)", Outcome::staleness),
+          new OutcomeFigure<>(
+              "traffic", "traffic (bits per parameter, step and member)", Outcome::traffic),
+          new OutcomeFigure<>("final-loss", "test loss of the final model", Outcome::loss),
+          new OutcomeFigure<>(
+              "final-accuracy", "test accuracy of the final model", Outcome::accuracy, 1, true),
+          new OutcomeFigure<>("seconds", "time until the final model (s)", Outcome::seconds));
+
+  private static final List<Double> UNKNOWN = Collections.nCopies(FIGURES.size(), Double.NaN);
 
   /** Approximate costs of a step with its pushes, and of a heartbeat, in pushes of a learner. */
   private static final double STEP_WORK = 30;
@@ -127,8 +138,7 @@ record GroupTrial(Map<GroupKey, String> settings) implements Trial {
 
   @Override
   public TrialResult run(long seed) {
-    GroupTraining.Outcome outcome = GroupTraining.run(plan(seed));
-    List<Double> measured = Stream.of(GroupFigure.values()).map(each -> each.of(outcome)).toList();
+    List<Double> measured = OutcomeFigure.read(FIGURES, GroupTraining.run(plan(seed)));
     return new TrialResult(StalenessTheory.Kind.EXACT, List.of(), measured, UNKNOWN);
   }
 

@@ -44,7 +44,7 @@ final class LearnerReader {
   }
 
   LearnerTrial trial(
-      TrialHost host, List<LearnerFigure> wanted, List<CustomFigure> customFigures, long seed) {
+      TrialHost host, List<LearnerFigure> wanted, List<SweptFigure> figures, long seed) {
     Map<String, String> texts = new LinkedHashMap<>();
     settings.forEach((key, value) -> texts.put(key, text(key, value)));
     List<String> overrides = new ArrayList<>();
@@ -57,19 +57,26 @@ final class LearnerReader {
     if (!texts.containsKey(Keys.EVALUATION.name())) {
       overrides.add(Keys.EVALUATION.name() + "=" + evaluation(texts.keySet()));
     }
+    // Outside the try, because their errors already have a location.
+    TrialMethod method = method();
+    double burnIn = number(LearnerSweep.BURN_IN, learners, lambda, 0);
+    int repeats = (int) number(LearnerSweep.REPEATS, learners, lambda, 1);
+    double factor = number(LearnerSweep.STEP_SIZE_FACTOR, learners, lambda, 0);
+    double accuracy = number(LearnerSweep.TARGET_ACCURACY, learners, lambda, 0);
     try {
+      List<String> condition = condition(texts.getOrDefault("algorithm.name", "gossip"));
       TrialPlan plan =
           new TrialPlan(
               overrides,
-              method(),
-              number(LearnerSweep.BURN_IN, learners, lambda, 0),
-              (int) number(LearnerSweep.REPEATS, learners, lambda, 1),
+              method,
+              burnIn,
+              repeats,
               Set.copyOf(wanted),
               stepSizes(),
-              number(LearnerSweep.STEP_SIZE_FACTOR, learners, lambda, 0),
-              condition(texts.getOrDefault("algorithm.name", "gossip")),
-              number(LearnerSweep.TARGET_ACCURACY, learners, lambda, 0));
-      LearnerTrial trial = new LearnerTrial(host, plan, texts, customFigures);
+              factor,
+              condition,
+              accuracy);
+      LearnerTrial trial = new LearnerTrial(host, plan, texts, figures);
       trial.check(seed);
       return trial;
     } catch (IllegalArgumentException e) {

@@ -1,6 +1,5 @@
 package dev.starling.sim.experiment;
 
-import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
 import dev.starling.algorithm.custom.Metric;
@@ -38,16 +37,18 @@ final class LearnerSweep implements SweepEngine {
 
   static final String TARGET_ACCURACY = "trial.target-accuracy";
   private static final String LEARNERS = "run.learners";
-  private static final Map<String, String> OWN =
-      Map.of(
-          METHOD, "gossip, isolated, centralised or synchronous",
-          BURN_IN, "seconds excluded from time averages",
-          REPEATS, "runs averaged per seed",
-          STEP_SIZES, "candidate learning rates; the best on the validation set is used",
-          STEP_SIZE_FACTOR,
-              "factor by which the candidates are extended until the best is not at an edge",
-          CONDITION, "fault or load scenario; the learning rate is tuned without it",
-          TARGET_ACCURACY, "test accuracy that the worst learner must reach");
+  private static final List<RunKey> OWN =
+      List.of(
+          new RunKey(METHOD, "gossip, isolated, centralised or synchronous"),
+          new RunKey(BURN_IN, "seconds excluded from time averages"),
+          new RunKey(REPEATS, "runs averaged per seed"),
+          new RunKey(
+              STEP_SIZES, "candidate learning rates; the best on the validation set is used"),
+          new RunKey(
+              STEP_SIZE_FACTOR,
+              "factor by which the candidates are extended until the best is not at an edge"),
+          new RunKey(CONDITION, "fault or load scenario; the learning rate is tuned without it"),
+          new RunKey(TARGET_ACCURACY, "test accuracy that the worst learner must reach"));
 
   private final TrialHost host;
   private final List<CustomFigure> customFigures;
@@ -61,25 +62,6 @@ final class LearnerSweep implements SweepEngine {
     this.customFigures = customFigures;
   }
 
-  @Override
-  public List<String> known() {
-    List<String> known = new ArrayList<>(Keys.names());
-    known.remove("run.seed");
-    // The learner count varies fastest, so that the points of a curve are adjacent.
-    known.remove(LEARNERS);
-    known.addAll(
-        List.of(
-            METHOD,
-            BURN_IN,
-            REPEATS,
-            STEP_SIZES,
-            STEP_SIZE_FACTOR,
-            CONDITION,
-            TARGET_ACCURACY,
-            LEARNERS));
-    return known;
-  }
-
   /**
    * Adds the algorithm settings. Those of release 0.2 come first, as in the columns of stored rows.
    */
@@ -91,7 +73,11 @@ final class LearnerSweep implements SweepEngine {
                 written.stream().filter(AlgorithmKeys::isSetting).sorted())
             .distinct()
             .toList();
-    List<String> known = known();
+    List<String> known = new ArrayList<>(Keys.names());
+    known.removeAll(List.of("run.seed", LEARNERS));
+    OWN.forEach(own -> known.add(own.key));
+    // The learner count varies fastest, so that the points of a curve are adjacent.
+    known.add(LEARNERS);
     known.addAll(known.indexOf("algorithm.name") + 1, settings);
     return known;
   }
@@ -100,7 +86,7 @@ final class LearnerSweep implements SweepEngine {
   public List<SweepKey> keys(Set<String> mentioned) {
     return known(mentioned).stream()
         .filter(key -> mentioned.contains(key) || key.equals(LEARNERS))
-        .<SweepKey>map(key -> new RunKey(key, meaning(key)))
+        .map(LearnerSweep::named)
         .toList();
   }
 
@@ -110,10 +96,8 @@ final class LearnerSweep implements SweepEngine {
   }
 
   @Override
-  public boolean isOneValue(String key, ConfigValue value) {
-    return Keys.find(key).filter(declared -> declared.type() == Key.Type.NUMBERS).isPresent()
-        && value instanceof ConfigList list
-        && list.stream().noneMatch(ConfigList.class::isInstance);
+  public boolean takesList(String key) {
+    return Keys.find(key).filter(declared -> declared.type() == Key.Type.NUMBERS).isPresent();
   }
 
   @Override
@@ -154,14 +138,14 @@ final class LearnerSweep implements SweepEngine {
         || column.endsWith("_theory")
         || column.startsWith("algorithm_")
         || Arrays.stream(LearnerFigure.values()).anyMatch(figure -> figure.column().equals(column))
-        || known().stream().anyMatch(key -> new RunKey(key, "").column().equals(column));
+        || known(Set.of()).stream().anyMatch(key -> new RunKey(key, "").column().equals(column));
   }
 
   @Override
   public Trial trial(PointSettings settings, long seed, Set<SweptFigure> wanted) {
-    List<LearnerFigure> figures =
+    List<LearnerFigure> measured =
         Arrays.stream(LearnerFigure.values()).filter(wanted::contains).toList();
-    return new LearnerReader(settings).trial(host, figures, customFigures, seed);
+    return new LearnerReader(settings).trial(host, measured, figures(), seed);
   }
 
   @Override
@@ -169,24 +153,21 @@ final class LearnerSweep implements SweepEngine {
     host.resumeIn(directory, release);
   }
 
-  private String meaning(String key) {
-    if (AlgorithmKeys.isSetting(key)) {
-      return key;
-    }
-    return OWN.containsKey(key) ? OWN.get(key) : Keys.named(key).description();
+  private static SweepKey named(String key) {
+    return OWN.stream()
+        .filter(own -> own.key.equals(key))
+        .findFirst()
+        .orElseGet(
+            () ->
+                new RunKey(
+                    key, AlgorithmKeys.isSetting(key) ? key : Keys.named(key).description()));
   }
 
   /** A run configuration key or a {@code trial} key. */
   private record RunKey(String key, String meaning) implements SweepKey {
     private static final Set<String> TECHNICAL =
         Set.of(
-            "run.seconds",
-            "data.source",
-            "trial.burn-in",
-            "trial.repeats",
-            "trial.method",
-            "trial.step-sizes",
-            "trial.step-size-factor");
+            "run.seconds", "data.source", BURN_IN, REPEATS, METHOD, STEP_SIZES, STEP_SIZE_FACTOR);
 
     @Override
     public String fallback() {

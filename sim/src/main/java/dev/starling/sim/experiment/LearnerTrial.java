@@ -17,19 +17,17 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 
 /**
  * A simulated training run, with gossip or with one of its baselines. Immutable and thread-safe.
  *
  * @param settings the values by key, as the tables show them
- * @param customFigures the engine's metrics that follow those of {@link LearnerFigure}
+ * @param figures all metrics of the engine, in the order of its columns
  */
 record LearnerTrial(
-    TrialHost host, TrialPlan plan, Map<String, String> settings, List<CustomFigure> customFigures)
+    TrialHost host, TrialPlan plan, Map<String, String> settings, List<SweptFigure> figures)
     implements Trial {
-  private static final int FIGURES = LearnerFigure.values().length;
+  private static final TrialMeasurement NOTHING = new TrialMeasurement(Map.of(), TrialCurve.NONE);
 
   /** Approximate cost of a mini-batch, in pushes. */
   private static final double BATCH_WORK = 3;
@@ -68,18 +66,13 @@ record LearnerTrial(
               + " and "
               + run.gossip().capacity());
     }
-    plan.figures().stream()
-        .filter(figure -> !figure.isOfEveryMethod())
-        .findFirst()
-        .ifPresent(
-            figure -> {
-              throw new IllegalArgumentException(
-                  "trial.method "
-                      + plan.method().key()
-                      + " has no "
-                      + figure.key()
-                      + ": it is defined for gossip only");
-            });
+    for (LearnerFigure figure : plan.figures()) {
+      if (!figure.isOfEveryMethod()) {
+        throw new IllegalArgumentException(
+            "trial.method %s has no %s: it is defined for gossip only"
+                .formatted(plan.method().key(), figure.key()));
+      }
+    }
   }
 
   /** Returns the file's value of a key; empty if this point leaves the key at its default. */
@@ -94,21 +87,14 @@ record LearnerTrial(
         switch (plan.method()) {
           case GOSSIP -> host.run(plan, seed);
           case SYNCHRONOUS -> synchronous(seed);
-          case ISOLATED, CENTRALISED -> new TrialMeasurement(mean(seed), TrialCurve.NONE);
+          case ISOLATED, CENTRALISED -> TrialMeasurement.mean(plan, seed, this::baseline);
         };
-    return new TrialResult(
-        StalenessTheory.Kind.EXACT,
-        List.of(),
-        row(measured.figures(), measured.customMetrics()),
-        theories(seed),
-        measured.curve());
+    return result(measured, seed);
   }
 
   @Override
   public TrialResult theory(long seed) {
-
-    return new TrialResult(
-        StalenessTheory.Kind.EXACT, List.of(), row(unknown(), Map.of()), theories(seed));
+    return result(NOTHING, seed);
   }
 
   @Override
@@ -118,7 +104,7 @@ record LearnerTrial(
     }
     // The quadratic theory would read the data, and holds only where that of the decay does.
     LearnerFigure asked = known.needsQuadratic() ? LearnerFigure.DECAY : known;
-    return !Double.isNaN(host.theory(plan.withoutMetrics(), 0)[asked.ordinal()]);
+    return !Double.isNaN(host.theory(plan.withoutMetrics(), 0).getOrDefault(asked, Double.NaN));
   }
 
   @Override
@@ -150,7 +136,7 @@ record LearnerTrial(
             isSetByCondition(idle.key())
                 ? new IdleKey(LearnerSweep.CONDITION, false, condition() + ": " + idle.warning())
                 : idle);
-    if (plan.figures().stream().noneMatch(LearnerFigure::needsTarget)) {
+    if (!plan.needsTarget()) {
       idle(LearnerSweep.TARGET_ACCURACY, "measure has neither target-seconds nor target-megabytes")
           .ifPresent(lines::add);
     }
@@ -185,8 +171,7 @@ record LearnerTrial(
 
   @Override
   public List<String> notes() {
-    if (plan.targetAccuracy() > 0
-        || plan.figures().stream().noneMatch(LearnerFigure::needsTarget)) {
+    if (plan.targetAccuracy() > 0 || !plan.needsTarget()) {
       return List.of();
     }
     TrialPlan.Target target = plan.target(plan.config(0).describe("trial"));
@@ -211,31 +196,12 @@ record LearnerTrial(
   /** Has no curve, because the simulated traffic is not that of the ring all-reduce. */
   private TrialMeasurement synchronous(long seed) {
     SynchronousAveraging averaging = new SynchronousAveraging(plan.config(seed).describe("trial"));
-    double[] measured = host.run(averaging.inRounds(plan), seed).figures();
-    measured[LearnerFigure.MEGABYTES.ordinal()] = averaging.bytes() / 1e6;
-    return new TrialMeasurement(measured, TrialCurve.NONE);
+    Map<String, Double> measured = host.run(averaging.inRounds(plan), seed).figures();
+    return new TrialMeasurement(measured, TrialCurve.NONE)
+        .with(LearnerFigure.MEGABYTES, averaging.bytes() / 1e6);
   }
 
-  private double[] mean(long seed) {
-    double[] mean = new double[FIGURES];
-    for (int k = 0; k < plan.repeats(); k++) {
-      double[] one = baseline(plan.seed(seed, k));
-      for (int i = 0; i < FIGURES; i++) {
-        mean[i] += one[i] / plan.repeats();
-      }
-    }
-    return mean;
-  }
-
-  private List<Double> theories(long seed) {
-    return row(plan.method() == TrialMethod.GOSSIP ? host.theory(plan, seed) : unknown(), Map.of());
-  }
-
-  private static double[] unknown() {
-    return DoubleStream.generate(() -> Double.NaN).limit(FIGURES).toArray();
-  }
-
-  private double[] baseline(long seed) {
+  private TrialMeasurement baseline(long seed) {
     RunAssembly assembly = RunAssembly.open(plan.config(seed).describe("trial"));
     RunDescription run = assembly.description();
     long updates = run.limits().updates();
@@ -248,15 +214,16 @@ record LearnerTrial(
     double[] losses = scores.stream().mapToDouble(Evaluation::loss).toArray();
     DoubleSummaryStatistics percent =
         scores.stream().mapToDouble(score -> 100 * score.accuracy()).summaryStatistics();
-    double[] measured = unknown();
-    measured[LearnerFigure.MEAN_LOSS.ordinal()] = Arrays.stream(losses).average().orElseThrow();
-    measured[LearnerFigure.WORST_LOSS.ordinal()] = Arrays.stream(losses).max().orElseThrow();
-    measured[LearnerFigure.MEGABYTES.ordinal()] = 0;
+    TrialMeasurement measured =
+        NOTHING
+            .with(LearnerFigure.MEAN_LOSS, Arrays.stream(losses).average().orElseThrow())
+            .with(LearnerFigure.WORST_LOSS, Arrays.stream(losses).max().orElseThrow())
+            .with(LearnerFigure.MEGABYTES, 0);
     if (plan.figures().contains(LearnerFigure.MEAN_ACCURACY)) {
-      measured[LearnerFigure.MEAN_ACCURACY.ordinal()] = percent.getAverage();
+      measured = measured.with(LearnerFigure.MEAN_ACCURACY, percent.getAverage());
     }
     if (plan.figures().contains(LearnerFigure.WORST_ACCURACY)) {
-      measured[LearnerFigure.WORST_ACCURACY.ordinal()] = percent.getMin();
+      measured = measured.with(LearnerFigure.WORST_ACCURACY, percent.getMin());
     }
     return measured;
   }
@@ -273,11 +240,14 @@ record LearnerTrial(
     return scores;
   }
 
-  /** Returns values in the order of the engine's metrics. */
-  private List<Double> row(double[] builtIn, Map<String, Double> custom) {
-    return Stream.concat(
-            Arrays.stream(builtIn).boxed(),
-            customFigures.stream().map(figure -> custom.getOrDefault(figure.key(), Double.NaN)))
-        .toList();
+  private TrialResult result(TrialMeasurement measured, long seed) {
+    Map<SweptFigure, Double> theory =
+        plan.method() == TrialMethod.GOSSIP ? host.theory(plan, seed) : Map.of();
+    return new TrialResult(
+        StalenessTheory.Kind.EXACT,
+        List.of(),
+        figures.stream().map(measured::get).toList(),
+        figures.stream().map(figure -> theory.getOrDefault(figure, Double.NaN)).toList(),
+        measured.curve());
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /**
  * The scales, limits and labels that an experiment file states for its plots. Immutable.
@@ -108,7 +109,7 @@ public record PlotAxes(
     if (value == null) {
       return OptionalDouble.empty();
     }
-    double limit = number(ExperimentText.text(value));
+    double limit = NumberUtils.toDouble(ExperimentText.text(value), Double.NaN);
     if (!Double.isFinite(limit) || (needsPositive && limit <= 0)) {
       throw file.refused(
           value,
@@ -116,13 +117,5 @@ public record PlotAxes(
           needsPositive ? "must be a number above 0 on a logarithmic axis" : "must be a number");
     }
     return OptionalDouble.of(limit);
-  }
-
-  private static double number(String text) {
-    try {
-      return Double.parseDouble(text);
-    } catch (NumberFormatException notOne) {
-      return Double.NaN;
-    }
   }
 }

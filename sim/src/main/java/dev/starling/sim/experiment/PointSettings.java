@@ -15,20 +15,14 @@ import java.util.function.Function;
 public record PointSettings(Map<String, ConfigValue> values, Function<ConfigOrigin, String> place) {
   /** Parses the text of a key that is set, and reports any error as that key's. */
   <T> T read(String key, Function<String, T> parser) {
-    try {
-      return parser.apply(ExperimentText.text(values.get(key)));
-    } catch (IllegalArgumentException e) {
-      throw refused(key, e);
-    }
-  }
-
-  private RunConfigException refused(String key, IllegalArgumentException e) {
     ConfigValue value = values.get(key);
-    return new RunConfigException(
-        "%s%s = %s: %s"
-            .formatted(
-                place.apply(value.origin()), key, ExperimentText.text(value), e.getMessage()),
-        e);
+    String text = ExperimentText.text(value);
+    try {
+      return parser.apply(text);
+    } catch (IllegalArgumentException e) {
+      throw new RunConfigException(
+          place.apply(value.origin()) + key + " = " + text + ": " + e.getMessage(), e);
+    }
   }
 
   /** Prefixes a validation error with the location of the key that its message begins with. */

@@ -7,7 +7,6 @@ import dev.starling.sim.staleness.StalenessFigures;
 import dev.starling.sim.staleness.StalenessOutcome;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A run of the version-only staleness simulator. Immutable.
@@ -15,6 +14,31 @@ import java.util.stream.Stream;
  * @param experiment the configuration; each run substitutes its own seed
  */
 record StalenessTrial(StalenessExperiment experiment) implements Trial {
+  static final List<OutcomeFigure<StalenessFigures>> FIGURES =
+      List.of(
+          new OutcomeFigure<>("mean", "mean staleness E[S] (updates)", StalenessFigures::mean),
+          new OutcomeFigure<>(
+              "variance", "variance of staleness Var(S) (updates²)", StalenessFigures::variance),
+          new OutcomeFigure<>(
+              "fresh", "share of pairs up to date, P(S = 0)", StalenessFigures::fresh, 1, false),
+          new OutcomeFigure<>(
+              "worst-holder",
+              "staleness at the most stale holder (updates)",
+              StalenessFigures::worstHolder),
+          new OutcomeFigure<>(
+              "freshest-holder",
+              "staleness at the freshest holder (updates)",
+              StalenessFigures::freshestHolder),
+          new OutcomeFigure<>("age", "mean age E[T] (time units)", StalenessFigures::ageMean),
+          new OutcomeFigure<>(
+              "age-variance",
+              "variance of the age Var(T) (time units²)",
+              StalenessFigures::ageVariance),
+          new OutcomeFigure<>(
+              "silence",
+              "longest time since a learner last received (time units)",
+              StalenessFigures::silence));
+
   // Predictions need no simulated time, but the engine requires a non-empty window.
   private static final MeasuringWindow INSTANT = new MeasuringWindow(0, 1e-6, 5e-7);
   private static final double BEGINNING = 2e4;
@@ -30,8 +54,8 @@ record StalenessTrial(StalenessExperiment experiment) implements Trial {
             outcome.firstHalf(),
             outcome.secondHalf(),
             (double) outcome.gossipEvents()),
-        figures(outcome.measured()),
-        figures(outcome.theory()));
+        OutcomeFigure.read(FIGURES, outcome.measured()),
+        OutcomeFigure.read(FIGURES, outcome.theory()));
   }
 
   @Override
@@ -45,13 +69,9 @@ record StalenessTrial(StalenessExperiment experiment) implements Trial {
                 .withTrackedOrigins(origins)
                 .withAges(false)
                 .withWindow(INSTANT));
-    List<Double> theory = figures(outcome.theory());
+    List<Double> theory = OutcomeFigure.read(FIGURES, outcome.theory());
     return new TrialResult(
         outcome.theoryKind(), List.of(), theory.stream().map(each -> Double.NaN).toList(), theory);
-  }
-
-  private static List<Double> figures(StalenessFigures figures) {
-    return Stream.of(StalenessFigure.values()).map(figure -> figure.of(figures)).toList();
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.starling.sim.experiment;
 
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
-import dev.starling.config.RunConfigException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -10,14 +9,13 @@ import java.util.function.Function;
 
 /** Backend that runs the points of an experiment and defines its keys, diagnostics and metrics. */
 public interface SweepEngine {
-  /** Returns all keys that an experiment may set, from the slowest-varying to the fastest. */
-  default List<String> known() {
-    return keys(Set.of()).stream().map(SweepKey::key).toList();
-  }
 
-  /** Returns {@link #known()} plus those keys of a file that only the run itself can validate. */
+  /**
+   * Returns all keys that an experiment may set, from the slowest-varying to the fastest, with
+   * those in {@code written} that only the run itself can validate.
+   */
   default List<String> known(Set<String> written) {
-    return known();
+    return keys(Set.of()).stream().map(SweepKey::key).toList();
   }
 
   /**
@@ -29,10 +27,8 @@ public interface SweepEngine {
   /** Returns the key of the learner count, on which {@code from} blocks are conditioned. */
   String learnersKey();
 
-  /**
-   * Returns whether {@code value} is a single list-typed value rather than a list to sweep over.
-   */
-  default boolean isOneValue(String key, ConfigValue value) {
+  /** Returns whether a value of {@code key} is a list, so that only a list of lists sweeps it. */
+  default boolean takesList(String key) {
     return false;
   }
 

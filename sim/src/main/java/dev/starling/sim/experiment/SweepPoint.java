@@ -3,6 +3,7 @@ package dev.starling.sim.experiment;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /**
  * One configuration of a sweep, run once per seed. Immutable.
@@ -21,11 +22,7 @@ public record SweepPoint(String arm, Trial trial, long firstSeed, int seeds) {
 
   /** Returns {@link #setting} as a number; NaN if it is not numeric. */
   public double number(SweepKey key) {
-    try {
-      return Double.parseDouble(setting(key));
-    } catch (NumberFormatException notOne) {
-      return Double.NaN;
-    }
+    return NumberUtils.toDouble(setting(key), Double.NaN);
   }
 
   /** Returns the seed of each run. */

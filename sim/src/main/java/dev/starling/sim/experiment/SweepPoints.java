@@ -1,5 +1,6 @@
 package dev.starling.sim.experiment;
 
+import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
@@ -167,8 +168,10 @@ final class SweepPoints {
     for (String key :
         engine.known(written.keySet()).stream().filter(written::containsKey).toList()) {
       ConfigValue values = written.get(key);
-      List<ConfigValue> each =
-          engine.isOneValue(key, values) ? List.of(values) : ExperimentText.entries(values);
+      List<ConfigValue> entries = ExperimentText.entries(values);
+      boolean isOneValue =
+          engine.takesList(key) && entries.stream().noneMatch(ConfigList.class::isInstance);
+      List<ConfigValue> each = isOneValue ? List.of(values) : entries;
       if (each.isEmpty()) {
         throw file.refused(values, key, "an empty list leaves nothing to run");
       }

@@ -1,6 +1,7 @@
 package dev.starling.sim.experiment;
 
 import java.nio.file.Path;
+import java.util.Map;
 
 /** Trains learners in virtual time for experiments. Thread-safe. */
 public interface TrialHost {
@@ -17,8 +18,8 @@ public interface TrialHost {
   /** Executes the plan's repeats for one seed, each with its own derived seed. */
   TrialMeasurement run(TrialPlan plan, long seed);
 
-  /** Returns the theoretical predictions by {@link LearnerFigure} ordinal; NaN for none. */
-  double[] theory(TrialPlan plan, long seed);
+  /** Returns the theoretical predictions; a metric without one is absent or NaN. */
+  Map<SweptFigure, Double> theory(TrialPlan plan, long seed);
 
   /** Names the directory for the results of tuning, and loads those that this release has made. */
   default void resumeIn(Path directory, String release) {}

@@ -1,19 +1,41 @@
 package dev.starling.sim.experiment;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 
 /**
  * The result of a plan for one seed.
  *
- * @param figures the means over the repeats, indexed by {@link LearnerFigure} ordinal; NaN for
- *     metrics that the plan does not request
- * @param curve that of the first repeat
- * @param customMetrics the means of the metrics that a user's algorithm has recorded, by name
+ * @param figures by key, including the metrics that a user's algorithm has recorded
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
-public record TrialMeasurement(
-    double[] figures, TrialCurve curve, Map<String, Double> customMetrics) {
-  TrialMeasurement(double[] figures, TrialCurve curve) {
-    this(figures, curve, Map.of());
+public record TrialMeasurement(Map<String, Double> figures, TrialCurve curve) {
+  /** Runs the plan's repeats, and returns the means of their metrics with the first one's curve. */
+  public static TrialMeasurement mean(
+      TrialPlan plan, long seed, LongFunction<TrialMeasurement> run) {
+    List<TrialMeasurement> repeats =
+        IntStream.range(0, plan.repeats()).mapToObj(k -> run.apply(plan.seed(seed, k))).toList();
+    Map<String, Double> means = new HashMap<>();
+    for (String key : repeats.get(0).figures.keySet()) {
+      double mean = 0;
+      for (TrialMeasurement each : repeats) {
+        mean += each.figures.getOrDefault(key, Double.NaN) / repeats.size();
+      }
+      means.put(key, mean);
+    }
+    return new TrialMeasurement(means, repeats.get(0).curve);
+  }
+
+  /** Returns NaN for a metric that was not measured. */
+  public double get(SweptFigure figure) {
+    return figures.getOrDefault(figure.key(), Double.NaN);
+  }
+
+  public TrialMeasurement with(SweptFigure figure, double value) {
+    Map<String, Double> all = new HashMap<>(figures);
+    all.put(figure.key(), value);
+    return new TrialMeasurement(all, curve);
   }
 }

@@ -3,7 +3,6 @@ package dev.starling.sim.experiment;
 import dev.starling.baseline.CentralisedSgd;
 import dev.starling.baseline.LocalOnlyBaseline;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 
 /** The training method of an experiment's run. */
@@ -29,10 +28,9 @@ public enum TrialMethod {
     return Arrays.stream(values())
         .filter(method -> method.key().equals(key))
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("must be one of " + keys()));
-  }
-
-  private static List<String> keys() {
-    return Arrays.stream(values()).map(TrialMethod::key).toList();
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    ExperimentText.oneOf(Arrays.stream(values()).map(TrialMethod::key).toList())));
   }
 }

@@ -106,6 +106,11 @@ public record TrialPlan(
     return (condition != null || stepSizeFactor > 0) && !stepSizes.isEmpty();
   }
 
+  /** Returns whether a metric is taken when all learners first reach the target accuracy. */
+  public boolean needsTarget() {
+    return figures.stream().anyMatch(LearnerFigure::needsTarget);
+  }
+
   /** Returns a copy without the overrides of its condition. */
   public TrialPlan quiet() {
     return TrialPlanBuilder.builder(this).condition(condition == null ? null : List.of()).build();

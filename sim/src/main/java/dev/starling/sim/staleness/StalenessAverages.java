@@ -20,7 +20,7 @@ final class StalenessAverages {
 
   private int samples;
   private final long[] originSums;
-  private final double[] halves = new double[2];
+  private long firstHalfSum;
   private double squares;
   private long fresh;
   private long unheard;
@@ -30,10 +30,7 @@ final class StalenessAverages {
   private double ageSquares;
   private double silence;
 
-  private final long[] rowSums;
   private final long[] rowSquares;
-  private final int[] rowFresh;
-  private final int[] rowUnheard;
   private final int[] rowMost;
   private final int[] rowLeast;
   private final int[] newest;
@@ -51,10 +48,9 @@ final class StalenessAverages {
     versions = population.versions();
     columns = versions.columns();
     originSums = new long[columns];
-    rowSums = new long[columns];
+
     rowSquares = new long[columns];
-    rowFresh = new int[columns];
-    rowUnheard = new int[columns];
+
     rowMost = new int[columns];
     rowLeast = new int[columns];
     newest = new int[columns];
@@ -103,7 +99,8 @@ final class StalenessAverages {
 
   /** Returns the mean staleness in the first (0) or second (1) half of the window. */
   double half(int which) {
-    return versions.learners() == 1 ? 0 : halves[which] * 2 / pairs();
+    double sum = which == 0 ? firstHalfSum : Arrays.stream(originSums).sum() - firstHalfSum;
+    return versions.learners() == 1 ? 0 : sum * 2 / pairs();
   }
 
   /**
@@ -132,10 +129,9 @@ final class StalenessAverages {
   }
 
   private void clear() {
-    Arrays.fill(rowSums, 0);
+
     Arrays.fill(rowSquares, 0);
-    Arrays.fill(rowFresh, 0);
-    Arrays.fill(rowUnheard, 0);
+
     Arrays.fill(rowMost, 0);
     Arrays.fill(rowLeast, Integer.MAX_VALUE);
     Arrays.setAll(newest, versions::newest);
@@ -167,10 +163,10 @@ final class StalenessAverages {
   }
 
   private void add(int c, int behind, int holders) {
-    rowSums[c] += (long) behind * holders;
+    originSums[c] += (long) behind * holders;
     rowSquares[c] += (long) behind * behind * holders;
-    rowFresh[c] += behind == 0 ? holders : 0;
-    rowUnheard[c] += behind == newest[c] ? holders : 0;
+    fresh += behind == 0 ? holders : 0;
+    unheard += behind > 0 && behind == newest[c] ? holders : 0;
     rowMost[c] = Math.max(rowMost[c], behind);
     rowLeast[c] = Math.min(rowLeast[c], behind);
   }
@@ -194,13 +190,11 @@ final class StalenessAverages {
     if (versions.learners() == 1) {
       return;
     }
-    int half = 2 * samples < expected ? 0 : 1;
+    if (2 * samples < expected) {
+      firstHalfSum = Arrays.stream(originSums).sum();
+    }
     for (int c = 0; c < columns; c++) {
-      originSums[c] += rowSums[c];
-      halves[half] += rowSums[c];
       squares += rowSquares[c];
-      fresh += rowFresh[c];
-      unheard += newest[c] > 0 ? rowUnheard[c] : 0;
       worst += rowMost[c];
       freshest += rowLeast[c];
     }

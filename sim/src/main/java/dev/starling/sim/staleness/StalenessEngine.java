@@ -170,8 +170,11 @@ public final class StalenessEngine {
 
   private TickBlock gossipTicks(double[] rates, PeerDraw peers, Population population) {
     RandomStream random = RandomStream.named(experiment.seed(), "gossip-clock", 0);
+    // A single learner has no peer, and a clock of rate 0 never ticks.
     Ticks ticks =
-        rates.length == 1 ? Ticks.NEVER : Ticks.of(experiment.gossip(), shares(rates), random);
+        rates.length == 1
+            ? new PoissonTicks(new double[] {0}, random)
+            : Ticks.of(experiment.gossip(), shares(rates), random);
     return new TickBlock(experiment.scheme(), ticks, peers, population);
   }
 

@@ -1,5 +1,7 @@
 package dev.starling.sim.staleness;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+
 /**
  * The measured or predicted metrics of one run, averaged over time and over all pairs of a tracked
  * origin i and a holder j ≠ i. NaN marks an unavailable value. Staleness is in updates, ages are in
@@ -14,6 +16,7 @@ package dev.starling.sim.staleness;
  * @param ageVariance Var(T)
  * @param silence E[max over learners of the time since the learner last received a model]
  */
+@RecordBuilder
 public record StalenessFigures(
     double mean,
     double variance,
@@ -22,7 +25,8 @@ public record StalenessFigures(
     double freshestHolder,
     double ageMean,
     double ageVariance,
-    double silence) {
+    double silence)
+    implements StalenessFiguresBuilder.With {
 
   /** All values unavailable. */
   static final StalenessFigures UNKNOWN =

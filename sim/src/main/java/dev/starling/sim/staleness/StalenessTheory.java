@@ -5,6 +5,7 @@ import dev.starling.topology.EdgeRates;
 import dev.starling.topology.GraphStaleness;
 import dev.starling.version.Origins;
 import java.util.function.IntToDoubleFunction;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * The predictions that apply to an experiment. An origin's staleness is proportional to its update
@@ -53,7 +54,8 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
     return switch (experiment.scheme()) {
       case PUSH, PULL, EXCHANGE -> uniform(experiment, updateRate);
       case OWN_MODEL -> ownModel(experiment, ownModelMean);
-      case FRESHEST, LAST_UPDATER -> opportunistic(experiment, mean(gossipRates));
+      case FRESHEST, LAST_UPDATER ->
+          opportunistic(experiment, StatUtils.sum(gossipRates) / gossipRates.length);
     };
   }
 
@@ -100,7 +102,7 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
             graph ->
                 new StalenessTheory(
                     graph.relativeError() > MAX_SAMPLING_ERROR ? Kind.ESTIMATE : Kind.EXACT,
-                    means(graph.mean(), Double.NaN, Double.NaN, graph.age(), Double.NaN)))
+                    means(graph.mean(), graph.age())))
         .orElseGet(StalenessTheory::none);
   }
 
@@ -120,19 +122,16 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
       double silence = StalenessLaw.harmonic(n) / rate;
       return shifted || !equal
           ? none()
-          : new StalenessTheory(
-              Kind.ESTIMATE, means(updateRate * age, Double.NaN, Double.NaN, age, silence));
+          : new StalenessTheory(Kind.ESTIMATE, means(updateRate * age, age).withSilence(silence));
     }
     double mean = StalenessLaw.mean(updateRate, n, rate);
     double age = StalenessLaw.mean(1, n, rate);
     if (shifted) {
-      return equal
-          ? new StalenessTheory(Kind.ESTIMATE, means(mean, Double.NaN, Double.NaN, age, Double.NaN))
-          : none();
+      return equal ? new StalenessTheory(Kind.ESTIMATE, means(mean, age)) : none();
     }
     double worst = StalenessLaw.worstHolder(updateRate, n, rate);
     if (!equal) {
-      return new StalenessTheory(Kind.UPPER_BOUND, means(mean, worst, Double.NaN, age, Double.NaN));
+      return new StalenessTheory(Kind.UPPER_BOUND, means(mean, age).withWorstHolder(worst));
     }
     boolean poisson = experiment.updates().isPoisson() && experiment.updates().rate().isEqual();
     return new StalenessTheory(
@@ -153,8 +152,7 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
       return none();
     }
     if (!experiment.gossip().rate().isEqual()) {
-      return new StalenessTheory(
-          Kind.EXACT, means(mean, Double.NaN, Double.NaN, Double.NaN, Double.NaN));
+      return new StalenessTheory(Kind.EXACT, StalenessFigures.UNKNOWN.withMean(mean));
     }
     int n = experiment.learners();
     double rate = experiment.gossip().rate().first();
@@ -183,20 +181,14 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
     double updateRate = updates.rate().first();
     if (experiment.scheme() == Scheme.LAST_UPDATER) {
       double mean = StalenessLaw.mean(updateRate, n, gossipRate);
-      return new StalenessTheory(
-          Kind.EXACT, means(mean, Double.NaN, Double.NaN, Double.NaN, Double.NaN));
+      return new StalenessTheory(Kind.EXACT, StalenessFigures.UNKNOWN.withMean(mean));
     }
     return new StalenessTheory(
         Kind.EXACT,
-        new StalenessFigures(
-            OpportunisticLaw.mean(updateRate, n, gossipRate),
-            OpportunisticLaw.variance(updateRate, n, gossipRate),
-            OpportunisticLaw.probabilityFresh(updateRate, n, gossipRate),
-            Double.NaN,
-            Double.NaN,
-            Double.NaN,
-            Double.NaN,
-            Double.NaN));
+        StalenessFigures.UNKNOWN
+            .withMean(OpportunisticLaw.mean(updateRate, n, gossipRate))
+            .withVariance(OpportunisticLaw.variance(updateRate, n, gossipRate))
+            .withFresh(OpportunisticLaw.probabilityFresh(updateRate, n, gossipRate)));
   }
 
   /** Returns the lowest per-learner transmission rate, counting both directions of an exchange. */
@@ -205,21 +197,11 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
     return gossip.frequency(gossip.rate().least()) * experiment.scheme().modelsPerTick();
   }
 
-  private static StalenessFigures means(
-      double mean, double worst, double freshest, double age, double silence) {
-    return new StalenessFigures(
-        mean, Double.NaN, Double.NaN, worst, freshest, age, Double.NaN, silence);
+  private static StalenessFigures means(double mean, double age) {
+    return StalenessFigures.UNKNOWN.withMean(mean).withAgeMean(age);
   }
 
   private static StalenessTheory none() {
     return new StalenessTheory(Kind.NONE, StalenessFigures.UNKNOWN);
-  }
-
-  private static double mean(double[] values) {
-    double sum = 0;
-    for (double value : values) {
-      sum += value;
-    }
-    return sum / values.length;
   }
 }

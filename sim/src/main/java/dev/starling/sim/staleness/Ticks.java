@@ -5,25 +5,6 @@ import dev.starling.random.RandomStream;
 /** The ticks of many clocks, merged in time order. Not thread-safe. */
 interface Ticks {
 
-  /** Clocks that never tick. */
-  Ticks NEVER =
-      new Ticks() {
-        @Override
-        public double time() {
-          return Double.POSITIVE_INFINITY;
-        }
-
-        @Override
-        public int slot() {
-          throw new IllegalStateException("no clock is running");
-        }
-
-        @Override
-        public void advance() {
-          // There is no next tick.
-        }
-      };
-
   /**
    * Creates one clock per rate, with the shift of {@code law}. Poisson clocks are superposed into
    * one process, which needs no queue; other clocks are queued and start in their stationary state.
@@ -31,9 +12,7 @@ interface Ticks {
    * @param rates the rates of the exponential parts
    */
   static Ticks of(RenewalLaw law, double[] rates, RandomStream random) {
-    if (rates.length == 0) {
-      return NEVER;
-    }
+
     return law.isPoisson()
         ? new PoissonTicks(rates, random)
         : new RenewalTicks(rates, law.shift(), random);

@@ -1,7 +1,6 @@
 package dev.starling.sim.staleness;
 
 import dev.starling.version.Origins;
-import dev.starling.version.Version;
 import java.util.Arrays;
 
 /**
@@ -17,7 +16,7 @@ import java.util.Arrays;
  *
  * <p>Not thread-safe.
  */
-public final class VersionMatrix {
+class VersionMatrix {
   /** Maximum number of counters in one matrix. */
   static final int LARGEST = Integer.MAX_VALUE - 64;
 
@@ -28,10 +27,6 @@ public final class VersionMatrix {
   private final PackedRows rows;
 
   /** Creates a matrix with all versions at 0. */
-  public VersionMatrix(Origins origins) {
-    this(origins, false);
-  }
-
   VersionMatrix(Origins origins, boolean births) {
     columns = origins.count();
     width = births ? 2 * columns : columns;
@@ -74,32 +69,6 @@ public final class VersionMatrix {
     for (int c = column; c < width; c += columns) {
       rows.set(target, c, Math.max(rows.get(target, c), rows.get(source, c)));
     }
-  }
-
-  /**
-   * Returns {@code holder}'s version of {@code origin}, encoded as in a learner's version vector.
-   */
-  public long version(int holder, int origin) {
-    return Version.of(0, rows.get(holder, tracked(origin)));
-  }
-
-  /** Returns the staleness S: the number of {@code origin}'s updates that {@code holder} lacks. */
-  public long staleness(int origin, int holder) {
-    return Version.behind(version(holder, origin), version(origin, origin));
-  }
-
-  /**
-   * Returns the mean of S over all pairs of a tracked origin and another learner; 0 for a single
-   * learner.
-   */
-  public double meanStaleness() {
-    long sum = 0;
-    for (int holder = 0; holder < learners(); holder++) {
-      for (int column = 0; column < columns; column++) {
-        sum += newest[column] - rows.get(holder, column);
-      }
-    }
-    return learners() == 1 ? 0 : (double) sum / ((long) columns * (learners() - 1));
   }
 
   int learners() {
@@ -151,13 +120,5 @@ public final class VersionMatrix {
     for (int c = column; column >= 0 && c < width; c += columns) {
       into.set(row, c, rows.get(learner, c));
     }
-  }
-
-  private int tracked(int origin) {
-    int column = columnOf[origin];
-    if (column < 0) {
-      throw new IllegalArgumentException("learner " + origin + " is not a tracked origin");
-    }
-    return column;
   }
 }

@@ -15,7 +15,10 @@ final class WeightedDraw {
 
   private final int[] alias;
 
-  /** Creates a sampler of the indices 0 to {@code weights.length} − 1; weights must be above 0. */
+  /**
+   * Creates a sampler of the indices 0 to {@code weights.length} − 1; unequal weights must be above
+   * 0.
+   */
   WeightedDraw(double[] weights) {
     slots = weights.length;
     double sum = 0;

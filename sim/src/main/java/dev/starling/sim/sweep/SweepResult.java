@@ -49,47 +49,37 @@ public record SweepResult(
     List<SweepResult> results = new ArrayList<>();
     for (SweepPoint point : experiment.points()) {
       List<TrialResult> runs = sweep.runs().get(point);
-      TrialResult theory = runs.isEmpty() ? point.trial().theory(point.firstSeed()) : null;
+      List<TrialResult> predictions =
+          runs.isEmpty() ? List.of(point.trial().theory(point.firstSeed())) : runs;
       for (SweptFigure figure : experiment.figures()) {
         int column = experiment.engine().figures().indexOf(figure);
-        results.add(
-            theory == null
-                ? measured(point, figure, column, runs)
-                : unmeasured(point, figure, column, theory));
+        results.add(of(point, figure, column, runs, predictions));
       }
     }
     return results;
   }
 
-  private static SweepResult unmeasured(
-      SweepPoint point, SweptFigure figure, int column, TrialResult theory) {
-    return new SweepResult(
-        point,
-        figure,
-        new Estimate(Double.NaN, Double.NaN, 0),
-        0,
-        theory.theory().get(column),
-        kind(figure, theory.kind(), theory.theory().get(column)));
-  }
-
-  private static SweepResult measured(
-      SweepPoint point, SweptFigure figure, int column, List<TrialResult> runs) {
+  private static SweepResult of(
+      SweepPoint point,
+      SweptFigure figure,
+      int column,
+      List<TrialResult> runs,
+      List<TrialResult> predictions) {
     double stored =
-        Estimate.of(runs.stream().mapToDouble(row -> row.theory().get(column)).toArray()).mean();
-    double theory = Double.isNaN(stored) || point.trial().mayPredict(figure) ? stored : Double.NaN;
+        Estimate.of(predictions.stream().mapToDouble(row -> row.theory().get(column)).toArray())
+            .mean();
+    double theory =
+        runs.isEmpty() || Double.isNaN(stored) || point.trial().mayPredict(figure)
+            ? stored
+            : Double.NaN;
     double[] values = runs.stream().mapToDouble(row -> row.measured().get(column)).toArray();
     return new SweepResult(
         point,
         figure,
-        Estimate.of(values),
+        runs.isEmpty() ? new Estimate(Double.NaN, Double.NaN, 0) : Estimate.of(values),
         (int) Arrays.stream(values).filter(value -> !Double.isNaN(value)).count(),
         theory,
-        kind(figure, runs.get(0).kind(), theory));
-  }
-
-  private static StalenessTheory.Kind kind(
-      SweptFigure figure, StalenessTheory.Kind ofTheRun, double theory) {
-    return Double.isNaN(theory) ? StalenessTheory.Kind.NONE : figure.kind(ofTheRun);
+        Double.isNaN(theory) ? StalenessTheory.Kind.NONE : figure.kind(predictions.get(0).kind()));
   }
 
   /** Returns whether a run has no value, which leaves the point without a mean. */

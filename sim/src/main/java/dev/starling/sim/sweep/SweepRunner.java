@@ -4,13 +4,13 @@ import dev.starling.platform.Daemons;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.TrialResult;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
  * Executes, in parallel, the runs of a sweep that have no row yet. Each run has its own engine, so
@@ -25,7 +25,11 @@ public final class SweepRunner {
 
   public static void run(Experiment experiment, SweepRows rows, int jobs, SweepListener listener)
       throws InterruptedException {
-    List<Run> open = open(experiment, rows);
+    List<Run> open =
+        experiment.points().stream()
+            .flatMap(point -> point.seedValues().mapToObj(seed -> new Run(point, seed)))
+            .filter(run -> !rows.has(run.point(), run.seed()))
+            .toList();
     SweepInputs inputs = SweepInputs.open(rows, experiment, open.isEmpty(), listener);
     experiment.engine().resumeIn(rows.directory(), rows.release());
     double work = open.stream().mapToDouble(run -> run.point().trial().work()).sum();
@@ -46,29 +50,9 @@ public final class SweepRunner {
         listener.onRun(++done, total, made / work);
       }
     } catch (ExecutionException e) {
-      throw fault(e);
+      throw ExceptionUtils.asRuntimeException(e.getCause());
     } finally {
       workers.shutdownNow();
     }
-  }
-
-  private static List<Run> open(Experiment experiment, SweepRows rows) {
-    List<Run> open = new ArrayList<>();
-    for (SweepPoint point : experiment.points()) {
-      point
-          .seedValues()
-          .filter(seed -> !rows.has(point, seed))
-          .forEach(seed -> open.add(new Run(point, seed)));
-    }
-    return open;
-  }
-
-  private static RuntimeException fault(ExecutionException e) {
-    if (e.getCause() instanceof Error error) {
-      throw error;
-    }
-    return e.getCause() instanceof RuntimeException known
-        ? known
-        : new IllegalStateException("a run of the sweep failed", e.getCause());
   }
 }

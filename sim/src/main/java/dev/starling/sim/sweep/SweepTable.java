@@ -4,10 +4,9 @@ import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** Human-readable table of a sweep's results, with rounded numbers. Immutable. */
 public final class SweepTable {
@@ -102,11 +101,7 @@ public final class SweepTable {
   public List<String> lines() {
     int columns = cells.get(0).size();
     int[] widths = new int[columns];
-    for (List<String> row : cells) {
-      for (int i = 0; i < columns; i++) {
-        widths[i] = Math.max(widths[i], row.get(i).length());
-      }
-    }
+    Arrays.setAll(widths, i -> cells.stream().mapToInt(row -> row.get(i).length()).max().orElse(0));
     List<String> lines = new ArrayList<>();
     for (List<String> row : cells) {
       StringBuilder line = new StringBuilder();
@@ -125,14 +120,8 @@ public final class SweepTable {
    * label implies it, and the CSV file records it.
    */
   private static boolean isSaidByTheArm(SweepKey key, List<SweepPoint> points) {
-    Map<String, String> settings = new HashMap<>();
-    return points.stream()
-        .allMatch(
-            point -> {
-              String setting = point.setting(key);
-              String first = settings.putIfAbsent(point.arm(), setting);
-              return first == null || first.equals(setting);
-            });
+    return points.stream().map(point -> point.cells(List.of(key))).distinct().count()
+        == points.stream().map(SweepPoint::arm).distinct().count();
   }
 
   private List<String> header() {

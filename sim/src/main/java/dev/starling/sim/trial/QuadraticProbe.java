@@ -2,6 +2,7 @@ package dev.starling.sim.trial;
 
 import dev.starling.params.ParameterVector;
 import dev.starling.sim.VirtualCluster;
+import dev.starling.sim.experiment.LearnerFigure;
 
 /**
  * Time-averaged moments of scalar models y with local optima s. The scalar is the intercept of a
@@ -44,28 +45,16 @@ final class QuadraticProbe {
     looks++;
   }
 
-  /** Returns E[y·s]/E[s²]. */
-  double pull() {
-    return pull / looks;
-  }
-
-  /** Returns the mean over learners of E[y²]. */
-  double power() {
-    return power / looks;
-  }
-
-  /** Returns E[ȳ²], where ȳ is the mean model. */
-  double meanPower() {
-    return meanPower / looks;
-  }
-
-  /** Returns E[ȳ]. */
-  double meanModel() {
-    return mean / looks;
-  }
-
-  /** Returns E[max |y|]. */
-  double worst() {
-    return worst / looks;
+  /** Returns a metric for which {@link LearnerFigure#needsQuadratic} holds. */
+  double get(LearnerFigure figure) {
+    return switch (figure) {
+      case PULL -> pull / looks;
+      case POWER -> power / looks;
+      case RMS_DISTANCE -> Math.sqrt(power / looks);
+      case MEAN_POWER -> meanPower / looks;
+      case MEAN_MODEL -> mean / looks;
+      case WORST_DISTANCE -> worst / looks;
+      default -> throw new IllegalArgumentException(figure.key() + " is no moment of the models");
+    };
   }
 }

@@ -13,12 +13,12 @@ package dev.starling.sim.trial;
  *
  * where s₂ is the mean of s², and E[ȳ²] = (A + (n−1)·P)/n. At n = 10, λ = 1, w = b = ½, r = s₂ = 1
  * and ν = 0: th = 0.47368, A = 0.38596, E[ȳ²] = 0.03070. Our own derivation. Immutable.
+ *
+ * @param pull th, the weight of a learner's own optimum in its expected model
+ * @param power A, the mean of E[y²]
+ * @param meanPower E[ȳ²]
  */
-final class QuadraticTheory {
-  private final int learners;
-  private final double pull;
-  private final double power;
-  private final double product;
+record QuadraticTheory(double pull, double power, double meanPower) {
 
   /**
    * The effect of one local update on a model.
@@ -42,12 +42,12 @@ final class QuadraticTheory {
     }
   }
 
-  QuadraticTheory(int learners, double r, double lambda, double w, Pull update) {
-    this.learners = learners;
+  static QuadraticTheory of(int learners, double r, double lambda, double w, Pull update) {
+
     double n = learners;
     double b = update.share();
     double s2 = update.optimaSquare();
-    pull = r * b / (r * b + lambda * w * n / (n - 1));
+    double pull = r * b / (r * b + lambda * w * n / (n - 1));
     double mix = 2 * w * (1 - w) * lambda;
     double source = r * (2 * b * (1 - b) * pull * s2 + b * b * s2 + update.noise());
     double spread = 2 * lambda * w / (n - 1);
@@ -56,22 +56,8 @@ final class QuadraticTheory {
     double own = r * (2 * b - b * b) + mix;
     double other = 2 * r * b + spread;
     double determinant = own * other - mix * spread;
-    power = (source * other + mix * repelled) / determinant;
-    product = (own * repelled + spread * source) / determinant;
-  }
-
-  /** Returns th, the weight of a learner's own optimum in its expected model. */
-  double pull() {
-    return pull;
-  }
-
-  /** Returns A, the mean of E[y²]. */
-  double power() {
-    return power;
-  }
-
-  /** Returns E[ȳ²]. */
-  double meanPower() {
-    return (power + (learners - 1) * product) / learners;
+    double power = (source * other + mix * repelled) / determinant;
+    double product = (own * repelled + spread * source) / determinant;
+    return new QuadraticTheory(pull, power, (power + (learners - 1) * product) / learners);
   }
 }

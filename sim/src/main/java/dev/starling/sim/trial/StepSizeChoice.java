@@ -8,8 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.ToDoubleBiFunction;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
  * Cached grid search for a plan's learning rate: picks the rate with the lowest mean loss over
@@ -28,7 +30,7 @@ final class StepSizeChoice {
 
   private static final String KEY = "steps.size=";
 
-  private final Map<TrialPlan, List<Attempt>> attempts = new ConcurrentHashMap<>();
+  private final Map<TrialPlan, List<FutureTask<Double>>> attempts = new ConcurrentHashMap<>();
   private final ToDoubleBiFunction<TrialPlan, Long> lossOfRun;
 
   /**
@@ -103,7 +105,8 @@ final class StepSizeChoice {
   }
 
   private String best(TrialPlan plan, List<String> rates) {
-    rates.forEach(rate -> attemptsAt(plan.with(KEY + rate)).forEach(Attempt::makeUnlessTaken));
+    // A task that another thread has begun returns at once.
+    rates.forEach(rate -> attemptsAt(plan.with(KEY + rate)).forEach(FutureTask::run));
     String best = rates.get(0);
     for (String rate : rates) {
       best = loss(plan.with(KEY + rate)) < loss(plan.with(KEY + best)) ? rate : best;
@@ -124,36 +127,27 @@ final class StepSizeChoice {
   }
 
   private double loss(TrialPlan plan) {
-    return attemptsAt(plan).stream().mapToDouble(Attempt::loss).sum();
+    return attemptsAt(plan).stream().mapToDouble(StepSizeChoice::result).sum();
   }
 
-  private List<Attempt> attemptsAt(TrialPlan plan) {
+  private List<FutureTask<Double>> attemptsAt(TrialPlan plan) {
     return attempts.computeIfAbsent(
-        plan, first -> SEEDS.stream().map(seed -> new Attempt(first, seed)).toList());
+        plan,
+        first ->
+            SEEDS.stream()
+                .map(seed -> new FutureTask<>(() -> lossOfRun.applyAsDouble(first, seed)))
+                .toList());
   }
 
-  private final class Attempt {
-    private final TrialPlan plan;
-    private final long seed;
-    private final AtomicBoolean isTaken = new AtomicBoolean();
-    private double loss = Double.NaN;
-
-    Attempt(TrialPlan plan, long seed) {
-      this.plan = plan;
-      this.seed = seed;
-    }
-
-    void makeUnlessTaken() {
-      if (!isTaken.getAndSet(true)) {
-        loss();
-      }
-    }
-
-    synchronized double loss() {
-      if (Double.isNaN(loss)) {
-        loss = lossOfRun.applyAsDouble(plan, seed);
-      }
-      return loss;
+  /** Waits for a run that some thread has begun. */
+  private static double result(FutureTask<Double> attempt) {
+    try {
+      return attempt.get();
+    } catch (ExecutionException e) {
+      throw ExceptionUtils.asRuntimeException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while a learning rate was tuned", e);
     }
   }
 }

@@ -20,10 +20,10 @@ import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRunListener;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.TrialCurve;
+import dev.starling.sim.experiment.TrialMeasurement;
 import dev.starling.sim.experiment.TrialPlan;
 import dev.starling.summary.Settling;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
@@ -65,19 +65,14 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     run = assembly.description();
     boolean isQuadratic = plan.figures().stream().anyMatch(LearnerFigure::needsQuadratic);
     quadratic = isQuadratic ? new QuadraticProbe(Optima.of(assembly)) : null;
-    target =
-        plan.figures().stream().anyMatch(LearnerFigure::needsTarget)
-            ? new TargetProbe(assembly, plan)
-            : null;
+    target = plan.needsTarget() ? new TargetProbe(assembly, plan) : null;
     boolean scoresModels =
         plan.figures().stream()
             .anyMatch(figure -> figure.needsTarget() || TrialCurve.METRICS.contains(figure));
     boolean evaluatesOften = run.measuring().evaluationSeconds() < Keys.EVALUATION.range().max();
     curve = scoresModels && evaluatesOften ? new CurveProbe(run.steps().perUpdate()) : null;
     followsDecay = plan.figures().contains(LearnerFigure.DECAY);
-    followsSettling =
-        plan.figures().contains(LearnerFigure.SETTLING)
-            || plan.figures().contains(LearnerFigure.OVERSHOOT);
+    followsSettling = plan.figures().stream().anyMatch(LearnerFigure::needsChange);
   }
 
   @Override
@@ -93,13 +88,6 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
         });
   }
 
-  /** Returns the mean of each metric that a user's algorithm has recorded, by name. */
-  Map<String, Double> customMetrics() {
-    Map<String, Double> means = new HashMap<>();
-    recorded.forEach((name, values) -> means.put(name, values.getAverage()));
-    return means;
-  }
-
   @Override
   public void onScored(VirtualCluster cluster, List<LearnerScore> scores) {
     if (curve != null) {
@@ -108,10 +96,6 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     if (target != null) {
       target.look(cluster, scores);
     }
-  }
-
-  TrialCurve curve() {
-    return curve == null ? TrialCurve.NONE : curve.curve();
   }
 
   @Override
@@ -156,14 +140,15 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     }
   }
 
-  /** Returns the metrics, indexed by ordinal; NaN for those not requested. */
-  double[] figures(VirtualOutcome outcome) {
-    double[] figures = new double[LearnerFigure.values().length];
-    Arrays.fill(figures, Double.NaN);
-    for (LearnerFigure figure : plan.figures()) {
-      figures[figure.ordinal()] = figure(figure, outcome);
+  /** Returns the requested metrics, and the mean of each that a user's algorithm has recorded. */
+  TrialMeasurement measurement(VirtualOutcome outcome) {
+    Map<String, Double> figures = new HashMap<>();
+    recorded.forEach((name, values) -> figures.put(name, values.getAverage()));
+    for (LearnerFigure figure : LearnerFigure.values()) {
+      figures.put(
+          figure.key(), plan.figures().contains(figure) ? figure(figure, outcome) : Double.NaN);
     }
-    return figures;
+    return new TrialMeasurement(figures, curve == null ? TrialCurve.NONE : curve.curve());
   }
 
   private double figure(LearnerFigure figure, VirtualOutcome outcome) {
@@ -174,12 +159,8 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
       case SETTLING -> settlingSeconds(outcome);
       case OVERSHOOT -> firstChange().overshoot();
       case SILENCE -> silence.meanSeconds();
-      case PULL -> quadratic.pull();
-      case POWER -> quadratic.power();
-      case MEAN_POWER -> quadratic.meanPower();
-      case MEAN_MODEL -> quadratic.meanModel();
-      case RMS_DISTANCE -> Math.sqrt(quadratic.power());
-      case WORST_DISTANCE -> quadratic.worst();
+      case PULL, POWER, MEAN_POWER, MEAN_MODEL, RMS_DISTANCE, WORST_DISTANCE ->
+          quadratic.get(figure);
       case DECAY -> decay.rate();
       case MEAN_LOSS -> losses(outcome).average().orElse(Double.NaN);
       case WORST_LOSS -> worstLoss(outcome);

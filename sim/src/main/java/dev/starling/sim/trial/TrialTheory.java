@@ -10,8 +10,10 @@ import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import dev.starling.sim.VirtualOptions;
 import dev.starling.sim.experiment.LearnerFigure;
-import java.util.Arrays;
+import dev.starling.sim.experiment.SweptFigure;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Theoretical predictions for n learners on the complete graph, with updates at rate r and pushes
@@ -24,7 +26,7 @@ import java.util.Collections;
  * </pre>
  *
  * and the moments of {@link QuadraticTheory}. On other graphs only the staleness is predicted. A
- * prediction is NaN unless its assumptions hold. Immutable.
+ * prediction is absent or NaN unless its assumptions hold. Immutable.
  */
 final class TrialTheory {
   private final RunDescription run;
@@ -42,15 +44,13 @@ final class TrialTheory {
     arriving = (1 - run.faults().loss()) * (1 - options.network().loss());
   }
 
-  /** Returns the predictions, indexed by metric ordinal. */
-  double[] figures() {
-    double[] figures = new double[LearnerFigure.values().length];
-    Arrays.fill(figures, Double.NaN);
+  Map<SweptFigure, Double> figures() {
+    Map<SweptFigure, Double> figures = new HashMap<>();
     if (!hasTheory()) {
       return figures;
     }
     if (!run.topology().equals("complete")) {
-      set(figures, LearnerFigure.STALENESS, stalenessOnGraph());
+      figures.put(LearnerFigure.STALENESS, stalenessOnGraph());
       return figures;
     }
     boolean push = run.gossip().protocol().equals("push");
@@ -61,27 +61,26 @@ final class TrialTheory {
         run.gossip().isFixedRate()
             ? RunLaw.of(run).staleness(meanUpdateRate(), push ? lambda : 2 * lambda)
             : stalenessUnderTarget();
-    set(figures, LearnerFigure.STALENESS, staleness);
-    set(figures, LearnerFigure.LOCAL_STALENESS, staleness);
+    figures.put(LearnerFigure.STALENESS, staleness);
+    figures.put(LearnerFigure.LOCAL_STALENESS, staleness);
     if (options.machines().count() > 1 && run.gossip().control().isOn()) {
-      set(figures, LearnerFigure.TWO_LEVEL_RATIO, 1);
+      figures.put(LearnerFigure.TWO_LEVEL_RATIO, 1.0);
       return figures;
     }
     if (run.gossip().isOpportunistic()) {
       return figures;
     }
     if (!run.gossip().isFixedRate()) {
-      set(figures, LearnerFigure.GOSSIP_RATIO, run.gossip().law().feedback() ? 1 / arriving : 1);
+      figures.put(LearnerFigure.GOSSIP_RATIO, run.gossip().law().feedback() ? 1 / arriving : 1);
       return figures;
     }
     if (push) {
-      set(figures, LearnerFigure.SILENCE, StalenessLaw.harmonic(n) / lambda);
+      figures.put(LearnerFigure.SILENCE, StalenessLaw.harmonic(n) / lambda);
     }
     if (!mixesPlainly()) {
       return figures;
     }
-    set(
-        figures,
+    figures.put(
         LearnerFigure.DECAY,
         push ? lambda * (2 * w * n / (n - 1) - 2 * w * w) : lambda * n / (n - 1));
     if (!optima.equals(Optima.NONE)) {
@@ -129,7 +128,7 @@ final class TrialTheory {
         limits.updates() > 0 ? limits.updates() / fastest : Double.POSITIVE_INFINITY);
   }
 
-  private void quadratic(double[] figures, double lambda) {
+  private void quadratic(Map<SweptFigure, Double> figures, double lambda) {
     boolean evenRates = run.clock().speeds().stream().distinct().count() == 1;
     boolean plain =
         run.steps().schedule().equals("constant")
@@ -138,13 +137,13 @@ final class TrialTheory {
             && run.gossip().protocol().equals("push");
     boolean onePiece = run.steps().atomic() || run.steps().perUpdate() == 1;
     if (plain && !evenRates) {
-      set(figures, LearnerFigure.MEAN_MODEL, run.steps().pooled() ? 0 : weightedOptimum());
+      figures.put(LearnerFigure.MEAN_MODEL, run.steps().pooled() ? 0 : weightedOptimum());
     }
     if (!plain || !evenRates || !onePiece || run.steps().pooled()) {
       return;
     }
     QuadraticTheory theory =
-        new QuadraticTheory(
+        QuadraticTheory.of(
             run.learners(),
             run.clock().updateRate(),
             lambda,
@@ -154,11 +153,11 @@ final class TrialTheory {
                 run.steps().perUpdate(),
                 optima.meanSquare(),
                 optima.variance() / run.steps().batch()));
-    set(figures, LearnerFigure.PULL, theory.pull());
-    set(figures, LearnerFigure.POWER, theory.power());
-    set(figures, LearnerFigure.RMS_DISTANCE, Math.sqrt(theory.power()));
-    set(figures, LearnerFigure.MEAN_POWER, theory.meanPower());
-    set(figures, LearnerFigure.MEAN_MODEL, 0);
+    figures.put(LearnerFigure.PULL, theory.pull());
+    figures.put(LearnerFigure.POWER, theory.power());
+    figures.put(LearnerFigure.RMS_DISTANCE, Math.sqrt(theory.power()));
+    figures.put(LearnerFigure.MEAN_POWER, theory.meanPower());
+    figures.put(LearnerFigure.MEAN_MODEL, 0.0);
   }
 
   /**
@@ -196,10 +195,6 @@ final class TrialTheory {
         && options.churn().equals(ChurnOptions.NONE)
         && options.network().equals(NetworkOptions.PERFECT.withLoss(options.network().loss(), 0))
         && (run.gossip().rate() > 0 || !run.gossip().isFixedRate());
-  }
-
-  private static void set(double[] figures, LearnerFigure figure, double value) {
-    figures[figure.ordinal()] = value;
   }
 
   /** Returns the weight of uniform mixing; NaN for the other rules, which have no theory. */

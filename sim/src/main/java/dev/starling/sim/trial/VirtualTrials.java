@@ -9,12 +9,11 @@ import dev.starling.sim.VirtualOptionsReader;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.experiment.LearnerFigure;
-import dev.starling.sim.experiment.TrialCurve;
+import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.experiment.TrialHost;
 import dev.starling.sim.experiment.TrialMeasurement;
 import dev.starling.sim.experiment.TrialPlan;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -101,35 +100,27 @@ public final class VirtualTrials implements TrialHost {
 
   @Override
   public TrialMeasurement run(TrialPlan plan, long seed) {
-    double[] mean = new double[LearnerFigure.values().length];
     DecayProbe decay = new DecayProbe();
-    TrialCurve curve = TrialCurve.NONE;
-    Map<String, Double> custom = new HashMap<>();
-    for (int k = 0; k < plan.repeats(); k++) {
-      Measured one = run(plan, plan.seed(seed, k), decay);
-      if (k == 0) {
-        curve = one.curve();
-        one.customMetrics().keySet().forEach(name -> custom.put(name, 0.0));
-      }
-      custom.replaceAll(
-          (name, sum) -> sum + one.customMetrics().getOrDefault(name, Double.NaN) / plan.repeats());
-      for (int i = 0; i < mean.length; i++) {
-        mean[i] += one.figures()[i] / plan.repeats();
-      }
-    }
-    if (plan.figures().contains(LearnerFigure.DECAY)) {
-      mean[LearnerFigure.DECAY.ordinal()] = decay.rate();
-    }
-    return new TrialMeasurement(mean, curve, custom);
+    TrialMeasurement mean = TrialMeasurement.mean(plan, seed, each -> run(plan, each, decay));
+    return plan.figures().contains(LearnerFigure.DECAY)
+        ? mean.with(LearnerFigure.DECAY, decay.rate())
+        : mean;
   }
 
-  private Measured run(TrialPlan plan, long seed, DecayProbe decay) {
-    Measured measured =
-        plan.stepSizes().isEmpty() ? runOnce(plan, seed, decay) : runAtBestRate(plan, seed, decay);
+  private TrialMeasurement run(TrialPlan plan, long seed, DecayProbe decay) {
+    Measured best = runAtBestRate(plan, seed, decay);
+    TrialMeasurement measured = best.metrics();
+    if (plan.figures().contains(LearnerFigure.STRAGGLER_SECONDS)) {
+      String speeds = "0.1" + ",1".repeat(plan.config(seed).describe(ID).learners() - 1);
+      Measured slowed = runOnce(best.plan().with("clock.speeds=[" + speeds + "]"), seed, decay);
+      measured =
+          measured.with(
+              LearnerFigure.STRAGGLER_SECONDS, slowed.metrics().get(LearnerFigure.SECONDS));
+    }
     if (plan.figures().contains(LearnerFigure.SPEED_UP)) {
       SpeedUp speedUp =
           speedUps.computeIfAbsent(new Baseline(plan.ofOneLearner(), seed), Baseline::speedUp);
-      measured.figures()[LearnerFigure.SPEED_UP.ordinal()] = speedUp.at(measured.testLoss());
+      measured = measured.with(LearnerFigure.SPEED_UP, speedUp.at(best.testLoss()));
     }
     return measured;
   }
@@ -144,52 +135,26 @@ public final class VirtualTrials implements TrialHost {
     }
   }
 
-  private Measured runAtBestRate(TrialPlan plan, long seed, DecayProbe decay) {
-    Chosen best = plan.keepsStepSize() ? tuned(plan, seed, decay) : best(plan, seed, decay);
-    if (plan.figures().contains(LearnerFigure.STRAGGLER_SECONDS)) {
-      int learners = plan.config(seed).describe(ID).learners();
-      String speeds = "0.1" + ",1".repeat(learners - 1);
-      TrialPlan slowed = plan.with(best.size()).with("clock.speeds=[" + speeds + "]");
-      best.measured().figures()[LearnerFigure.STRAGGLER_SECONDS.ordinal()] =
-          runOnce(slowed, seed, decay).figures()[LearnerFigure.SECONDS.ordinal()];
-    }
-    return best.measured();
-  }
-
-  /** Runs {@code plan} with the learning rate that is best on the tuning seeds. */
-  private Chosen tuned(TrialPlan plan, long seed, DecayProbe decay) {
-    String size = choice.of(plan.quiet());
-    return new Chosen(size, runOnce(plan.with(size), seed, decay));
-  }
-
   /**
-   * Runs {@code plan} with each learning rate and returns the run with the lowest validation loss.
+   * Runs {@code plan} with the learning rate that is best on the tuning seeds, if it keeps one.
+   * Otherwise runs it with each rate, and returns the run with the lowest validation loss.
    */
-  private static Chosen best(TrialPlan plan, long seed, DecayProbe decay) {
-    Chosen best = null;
-    for (String number : plan.stepSizes()) {
-      String size = "steps.size=" + number;
-      Measured one = runOnce(plan.with(size), seed, decay);
-      if (best == null || one.validationLoss() < best.measured().validationLoss()) {
-        best = new Chosen(size, one);
-      }
+  private Measured runAtBestRate(TrialPlan plan, long seed, DecayProbe decay) {
+    if (plan.keepsStepSize()) {
+      return runOnce(plan.with(choice.of(plan.quiet())), seed, decay);
     }
-    return best;
+    return plan.stepSizes().stream()
+        .map(rate -> runOnce(plan.with("steps.size=" + rate), seed, decay))
+        .reduce((best, next) -> next.validationLoss() < best.validationLoss() ? next : best)
+        .orElseGet(() -> runOnce(plan, seed, decay));
   }
-
-  /** A learning rate, as an override, and the result of its run. */
-  private record Chosen(String size, Measured measured) {}
 
   /**
    * @param validationLoss the worst learner's loss; infinite if any learner has diverged
    * @param testLoss the worst learner's loss on the test set
    */
   private record Measured(
-      double[] figures,
-      double validationLoss,
-      double testLoss,
-      TrialCurve curve,
-      Map<String, Double> customMetrics) {}
+      TrialPlan plan, TrialMeasurement metrics, double validationLoss, double testLoss) {}
 
   /** Runs {@code plan} without its metrics, whose probes can take longer than the training. */
   private static double validationLoss(TrialPlan plan, long seed) {
@@ -203,8 +168,9 @@ public final class VirtualTrials implements TrialHost {
   private static RunConfig config(TrialPlan plan, long seed) {
     // At most instants some synchronous learner has stepped and not yet mixed, and would be the
     // worst.
-    boolean needsTarget = plan.figures().stream().anyMatch(LearnerFigure::needsTarget);
-    return EqualWork.config(needsTarget ? plan.with("measuring.after-mixing=true") : plan, seed);
+
+    return EqualWork.config(
+        plan.needsTarget() ? plan.with("measuring.after-mixing=true") : plan, seed);
   }
 
   private static Measured measure(RunConfig config, TrialPlan plan, DecayProbe decay) {
@@ -219,16 +185,12 @@ public final class VirtualTrials implements TrialHost {
               .max()
               .orElse(Double.POSITIVE_INFINITY);
       return new Measured(
-          observer.figures(outcome),
-          worst,
-          TrialObserver.worstLoss(outcome),
-          observer.curve(),
-          observer.customMetrics());
+          plan, observer.measurement(outcome), worst, TrialObserver.worstLoss(outcome));
     }
   }
 
   @Override
-  public double[] theory(TrialPlan plan, long seed) {
+  public Map<SweptFigure, Double> theory(TrialPlan plan, long seed) {
     RunConfig config = plan.config(seed);
     RunDescription run = config.describe(ID);
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), run);

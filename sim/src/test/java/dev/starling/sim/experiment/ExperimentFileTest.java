@@ -70,7 +70,7 @@ class ExperimentFileTest {
         "sweep { gossip.rate = -1 } | :5: gossip.rate must be at least 0",
         "sweep { gossip.rate = ln m } | :5: gossip.rate = ln m: \"ln m\" is not a number",
         "sweep { network.loss = 2 } | :5: network.loss",
-        "sweep { trial.method = magic } | :5: trial.method = magic: must be one of [gossip,",
+        "sweep { trial.method = magic } | :5: trial.method = magic: must be one of gossip,",
         "sweep { trial.repeats = 0 } | :5: trial.repeats must be at least 1, was 0",
         "sweep { run.seconds = 5, trial.burn-in = 9 } | :5: trial.burn-in of 9.0 s leaves nothing",
         "sweep { trial.method = isolated } | :5: trial.method isolated has no staleness: it is",

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,11 +26,11 @@ class GroupExperimentTest {
 
   @Test
   void shouldLearnAtFullSpeedAndRepeatItself() throws IOException {
-    Map<GroupFigure, Double> measured = run("group.equal-weight = true");
+    Map<String, Double> measured = run("group.equal-weight = true");
 
     // The noise of 0.3 leaves a loss, half the squared error, of 0.045.
-    assertThat(measured.get(GroupFigure.FINAL_LOSS)).isLessThan(0.06);
-    assertThat(measured.get(GroupFigure.SECONDS)).isBetween(10.0, 10.6);
+    assertThat(measured.get("final-loss")).isLessThan(0.06);
+    assertThat(measured.get("seconds")).isBetween(10.0, 10.6);
     assertThat(run("group.equal-weight = true")).isEqualTo(measured);
     assertThat(run("group.equal-weight = false")).isNotEqualTo(measured);
   }
@@ -39,12 +38,12 @@ class GroupExperimentTest {
   @ParameterizedTest(name = "{0} members, target {1}")
   @CsvSource({"2, 4", "4, 4", "4, 8", "4, 32", "16, 4"})
   void shouldKeepTheStalenessWithinAFifthOfItsTarget(int members, int target) throws IOException {
-    Map<GroupFigure, Double> measured =
+    Map<String, Double> measured =
         run(
             "group { members = %d, staleness-target = %d, steps = %d, step-seconds = 0.05 }"
                 .formatted(members, target, 100 + 25 * target));
 
-    assertThat(measured.get(GroupFigure.STALENESS)).isCloseTo(target, within(0.2 * target));
+    assertThat(measured.get("staleness")).isCloseTo(target, within(0.2 * target));
   }
 
   @Tag("compute")
@@ -57,13 +56,13 @@ class GroupExperimentTest {
 
   @Test
   void shouldMeasureTheStalenessOfAPairThatExchangesEveryTenthStep() throws IOException {
-    Map<GroupFigure, Double> measured =
+    Map<String, Double> measured =
         run("group { members = 2, steps = 2000, pushes-per-step = 0.1 }");
 
     // Each member begins an exchange every 10 to 30 steps. The time since the last of either is the
     // minimum of the ages of two such renewal processes, 6.83 steps, and a reply needs up to a
     // step.
-    assertThat(measured.get(GroupFigure.STALENESS)).isBetween(6.5, 7.9);
+    assertThat(measured.get("staleness")).isBetween(6.5, 7.9);
   }
 
   @Test
@@ -71,14 +70,14 @@ class GroupExperimentTest {
     String hurried = "run.model = \"mlp:512\", steps.size = 0.005, group.staleness-target = 1";
     int parameters = 10 * 512 + 512 + 512 + 1;
 
-    Map<GroupFigure, Double> fast = run(hurried);
-    Map<GroupFigure, Double> slow = run(hurried + ", link.megabits = 0.2");
+    Map<String, Double> fast = run(hurried);
+    Map<String, Double> slow = run(hurried + ", link.megabits = 0.2");
 
     // A step of 0.1 s has room for 20,000 bits.
-    assertThat(slow.get(GroupFigure.TRAFFIC) * parameters).isBetween(15_000.0, 20_500.0);
-    assertThat(slow.get(GroupFigure.STALENESS)).isGreaterThan(2 * fast.get(GroupFigure.STALENESS));
+    assertThat(slow.get("traffic") * parameters).isBetween(15_000.0, 20_500.0);
+    assertThat(slow.get("staleness")).isGreaterThan(2 * fast.get("staleness"));
     // The consensus sends six models of 8,192 padded values in 32 bits, one after the other.
-    assertThat(slow.get(GroupFigure.SECONDS)).isLessThan(fast.get(GroupFigure.SECONDS) + 6 * 1.5);
+    assertThat(slow.get("seconds")).isLessThan(fast.get("seconds") + 6 * 1.5);
   }
 
   @Test
@@ -86,17 +85,17 @@ class GroupExperimentTest {
     String speeds = "clock.speeds = [1, 1, 1, 0.25]";
 
     // 100 steps at the mean rate of 8.125 per second, or nearly all of them at 2.5 per second.
-    assertThat(run(speeds).get(GroupFigure.SECONDS)).isBetween(12.0, 13.5);
-    assertThat(run(speeds + ", group.max-lead = 4").get(GroupFigure.SECONDS)).isBetween(37.0, 42.0);
+    assertThat(run(speeds).get("seconds")).isBetween(12.0, 13.5);
+    assertThat(run(speeds + ", group.max-lead = 4").get("seconds")).isBetween(37.0, 42.0);
   }
 
   @Test
   void shouldTrainAloneWithoutTrafficOrStaleness() throws IOException {
-    Map<GroupFigure, Double> measured = run("group.members = 1");
+    Map<String, Double> measured = run("group.members = 1");
 
-    assertThat(measured.get(GroupFigure.TRAFFIC)).isZero();
-    assertThat(measured.get(GroupFigure.STALENESS)).isNaN();
-    assertThat(measured.get(GroupFigure.FINAL_LOSS)).isLessThan(0.06);
+    assertThat(measured.get("traffic")).isZero();
+    assertThat(measured.get("staleness")).isNaN();
+    assertThat(measured.get("final-loss")).isLessThan(0.06);
   }
 
   @ParameterizedTest
@@ -118,7 +117,7 @@ class GroupExperimentTest {
         .hasMessageContaining(message);
   }
 
-  private Map<GroupFigure, Double> run(String settings) throws IOException {
+  private Map<String, Double> run(String settings) throws IOException {
     Path file =
         Files.writeString(
             directory.resolve("mine.conf"),
@@ -133,7 +132,9 @@ class GroupExperimentTest {
         ExperimentFile.read(
             file, List.of(), OptionalInt.empty(), ExperimentCatalogue.engines(new VirtualTrials()));
     List<Double> measured = experiment.points().get(0).trial().run(SEED).measured();
-    return Stream.of(GroupFigure.values())
-        .collect(Collectors.toMap(figure -> figure, figure -> measured.get(figure.ordinal())));
+    return GroupTrial.FIGURES.stream()
+        .collect(
+            Collectors.toMap(
+                SweptFigure::key, figure -> measured.get(GroupTrial.FIGURES.indexOf(figure))));
   }
 }

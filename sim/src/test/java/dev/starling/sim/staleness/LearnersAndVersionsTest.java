@@ -14,7 +14,7 @@ class LearnersAndVersionsTest {
   @ValueSource(longs = {1, 2, 3})
   void shouldHoldExactlyTheVersionsOfLearnersThatDidTheSame(long seed) {
     try (ModelHost host = new ModelHost(LEARNERS, StrictMath.log(LEARNERS), seed)) {
-      VersionMatrix matrix = new VersionMatrix(host.origins());
+      ReadableVersions matrix = new ReadableVersions(host.origins());
       host.listen(matrix::update, matrix::push);
       for (int second = 1; second <= 8; second++) {
         host.runUntil(second);
@@ -29,7 +29,7 @@ class LearnersAndVersionsTest {
     // The same law from the learners' own clocks and from the engine's superposed ones.
     double sum = 0;
     try (ModelHost host = new ModelHost(LEARNERS, StrictMath.log(LEARNERS), 4)) {
-      VersionMatrix matrix = new VersionMatrix(host.origins());
+      ReadableVersions matrix = new ReadableVersions(host.origins());
       host.listen(matrix::update, matrix::push);
       for (int sample = 0; sample < 100; sample++) {
         host.runUntil(6 + 0.5 * sample);
@@ -39,7 +39,7 @@ class LearnersAndVersionsTest {
     assertThat(sum / 100).as("seed 4").isBetween(1.124 * 0.95, 1.124 * 1.05);
   }
 
-  private static void assertEqualVersions(ModelHost host, VersionMatrix matrix, long seed) {
+  private static void assertEqualVersions(ModelHost host, ReadableVersions matrix, long seed) {
     for (int holder = 0; holder < LEARNERS; holder++) {
       for (int origin = 0; origin < LEARNERS; origin++) {
         assertThat(matrix.version(holder, origin))

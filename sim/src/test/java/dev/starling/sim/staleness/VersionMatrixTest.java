@@ -10,7 +10,7 @@ class VersionMatrixTest {
 
   @Test
   void shouldRelayWhatAPushCarries() {
-    VersionMatrix matrix = new VersionMatrix(Origins.of(3, 3, 3, 1));
+    ReadableVersions matrix = new ReadableVersions(Origins.of(3, 3, 3, 1));
     matrix.update(0);
     matrix.update(0);
     matrix.push(0, 1);
@@ -24,7 +24,7 @@ class VersionMatrixTest {
 
   @Test
   void shouldGiveBothWhatEitherHasInAnExchange() {
-    VersionMatrix matrix = new VersionMatrix(Origins.of(3, 3, 3, 1));
+    ReadableVersions matrix = new ReadableVersions(Origins.of(3, 3, 3, 1));
     matrix.update(0);
     matrix.update(1);
     matrix.exchange(0, 1);
@@ -35,7 +35,7 @@ class VersionMatrixTest {
 
   @Test
   void shouldMoveOneOriginAloneWhenAskedTo() {
-    VersionMatrix matrix = new VersionMatrix(Origins.of(3, 3, 3, 1));
+    ReadableVersions matrix = new ReadableVersions(Origins.of(3, 3, 3, 1));
     matrix.update(0);
     matrix.update(1);
     matrix.push(0, 1);
@@ -47,7 +47,7 @@ class VersionMatrixTest {
   @Test
   void shouldLeaveOutOriginsThatNobodyFollows() {
     Origins origins = Origins.of(50, 2, 2, 3);
-    VersionMatrix matrix = new VersionMatrix(origins);
+    ReadableVersions matrix = new ReadableVersions(origins);
     int tracked = origins.learnerAt(0);
     int other = tracked == 0 ? origins.learnerAt(1) == 1 ? 2 : 1 : 0;
     matrix.update(other);
@@ -60,7 +60,7 @@ class VersionMatrixTest {
 
   @Test
   void shouldDateWhatItHoldsByWhenItLeftItsOrigin() {
-    VersionMatrix matrix = new VersionMatrix(Origins.of(3, 3, 3, 1), true);
+    ReadableVersions matrix = new ReadableVersions(Origins.of(3, 3, 3, 1), true);
     PackedRows captured = matrix.rows().alike(1);
     matrix.update(0);
     matrix.stamp(0, 17);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.sim.experiment.LearnerFigure;
+import dev.starling.sim.experiment.TrialMeasurement;
 import dev.starling.sim.experiment.TrialMethod;
 import dev.starling.sim.experiment.TrialPlan;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ class LearnerExperimentTest {
   @Test
   void shouldPullModelsApartAsTheMomentsSay() {
     // n = 10, λ = 1: th = 0.47368, A = 0.38596, E ȳ² = 0.03070, H(10) = 2.929, H(9) = 2.829.
-    double[] measured =
+    TrialMeasurement measured =
         run(
             QUADRATIC,
             List.of("run.learners=10", "gossip.rate=1", "run.seconds=400"),
@@ -51,14 +52,14 @@ class LearnerExperimentTest {
             LearnerFigure.STALENESS,
             LearnerFigure.RMS_DISTANCE,
             LearnerFigure.WORST_DISTANCE);
-    assertThat(of(measured, LearnerFigure.PULL)).isCloseTo(0.47368, within(0.01));
-    assertThat(of(measured, LearnerFigure.POWER)).isCloseTo(0.38596, within(0.01));
-    assertThat(of(measured, LearnerFigure.MEAN_POWER)).isCloseTo(0.03070, within(0.002));
-    assertThat(of(measured, LearnerFigure.MEAN_MODEL)).isCloseTo(0, within(0.02));
-    assertThat(of(measured, LearnerFigure.SILENCE)).isCloseTo(2.929, within(0.08));
-    assertThat(of(measured, LearnerFigure.STALENESS)).isCloseTo(2.829, within(0.08));
-    assertThat(of(measured, LearnerFigure.WORST_DISTANCE))
-        .isGreaterThan(of(measured, LearnerFigure.RMS_DISTANCE));
+    assertThat(measured.get(LearnerFigure.PULL)).isCloseTo(0.47368, within(0.01));
+    assertThat(measured.get(LearnerFigure.POWER)).isCloseTo(0.38596, within(0.01));
+    assertThat(measured.get(LearnerFigure.MEAN_POWER)).isCloseTo(0.03070, within(0.002));
+    assertThat(measured.get(LearnerFigure.MEAN_MODEL)).isCloseTo(0, within(0.02));
+    assertThat(measured.get(LearnerFigure.SILENCE)).isCloseTo(2.929, within(0.08));
+    assertThat(measured.get(LearnerFigure.STALENESS)).isCloseTo(2.829, within(0.08));
+    assertThat(measured.get(LearnerFigure.WORST_DISTANCE))
+        .isGreaterThan(measured.get(LearnerFigure.RMS_DISTANCE));
   }
 
   @ParameterizedTest
@@ -84,9 +85,9 @@ class LearnerExperimentTest {
                 "measuring.evaluation=1h"),
             LearnerFigure.DECAY);
     VirtualTrials host = new VirtualTrials();
-    int column = LearnerFigure.DECAY.ordinal();
-    assertThat(host.theory(plan, SEED)[column]).isCloseTo(kappa, within(1e-9));
-    assertThat(host.run(plan, SEED).figures()[column])
+
+    assertThat(host.theory(plan, SEED).get(LearnerFigure.DECAY)).isCloseTo(kappa, within(1e-9));
+    assertThat(host.run(plan, SEED).get(LearnerFigure.DECAY))
         .as("seed %d", SEED)
         .isCloseTo(kappa, within(0.05 * kappa));
   }
@@ -102,15 +103,14 @@ class LearnerExperimentTest {
             "run.seconds=40",
             "churn.events=15s join 4-39"));
     Set<LearnerFigure> figures = Set.of(LearnerFigure.SETTLING, LearnerFigure.OVERSHOOT);
-    double[] measured =
+    TrialMeasurement measured =
         new VirtualTrials()
             .run(
                 new TrialPlan(growing, TrialMethod.GOSSIP, 0, 1, figures, List.of(), 0, null, 0),
-                SEED)
-            .figures();
+                SEED);
     // Who has come stays in the window of 5 s, so it cannot be sooner.
-    assertThat(of(measured, LearnerFigure.SETTLING)).as("seed %d", SEED).isBetween(5.0, 10.0);
-    assertThat(of(measured, LearnerFigure.OVERSHOOT)).as("seed %d", SEED).isBetween(0.1, 1.0);
+    assertThat(measured.get(LearnerFigure.SETTLING)).as("seed %d", SEED).isBetween(5.0, 10.0);
+    assertThat(measured.get(LearnerFigure.OVERSHOOT)).as("seed %d", SEED).isBetween(0.1, 1.0);
   }
 
   @ParameterizedTest
@@ -127,19 +127,15 @@ class LearnerExperimentTest {
         .withMessageContaining(named);
   }
 
-  private static double[] run(
+  private static TrialMeasurement run(
       List<String> common, List<String> overrides, LearnerFigure... figures) {
     List<String> all = new ArrayList<>(common);
     all.addAll(overrides);
-    return new VirtualTrials().run(plan(all, figures), SEED).figures();
+    return new VirtualTrials().run(plan(all, figures), SEED);
   }
 
   private static TrialPlan plan(List<String> overrides, LearnerFigure... figures) {
     return new TrialPlan(
         overrides, TrialMethod.GOSSIP, 0, REPEATS, Set.of(figures), List.of(), 0, null, 0);
-  }
-
-  private static double of(double[] figures, LearnerFigure figure) {
-    return figures[figure.ordinal()];
   }
 }

@@ -28,6 +28,6 @@ class QuadraticTheoryTest {
   }
 
   private static QuadraticTheory theory(int n, double lambda, double variance) {
-    return new QuadraticTheory(n, 1, lambda, 0.5, new QuadraticTheory.Pull(0.5, 1, 1, variance));
+    return QuadraticTheory.of(n, 1, lambda, 0.5, new QuadraticTheory.Pull(0.5, 1, 1, variance));
   }
 }

@@ -3,13 +3,12 @@ package dev.starling.ops.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.sim.experiment.LearnerFigure;
-import dev.starling.sim.experiment.StalenessFigure;
+import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.experiment.SweptFigure;
+import dev.starling.sim.trial.VirtualTrials;
 import java.util.Arrays;
 import java.util.OptionalDouble;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,8 +98,8 @@ class ChartTest {
 
   @Test
   void shouldHaveTitlesThatFitBesideThePlot() {
-    Stream.of(LearnerFigure.values(), StalenessFigure.values())
-        .flatMap(Arrays::stream)
+    ExperimentCatalogue.engines(new VirtualTrials()).values().stream()
+        .flatMap(engine -> engine.figures().stream())
         .map(SweptFigure.class::cast)
         .forEach(
             figure ->
