@@ -52,6 +52,4 @@ record SendingRounds(int size, Targets targets) implements MixingRounds {
   public int[] readers(int learner, long round) {
     return targets.of(learner, round);
   }
-
-  /** Returns false: a learner that sends to peers of low in-degree gets more weight. */
 }

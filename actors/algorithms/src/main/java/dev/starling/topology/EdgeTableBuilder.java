@@ -17,6 +17,8 @@ final class EdgeTableBuilder {
   }
 
   /**
+   * Merges duplicate edges. The caller must have rejected self-loops and learners out of range.
+   *
    * @param forwards whether an edge's second learner is listed under its first
    * @param backwards whether the first is listed under the second
    */

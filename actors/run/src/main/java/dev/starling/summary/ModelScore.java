@@ -4,6 +4,7 @@ import dev.starling.model.Evaluation;
 import dev.starling.model.ScoreAccumulator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The scores of one model on one data set. The components are the JSON keys, in order; null
@@ -76,9 +77,11 @@ public record ModelScore(
     for (int label = 0; label < width; label++) {
       shares[label] = (float) rows.get(label).samples() / samples;
     }
+    // Without the absent classes, this ranks no more rows than the model's own score did.
+    int[] present = IntStream.range(0, width).filter(label -> rows.get(label).samples() > 0).toArray();
     ScoreAccumulator scores =
-        new ScoreAccumulator(width, true, metrics.rocAuc() == null ? 0 : width);
-    for (int label = 0; label < width; label++) {
+        new ScoreAccumulator(width, true, metrics.rocAuc() == null ? 0 : present.length);
+    for (int label : present) {
       scores.add(shares, 0, label, rows.get(label).samples());
     }
     return ofClasses(samples, rows.stream().map(ClassScore::name).toList(), scores);

@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 /**
  * Looks up algorithms by name, built-in ones and users' classes alike. Thread-safe.
  *
- * <p>A setting that the chosen algorithm lacks is refused. Stored runs and experiments that name no
- * algorithm mean {@code gossip}. A run that names {@code anchored-gossip} is refused if it has
+ * <p>A setting that the chosen algorithm lacks is refused. A run that names {@code anchored-gossip} is refused if it has
  * stages, or other values than the defaults of {@code gossip.protocol}, {@code gossip.mixing} or
  * {@code gossip.weight}.
  */

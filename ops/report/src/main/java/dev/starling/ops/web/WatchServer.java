@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.SystemNanoClock;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.ConnectionLimit;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -48,6 +49,9 @@ public final class WatchServer implements AutoCloseable {
    * A connection that neither sends nor reads for this long, as of a suspended browser, is closed.
    */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Keeps stalled clients from using up the file descriptors that the run needs. */
+  private static final int MAX_CONNECTIONS = 512;
 
   private static final int MORE_THREADS = 32;
   private static final int TOKEN_BYTES = 16;
@@ -85,9 +89,9 @@ public final class WatchServer implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile boolean hasStopped;
 
-  /** Writes a whole response, and blocks until it is sent. */
+  /** Writes a whole response and completes {@code done}. Only one that needs the token may block. */
   private interface Responder {
-    void respond(Request request, Response response) throws IOException, InterruptedException;
+    void respond(Request request, Response response, Callback done) throws IOException, InterruptedException;
   }
 
   private record Endpoint(String method, boolean needsToken, Responder responder) {}
@@ -104,6 +108,9 @@ public final class WatchServer implements AutoCloseable {
     connector.setPort(port);
     connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
     server.addConnector(connector);
+    ConnectionLimit limit = new ConnectionLimit(MAX_CONNECTIONS, server);
+    limit.setIdleTimeout(TimeUnit.SECONDS.toMillis(1));
+    server.addBean(limit);
     server.setHandler(new Router());
     this.host = host;
     this.board = board;
@@ -185,13 +192,12 @@ public final class WatchServer implements AutoCloseable {
       try {
         if (!allowed.contains(request.getMethod())) {
           response.getHeaders().put("Allow", String.join(", ", allowed));
-          send(response, 405, "this endpoint only accepts " + endpoint.method());
+          send(response, done, 405, "this endpoint only accepts " + endpoint.method());
         } else if (endpoint.needsToken() && !hasToken(request)) {
-          send(response, 403, "missing or wrong token: use the full URL that Starling printed");
+          send(response, done, 403, "missing or wrong token: use the full URL that Starling printed");
         } else {
-          endpoint.responder().respond(request, response);
+          endpoint.responder().respond(request, response, done);
         }
-        done.succeeded();
       } catch (IOException | InterruptedException ended) {
         // A browser that leaves is no fault to log.
         done.failed(new EofException(ended));
@@ -212,10 +218,10 @@ public final class WatchServer implements AutoCloseable {
             .anyMatch(part -> MessageDigest.isEqual(part.getBytes(StandardCharsets.UTF_8), right));
   }
 
-  private void sendPage(Request request, Response response) throws IOException {
+  private void sendPage(Request request, Response response, Callback done) throws IOException {
     String file = PAGE.get(path(request));
     if (file == null) {
-      send(response, 404, "there is no such page");
+      send(response, done, 404, "there is no such page");
       return;
     }
     try (InputStream resource = WatchServer.class.getResourceAsStream(file)) {
@@ -226,28 +232,29 @@ public final class WatchServer implements AutoCloseable {
               "Content-Security-Policy",
               "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src"
                   + " data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
-      send(response, 200, type + "; charset=utf-8", resource.readAllBytes());
+      send(response, done, 200, type + "; charset=utf-8", resource.readAllBytes());
     }
   }
 
-  private void sendMetrics(Request request, Response response) throws IOException {
-    send(response, 200, PrometheusText.CONTENT_TYPE, PrometheusText.of(board.reading()));
+  private void sendMetrics(Request request, Response response, Callback done) {
+    send(response, done, 200, PrometheusText.CONTENT_TYPE, PrometheusText.of(board.reading()));
   }
 
-  private void sendSplit(Request request, Response response) throws IOException {
+  private void sendSplit(Request request, Response response, Callback done) {
     byte[] split = board.split().getBytes(StandardCharsets.UTF_8);
-    send(response, 200, "application/json", split);
+    send(response, done, 200, "application/json", split);
   }
 
-  private void sendEvents(Request request, Response response)
+  private void sendEvents(Request request, Response response, Callback done)
       throws IOException, InterruptedException {
     response.getHeaders().put("Content-Type", "text/event-stream");
     if (request.getMethod().equals("HEAD")) {
+      done.succeeded();
       return;
     }
     try {
       if (viewers.incrementAndGet() > MAX_VIEWERS) {
-        send(response, 503, MAX_VIEWERS + " browsers are already connected to this run");
+        send(response, done, 503, MAX_VIEWERS + " browsers are already connected to this run");
         return;
       }
       byte[] sent = null;
@@ -258,18 +265,19 @@ public final class WatchServer implements AutoCloseable {
         Content.Sink.write(response, false, ByteBuffer.wrap(next == sent ? ALIVE : next));
         sent = next;
       } while (!closing.await(1, TimeUnit.SECONDS));
+      done.succeeded();
     } finally {
       viewers.decrementAndGet();
     }
   }
 
-  private void sendFile(Request request, Response response) throws IOException {
+  private void sendFile(Request request, Response response, Callback done) throws IOException {
     String path = path(request);
     String name = path.substring(path.lastIndexOf('/') + 1);
     WatchedFile file =
         board.files().stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
     if (file == null) {
-      send(response, 404, "there is no such file yet");
+      send(response, done, 404, "there is no such file yet");
       return;
     }
     response.getHeaders().put("Content-Type", file.type());
@@ -285,27 +293,27 @@ public final class WatchServer implements AutoCloseable {
           .put("Content-Disposition", "attachment; filename=\"" + name.replace('"', '_') + "\"");
     }
     file.copyTo(Content.Sink.asOutputStream(response));
+    done.succeeded();
   }
 
-  private void stopRun(Request request, Response response) throws IOException {
+  private void stopRun(Request request, Response response, Callback done) {
     if (!board.canStop()) {
-      send(response, 409, "there is nothing to stop now");
+      send(response, done, 409, "there is nothing to stop now");
       return;
     }
     hasStopped = true;
     board.enter("stopping", false);
     stop.run();
-    send(response, 200, "stopping");
+    send(response, done, 200, "stopping");
   }
 
-  private static void send(Response response, int status, String text) throws IOException {
-    send(response, status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+  private static void send(Response response, Callback done, int status, String text) {
+    send(response, done, status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void send(Response response, int status, String type, byte[] body)
-      throws IOException {
+  private static void send(Response response, Callback done, int status, String type, byte[] body) {
     response.setStatus(status);
     response.getHeaders().put("Content-Type", type);
-    Content.Sink.write(response, true, ByteBuffer.wrap(body));
+    response.write(true, ByteBuffer.wrap(body), done);
   }
 }
