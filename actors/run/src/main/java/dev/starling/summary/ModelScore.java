@@ -78,7 +78,8 @@ public record ModelScore(
       shares[label] = (float) rows.get(label).samples() / samples;
     }
     // Without the absent classes, this ranks no more rows than the model's own score did.
-    int[] present = IntStream.range(0, width).filter(label -> rows.get(label).samples() > 0).toArray();
+    int[] present =
+        IntStream.range(0, width).filter(label -> rows.get(label).samples() > 0).toArray();
     ScoreAccumulator scores =
         new ScoreAccumulator(width, true, metrics.rocAuc() == null ? 0 : present.length);
     for (int label : present) {

@@ -12,7 +12,6 @@ import dev.starling.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GroupExchangeTest {
   private static final long SEED = 1;
   private static final int LENGTH = 5_000;
-  private static final Consumer<float[]> NO_CHANGE = parameters -> {};
 
   private final GroupFixture fixture = new GroupFixture(SEED);
 
@@ -49,7 +47,7 @@ class GroupExchangeTest {
       }
     }
 
-    members.forEach(member -> fixture.train(member, stepNsOf(member), NO_CHANGE));
+    members.forEach(member -> fixture.train(member, stepNsOf(member), parameters -> {}));
     fixture.runFor(60);
     members.forEach(fixture::stop);
     fixture.runFor(2);
@@ -126,7 +124,7 @@ class GroupExchangeTest {
     List<VirtualMember> members = group(2, DEFAULTS, LENGTH);
     VirtualMember diverged = members.get(1);
     diverged.parameters()[4_000] = Float.NaN;
-    members.forEach(member -> fixture.train(member, STEP_NS, NO_CHANGE));
+    members.forEach(member -> fixture.train(member, STEP_NS, parameters -> {}));
     fixture.runUntil(() -> diverged.state().isDiverged());
     fixture.runFor(5);
 
@@ -144,7 +142,7 @@ class GroupExchangeTest {
     List<VirtualMember> members = group(2, DEFAULTS, LENGTH);
     VirtualMember pausing = members.get(0);
     Arrays.fill(pausing.parameters(), 2);
-    fixture.train(members.get(1), 30 * STEP_NS, NO_CHANGE);
+    fixture.train(members.get(1), 30 * STEP_NS, parameters -> {});
 
     for (int step = 0; step < 100; step++) {
       fixture.runFor(1);
@@ -161,8 +159,8 @@ class GroupExchangeTest {
     List<VirtualMember> members = group(2, new MemberSettings(1, 1, 2, 32, 0, false), 8 * LENGTH);
     Arrays.fill(members.get(0).parameters(), 2);
 
-    fixture.train(members.get(0), 70_000_000_000L, NO_CHANGE);
-    fixture.train(members.get(1), 190_000_000_000L, NO_CHANGE);
+    fixture.train(members.get(0), 70_000_000_000L, parameters -> {});
+    fixture.train(members.get(1), 190_000_000_000L, parameters -> {});
     fixture.runFor(8 * 190);
 
     assertThat(members.get(1).parameters()).containsExactly(filled(8 * LENGTH, 1), within(0.3f));
@@ -183,7 +181,7 @@ class GroupExchangeTest {
     assertThat(Arrays.mismatch(second.parameters(), ramp)).isNegative();
 
     add(second.parameters(), 64);
-    both.forEach(member -> fixture.train(member, STEP_NS, NO_CHANGE));
+    both.forEach(member -> fixture.train(member, STEP_NS, parameters -> {}));
     fixture.runUntil(() -> total(both, HeaderWord.PUSHES_APPLIED) >= 5);
     for (VirtualMember member : both) {
       assertThat(largestDistance(member.parameters(), ramp, 32)).isLessThanOrEqualTo(16);

@@ -23,8 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Members that join, are absent and return. A step adds 1 to the model's one parameter, its level.
  */
 class GroupMembershipTest {
-  private static final IntPredicate EVERYWHERE = machine -> true;
-
   private final GroupFixture fixture = new GroupFixture(1);
 
   @AfterEach
@@ -40,7 +38,7 @@ class GroupMembershipTest {
     for (int machine = 0; machine < size; machine++) {
       members.add(
           fixture.start(
-              new VirtualMember.Options(machine, DEFAULTS, EVERYWHERE, machine, 0),
+              new VirtualMember.Options(machine, DEFAULTS, any -> true, machine, 0),
               new float[] {1f + machine}));
     }
 
@@ -92,7 +90,7 @@ class GroupMembershipTest {
     // A donor that is drawn at random would be the idle member about five times.
     for (int time = 0; time < 10; time++) {
       float before = level(slow);
-      IntPredicate isListed = listsAll ? EVERYWHERE : machine -> machine == 0;
+      IntPredicate isListed = listsAll ? any -> true : machine -> machine == 0;
       VirtualMember newcomer =
           fixture.join(new VirtualMember.Options(2, DEFAULTS, isListed, 0, 0), new float[1]);
       assertThat(level(newcomer)).isGreaterThanOrEqualTo(before);

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 /**
  * Looks up algorithms by name, built-in ones and users' classes alike. Thread-safe.
  *
- * <p>A setting that the chosen algorithm lacks is refused. A run that names {@code anchored-gossip} is refused if it has
- * stages, or other values than the defaults of {@code gossip.protocol}, {@code gossip.mixing} or
- * {@code gossip.weight}.
+ * <p>A setting that the chosen algorithm lacks is refused. A run that names {@code anchored-gossip}
+ * is refused if it has stages, or other values than the defaults of {@code gossip.protocol}, {@code
+ * gossip.mixing} or {@code gossip.weight}.
  */
 public final class AlgorithmRegistry {
   private static final List<AlgorithmSpec> BUILT_IN =

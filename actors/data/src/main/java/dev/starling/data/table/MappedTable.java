@@ -77,9 +77,13 @@ public final class MappedTable implements AutoCloseable {
                 mappings.values().stream().flatMap(each -> each.values().keySet().stream()),
                 agreed.stream().flatMap(each -> each.categories().stream()))
             .toList();
-    List<String> spellings = new ArrayList<>(named);
-    agreed.forEach(column -> spellings.add(column.name()));
-    mappings.values().forEach(mapping -> spellings.add(mapping.from()));
+    // Only the owner's spellings may choose the code page. With those of a request, the outcome
+    // would tell the submitter whether a word occurs anywhere in the file.
+    List<String> spellings = new ArrayList<>();
+    for (ColumnMapping mapping : mappings.values()) {
+      spellings.add(mapping.from());
+      spellings.addAll(mapping.values().keySet());
+    }
     // A site's stored runs name no reading version, and depend on the order of the rows.
     TableInput file =
         TableInput.of(

@@ -38,7 +38,7 @@ class SiteTablesTest {
   }
 
   @Test
-  void shouldReadATableInTheCodePageThatHasTheSpellingsOfTheSchema() throws IOException {
+  void shouldLetTheOwnersMappingChooseTheCodePageButNotASchema() throws IOException {
     List<List<String>> polish = table(1, 200);
     change(polish, "pain", cell -> cell.equals("dull") ? "tępy" : cell);
     SiteTables site = Clinics.site(folder, polish);
@@ -47,7 +47,10 @@ class SiteTablesTest {
     Files.writeString(
         site.trainFile(), Files.readString(site.trainFile()), Charset.forName("windows-1250"));
 
-    assertThat(site.read(agreed).train().featureArray()).isEqualTo(expected.featureArray());
+    SiteTables withMapping = mapped(site, Map.of("pain", Map.of("values", Map.of("tępy", "tępy"))));
+
+    assertThat(withMapping.read(agreed).train().featureArray()).isEqualTo(expected.featureArray());
+    assertThat(site.read(agreed).train().featureArray()).isNotEqualTo(expected.featureArray());
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.StoredSplit;
+import dev.starling.stored.FormerEncoding;
 import dev.starling.summary.NumberFormats;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -40,7 +41,10 @@ final class RecordedLearner {
                             + " run of 'starling train --record LEARNER' or 'starling"
                             + " simulate'"));
     InputReplay.Result result =
-        replay(recording, StoredSplit.restore(directory, config.describe(runId)));
+        replay(
+            recording,
+            FormerEncoding.restore(
+                directory, StoredSplit.restore(directory, config.describe(runId))));
     console
         .result()
         .println(

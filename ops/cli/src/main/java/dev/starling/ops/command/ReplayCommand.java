@@ -17,6 +17,7 @@ import dev.starling.sim.VirtualOptionsReader;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.VirtualRunListener;
+import dev.starling.stored.FormerEncoding;
 import dev.starling.stored.Releases;
 import dev.starling.summary.RunIdentity;
 import java.nio.file.Path;
@@ -95,7 +96,9 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
 
   private VirtualOutcome again(RunDirectory directory, RunIdentity first) {
     RunConfig config = RunConfig.open(directory);
-    RunDescription run = StoredSplit.restore(directory, config.describe(first.id()));
+    RunDescription run =
+        FormerEncoding.restore(
+            directory, StoredSplit.restore(directory, config.describe(first.id())));
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), run);
     interruption.note();
     try (WorkProgress view = WorkProgress.on(console, "replay", quiet)) {

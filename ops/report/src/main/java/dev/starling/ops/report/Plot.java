@@ -106,7 +106,7 @@ public final class Plot {
    */
   String toSvg(int across, int down) {
     // Batik formats all numbers with one static DecimalFormat, which is not thread-safe.
-    synchronized (SVGGeneratorContext.class) {
+    synchronized (Plot.class) {
       try {
         SVGGraphics2D graphics = new SVGGraphics2D(svgContext(), false);
         graphics.setSVGCanvasSize(new Dimension(across, down));

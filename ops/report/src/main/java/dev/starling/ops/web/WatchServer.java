@@ -22,10 +22,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.SystemNanoClock;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EofException;
-import org.eclipse.jetty.server.ConnectionLimit;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
@@ -89,9 +89,12 @@ public final class WatchServer implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile boolean hasStopped;
 
-  /** Writes a whole response and completes {@code done}. Only one that needs the token may block. */
+  /**
+   * Writes a whole response and completes {@code done}. Only one that needs the token may block.
+   */
   private interface Responder {
-    void respond(Request request, Response response, Callback done) throws IOException, InterruptedException;
+    void respond(Request request, Response response, Callback done)
+        throws IOException, InterruptedException;
   }
 
   private record Endpoint(String method, boolean needsToken, Responder responder) {}
@@ -108,8 +111,8 @@ public final class WatchServer implements AutoCloseable {
     connector.setPort(port);
     connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
     server.addConnector(connector);
-    ConnectionLimit limit = new ConnectionLimit(MAX_CONNECTIONS, server);
-    limit.setIdleTimeout(TimeUnit.SECONDS.toMillis(1));
+    NetworkConnectionLimit limit = new NetworkConnectionLimit(MAX_CONNECTIONS, server);
+    limit.setEndPointIdleTimeout(TimeUnit.SECONDS.toMillis(1));
     server.addBean(limit);
     server.setHandler(new Router());
     this.host = host;
@@ -194,7 +197,11 @@ public final class WatchServer implements AutoCloseable {
           response.getHeaders().put("Allow", String.join(", ", allowed));
           send(response, done, 405, "this endpoint only accepts " + endpoint.method());
         } else if (endpoint.needsToken() && !hasToken(request)) {
-          send(response, done, 403, "missing or wrong token: use the full URL that Starling printed");
+          send(
+              response,
+              done,
+              403,
+              "missing or wrong token: use the full URL that Starling printed");
         } else {
           endpoint.responder().respond(request, response, done);
         }
@@ -308,7 +315,8 @@ public final class WatchServer implements AutoCloseable {
   }
 
   private static void send(Response response, Callback done, int status, String text) {
-    send(response, done, status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+    send(
+        response, done, status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static void send(Response response, Callback done, int status, String type, byte[] body) {

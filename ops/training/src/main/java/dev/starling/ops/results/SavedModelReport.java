@@ -123,7 +123,8 @@ final class SavedModelReport {
     long spentNs = clock.nanoTime() - startNs;
     // The first pass also loads and compiles code.
     importance.timePassNs(clock);
-    return ImportanceBudget.allows(importance.passes(), importance.timePassNs(clock), spentNs);
+    return ImportanceBudget.allows(
+        importance.passes(), (double) importance.timePassNs(clock), (double) spentNs);
   }
 
   /** Counts the work in rows that pass through the model. */

@@ -7,6 +7,7 @@ import dev.starling.metrics.MetricsRow;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.stored.FormerEncoding;
 import dev.starling.summary.ResumeSummary;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ public final class StoppedRun {
     ResumeNote note = ResumeNote.read(directory);
     requireUnfinished(directory);
     RunConfig config = RunConfig.open(directory, storage.data());
-    RunDescription first = ResumedEncoding.restore(note.describe(config, directory));
+    RunDescription first = FormerEncoding.restore(directory, note.describe(config, directory));
     requireCheckpoints(directory, first);
     if (!first.churn().events().isEmpty()) {
       throw new IllegalArgumentException(

@@ -1,10 +1,13 @@
-package dev.starling.ops.resume;
+package dev.starling.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.config.RunConfig;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelJson;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -15,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ResumedEncodingTest {
+class FormerEncodingTest {
   @TempDir Path folder;
 
   @BeforeEach
@@ -28,9 +31,27 @@ class ResumedEncodingTest {
   void shouldFindTheCodePageThatGivesTheStoredFingerprint() {
     String stored = RunAssembly.open(run("windows-1250")).description().data().fingerprint();
 
-    RunDescription restored = ResumedEncoding.restore(run("").withDataFingerprint(stored));
+    RunDescription restored =
+        FormerEncoding.restore(RunDirectory.at(folder), run("").withDataFingerprint(stored));
 
     assertThat(RunAssembly.open(restored).data().schema().target().classes())
+        .containsExactly("duży", "mały");
+  }
+
+  @Test
+  void shouldFindTheCodePageThatGivesTheSpellingsOfTheModel() throws IOException {
+    RunDirectory directory = RunDirectory.at(folder);
+    ModelDescription model =
+        ModelDescription.of(
+            "0.7.0", "logistic", RunAssembly.open(run("windows-1250")).data().schema());
+    Files.writeString(directory.modelDescription(), ModelJson.write(model));
+
+    assertThat(
+            RunAssembly.open(FormerEncoding.restore(directory, run("")))
+                .data()
+                .schema()
+                .target()
+                .classes())
         .containsExactly("duży", "mały");
   }
 
@@ -38,7 +59,7 @@ class ResumedEncodingTest {
   void shouldLeaveARunWhoseDataHaveChangedToBeRefused() {
     RunDescription run = run("").withDataFingerprint("other data");
 
-    assertThat(ResumedEncoding.restore(run)).isEqualTo(run);
+    assertThat(FormerEncoding.restore(RunDirectory.at(folder), run)).isEqualTo(run);
   }
 
   private RunDescription run(String encoding) {
