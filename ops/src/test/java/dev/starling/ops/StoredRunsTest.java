@@ -124,18 +124,21 @@ class StoredRunsTest {
   @FieldSource("RELEASES")
   void shouldKeepTheRowsOfAHalfDoneExperiment(String release) throws IOException {
     unpack(release);
-    List<String> stored = stalenessOfRows();
+    List<String> stored = column("rows.csv", "staleness");
 
     Capture.of("experiment", path("sweep.conf"), "--out", path("half-done"));
 
     assertThat(stored).hasSize(4);
-    assertThat(stalenessOfRows()).hasSize(8).containsAll(stored);
+    assertThat(column("rows.csv", "staleness")).hasSize(8).containsAll(stored);
+    assertThat(column("summary.csv", "runs"))
+        .as("seeds of each mean")
+        .containsExactly("2", "2", "2", "2");
   }
 
-  private List<String> stalenessOfRows() throws IOException {
-    List<String> lines = Files.readAllLines(folder.resolve("half-done/rows.csv"));
+  private List<String> column(String file, String name) throws IOException {
+    List<String> lines = Files.readAllLines(folder.resolve("half-done").resolve(file));
     // The name of the data source has no comma.
-    int column = List.of(lines.get(0).split(",", -1)).indexOf("staleness");
+    int column = List.of(lines.get(0).split(",", -1)).indexOf(name);
     return lines.stream().skip(1).map(line -> line.split(",", -1)[column]).toList();
   }
 

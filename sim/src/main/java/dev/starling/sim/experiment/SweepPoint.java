@@ -12,8 +12,19 @@ import org.apache.commons.lang3.math.NumberUtils;
  * @param trial the run to execute
  * @param firstSeed the first of the consecutive seeds
  * @param seeds number of runs; 0 for a theory-only point
+ * @param isOfOtherRelease whether another release of Starling has made the runs
  */
-public record SweepPoint(String arm, Trial trial, long firstSeed, int seeds) {
+public record SweepPoint(
+    String arm, Trial trial, long firstSeed, int seeds, boolean isOfOtherRelease) {
+  public SweepPoint(String arm, Trial trial, long firstSeed, int seeds) {
+    this(arm, trial, firstSeed, seeds, false);
+  }
+
+  /** Returns whether the runs had a derived learning rate, which may differ from today's. */
+  public boolean hasUnknownRate() {
+    return isOfOtherRelease
+        && trial.learningRate().filter(Trial.LearningRate::isDerived).isPresent();
+  }
 
   /** Returns the value of a key at this point, as written to the CSV files. */
   public String setting(SweepKey key) {

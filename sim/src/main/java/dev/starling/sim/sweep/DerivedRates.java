@@ -26,7 +26,9 @@ public final class DerivedRates {
         experiment.points().stream().anyMatch(point -> !rates.containsKey(point));
     boolean differ =
         someAreTuned || rates.values().stream().map(LearningRate::value).distinct().count() > 1;
-    if (!differ || rates.values().stream().noneMatch(LearningRate::isDerived)) {
+    if (!differ
+        || experiment.points().stream().anyMatch(SweepPoint::hasUnknownRate)
+        || rates.values().stream().noneMatch(LearningRate::isDerived)) {
       rates.clear();
     }
   }

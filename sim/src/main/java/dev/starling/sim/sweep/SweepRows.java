@@ -140,7 +140,7 @@ public final class SweepRows {
     List<String> releases =
         rows.values().stream().map(SweepRow::release).distinct().sorted().toList();
     Map<SweepPoint, List<TrialResult>> runs = new LinkedHashMap<>();
-    if (releases.size() < 2) {
+    if (releases.stream().allMatch(release::equals)) {
       experiment.points().forEach(point -> runs.put(point, results(point, releases)));
       return new FinishedSweep(experiment, runs, releases);
     }
@@ -148,8 +148,11 @@ public final class SweepRows {
       for (SweepPoint point : experiment.points()) {
         List<TrialResult> results = results(point, List.of(each));
         if (!results.isEmpty() || point.seeds() == 0) {
-          String arm = point.arm() + " (" + each + ")";
-          runs.put(new SweepPoint(arm, point.trial(), point.firstSeed(), results.size()), results);
+          String arm = point.arm() + (releases.size() > 1 ? " (" + each + ")" : "");
+          runs.put(
+              new SweepPoint(
+                  arm, point.trial(), point.firstSeed(), results.size(), !each.equals(release)),
+              results);
         }
       }
     }

@@ -43,9 +43,14 @@ public final class SweepSummary {
               row -> row.verdict().label()),
           ofNumber(
               "learning_rate",
-              "initial learning rate, stated or derived; empty if it is tuned, or if the engine is not learners",
+              "initial learning rate, stated or derived; empty if it is tuned, if another release has derived it, or if the engine is not learners",
               row ->
-                  row.point().trial().learningRate().map(LearningRate::value).orElse(Double.NaN)));
+                  row.point()
+                      .trial()
+                      .learningRate()
+                      .filter(any -> !row.point().hasUnknownRate())
+                      .map(LearningRate::value)
+                      .orElse(Double.NaN)));
 
   private SweepSummary() {}
 

@@ -7,7 +7,6 @@ import dev.starling.ops.bench.comparison.Interleaving;
 import dev.starling.ops.bench.comparison.Pace;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,6 +79,7 @@ public final class BenchRun {
     List<ComparisonResult> results = new ArrayList<>();
     show(String.join("\n", machine.lines()) + "\n", table, out);
     String described = "";
+    boolean isDrawable = true;
     for (Benchmark benchmark : benchmarks) {
       Pace pace = paces.apply(benchmark);
       if (!benchmark.describe(pace).equals(described)) {
@@ -103,18 +103,25 @@ public final class BenchRun {
         show(BenchTable.text(result), table, out);
         Files.writeString(folder.resolve(TABLE), table);
         Files.writeString(folder.resolve(CSV), csv);
+        isDrawable = isDrawable && draw(machine, results, folder, out);
       }
     }
+    return results;
+  }
+
+  /** Returns false, and says so, if this Java cannot draw. */
+  private static boolean draw(
+      BenchEnvironment machine, List<ComparisonResult> results, Path folder, PrintStream out)
+      throws IOException {
     try {
       Files.writeString(folder.resolve(PLOT), BenchPlot.svg(machine, results));
-    } catch (UncheckedIOException cannotWrite) {
-      throw cannotWrite;
+      return true;
     } catch (RuntimeException | LinkageError | InternalError cannotDraw) {
       out.println(
           "no %s, because this Java cannot draw (%s): install fontconfig and a font"
               .formatted(PLOT, cannotDraw));
+      return false;
     }
-    return results;
   }
 
   private static void show(String text, StringBuilder table, PrintStream out) {

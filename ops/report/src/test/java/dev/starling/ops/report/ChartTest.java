@@ -54,7 +54,7 @@ class ChartTest {
     double second = Arrays.stream(heights).filter(y -> y < bottom - 1).max().orElseThrow();
     assertThat((bottom - second) / (bottom - heights[0]))
         .as("from 1 to 2, as a share of 1 to 100")
-        .isCloseTo(Math.log(2) / Math.log(100), within(0.01));
+        .isCloseTo(StrictMath.log(2) / StrictMath.log(100), within(0.01));
   }
 
   @Test
