@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.params.ParameterVector;
@@ -86,6 +87,8 @@ class StepProgressTest {
     return new Learner(
         0,
         LearnerSettings.defaults()
+            // The pooled objective would scale the steps by the learners' speeds too.
+            .withObjective(new Objective(false, 0, Objective.DEFAULT_SCALE_CAP))
             .withOptimizer(
                 new OptimizerSettings(
                     new StepSchedule(StepSchedule.Shape.COSINE, INITIAL, HORIZON, 0), 0, 0)),

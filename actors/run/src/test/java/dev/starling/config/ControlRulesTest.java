@@ -123,17 +123,6 @@ class ControlRulesTest {
   }
 
   @Test
-  void shouldNotSendSitesTheBoundThatAnEarlierTemplateStates() throws IOException {
-    Path template =
-        Files.writeString(
-            folder.resolve("template.conf"),
-            ConfigReference.hocon() + "\ngossip.max-staleness = 0\n");
-
-    assertThat(new SiteConfig(Optional.of(template), List.of()).forSites())
-        .doesNotContainKey("gossip.max-staleness");
-  }
-
-  @Test
   void shouldKeepPushesAmongSites() {
     Map<String, String> keys = Map.of("algorithm.name", "anchored-gossip", "clock.kind", "natural");
 

@@ -133,7 +133,7 @@ class StepRulesTest {
       delimiter = '§',
       value = {
         "steps.optimizer=adm § steps.optimizer = adm: must be one of sgd, momentum, adam",
-        "data.source=csv:my.csv?=y § data.source: data 'csv:my.csv?=y': '=y' is not an "
+        "data.source=csv:my.csv?target=y&=y § data.source: data 'csv:my.csv?target=y&=y': '=y' is not an "
             + "option; the syntax is ?name=value&name=value",
         "steps.size=big § steps.size = big: must be a number, such as 0.3",
         "steps.optimizer=sgd steps.momentum=0.9 § steps.momentum = 0.9 has no effect with steps.optimizer = sgd: choose momentum, or leave the optimizer unset",
