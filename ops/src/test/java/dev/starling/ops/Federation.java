@@ -351,7 +351,6 @@ final class Federation implements AutoCloseable {
     return trainAs("alice", Interruption.none(), out, words);
   }
 
-  /** Uses a new seed each time, because a run's id is made of the second and the seed. */
   Capture trainAs(String submitter, Interruption interruption, Path out, List<String> options) {
     List<String> words = new ArrayList<>(List.of("train", "--out", out.toString()));
     words.addAll(List.of("--seed", Integer.toString(runs.incrementAndGet())));

@@ -222,7 +222,6 @@ class NodeErrorPrivacyTest {
     assertThat(run.err()).contains("failed: java.lang.IllegalStateException: " + MODEL_MARKER);
   }
 
-  /** Uses a new seed each time, because a run's id is made of the second and the seed. */
   private Capture trainOnOwnData() {
     return Capture.of(
         "train",

@@ -68,7 +68,7 @@ class RoundsOnNodesTest {
       try {
         awaitJoin(node, other);
         for (String algorithm : algorithms) {
-          // A run's id is its second and its seed, and two of these runs can start in one second.
+
           int seed = algorithms.indexOf(algorithm) + 1;
           Path real =
               train(

@@ -26,12 +26,10 @@ import dev.starling.summary.RunSummary;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,7 +38,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.agrona.concurrent.SystemEpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +45,6 @@ import org.slf4j.LoggerFactory;
 public final class Training {
   private static final Logger LOG = LoggerFactory.getLogger(Training.class);
   private static final long TIMEOUT_MILLIS = 500;
-  private static final int DRAWN_DIGITS = 8;
 
   private final List<Consumer<TrainingProgress>> listeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<TrainingResult> result = new CompletableFuture<>();
@@ -110,7 +106,7 @@ public final class Training {
     config.requireRealTime();
     config.warnings(RunCommand.TRAIN).forEach(LOG::warn);
     RunDescription run = config.describe();
-    run = run.withId(newId(run.seed()));
+    run = run.withId(RunId.next(run.seed()));
     Path directory = plan.directory() == null ? folder.resolve("run") : plan.directory();
     return new TrainRequest(
         config,
@@ -127,15 +123,6 @@ public final class Training {
         Optional.empty(),
         Optional.empty(),
         null);
-  }
-
-  /**
-   * Returns a run ID with a random suffix: an application may start several runs with the same seed
-   * within one second.
-   */
-  private static String newId(long seed) {
-    String drawn = UUID.randomUUID().toString().substring(0, DRAWN_DIGITS);
-    return RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), seed) + "-" + drawn;
   }
 
   private void run(

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  starling approve north",
-      "  starling approve north 20261120-071500-seed7"
+      "  starling approve north 20261120-071500-250Z-9f3c-seed7"
     })
 public final class ApproveCommand extends BaseCommand implements Callable<Integer> {
 

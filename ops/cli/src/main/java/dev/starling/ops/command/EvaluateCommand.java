@@ -47,9 +47,9 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Examples:",
-      "  starling evaluate runs/20261120-071500-seed7",
-      "  starling evaluate runs/20261120-071500-seed7 --importance",
-      "  starling evaluate runs/20261120-071500-seed7/model.npy --data new.csv",
+      "  starling evaluate runs/plants",
+      "  starling evaluate runs/plants --importance",
+      "  starling evaluate runs/plants/model.npy --data new.csv",
       "  starling evaluate model.npy --data fashion-mini --model mlp:64 --part validation",
       "  starling evaluate together --cluster 10.0.0.1 --sites --tls alice"
     })

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Example:",
-      "  starling fetch 20261120-071500-seed7 --cluster 10.0.0.2 --tls alice"
+      "  starling fetch 20261120-071500-250Z-9f3c-seed7 --cluster 10.0.0.2 --tls alice"
     })
 public final class FetchCommand extends BaseCommand implements Callable<Integer> {
 

@@ -47,11 +47,10 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Examples:",
-      "  starling predict runs/20261120-071500-seed7 new.csv",
-      "  starling predict runs/20261120-071500-seed7 new.csv --out predictions.csv",
-      "  starling predict runs/20261120-071500-seed7 new.csv --out predictions.csv"
-          + " --decimal comma",
-      "  starling predict runs/20261120-071500-seed7 parts --out predictions.parquet",
+      "  starling predict runs/plants new.csv",
+      "  starling predict runs/plants new.csv --out predictions.csv",
+      "  starling predict runs/plants new.csv --out predictions.csv" + " --decimal comma",
+      "  starling predict runs/plants parts --out predictions.parquet",
       "  zcat log.csv.gz | starling predict model.npy - --format json",
       "",
       "Other programs can use the run's model.onnx instead."

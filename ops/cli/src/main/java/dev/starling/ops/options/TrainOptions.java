@@ -24,7 +24,6 @@ import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +31,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.agrona.concurrent.SystemEpochClock;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -220,7 +218,7 @@ public final class TrainOptions {
                       Optional.ofNullable(file),
                       completion.apply(TrainKeyOption.overrides(sets, given))));
       run = config.describe();
-      run = run.withId(RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), run.seed()));
+      run = run.withId(RunId.next(run.seed()));
     } catch (IllegalArgumentException fault) {
       throw namingTheOption(fault, given);
     }

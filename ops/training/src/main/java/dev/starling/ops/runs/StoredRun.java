@@ -66,7 +66,7 @@ public record StoredRun(
             .or(() -> amongSites.map(SitesSummary::runId))
             .orElse(name(directory));
     try {
-      LocalDateTime begun = RunId.time(id).orElse(null);
+      LocalDateTime begun = RunId.time(id, ZoneId.systemDefault()).orElse(null);
       return new StoredRun(
           directory,
           begun == null ? age(directory) : begun,

@@ -21,16 +21,13 @@ import dev.starling.saved.ModelJson;
 import dev.starling.saved.SavedModel;
 import dev.starling.site.Answer;
 import dev.starling.site.Question;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Collectors;
-import org.agrona.concurrent.SystemEpochClock;
 
 /**
  * Asks sites for scores or statistics, without a run. A site that refuses is left out with a
@@ -43,15 +40,6 @@ public record SitesQueries(KnownSites known, SiteSelection selection, SitesOutpu
   private static final int MAX_SHOWN_CATEGORIES = 6;
 
   /**
-   * Returns an id that differs from that of a request in the same second, whose approval it must
-   * not get.
-   */
-  private static String newId(String purpose) {
-    String id = RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), 0);
-    return id.replace("seed0", purpose + "-" + UUID.randomUUID().toString().substring(0, 4));
-  }
-
-  /**
    * Prints a saved model's scores on each site's test rows.
    *
    * @throws RunFailedException if too few sites answer
@@ -62,7 +50,7 @@ public record SitesQueries(KnownSites known, SiteSelection selection, SitesOutpu
     ModelDescription description = model.description();
     SiteRequest request =
         SiteRequest.of(
-                newId("evaluate"),
+                RunId.next("evaluate"),
                 Map.of(Keys.MODEL.name(), description.model()),
                 sites.participants())
             .declaring(SchemaJson.write(AgreedSchema.of(description.data())))
@@ -112,7 +100,7 @@ public record SitesQueries(KnownSites known, SiteSelection selection, SitesOutpu
    */
   public SortedMap<String, SiteStatistics> statistics(Map<String, String> settings) {
     SiteGroup sites = new SiteGroup(known, selection, false, "there are no statistics", output);
-    SiteRequest request = SiteRequest.of(newId("statistics"), settings, sites.participants());
+    SiteRequest request = SiteRequest.of(RunId.next("statistics"), settings, sites.participants());
     SortedMap<String, SiteStatistics> bySite = new TreeMap<>();
     sites
         .askAll(new Question.GetStatistics(request), Answer.Holdings.class)

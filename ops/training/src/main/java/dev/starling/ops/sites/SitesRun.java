@@ -17,14 +17,12 @@ import dev.starling.rundir.RunDirectory;
 import dev.starling.site.Answer;
 import dev.starling.site.Question;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import org.agrona.concurrent.SystemEpochClock;
 
 /** Drives a run among sites from the survey to the submitter's run directory. Not thread-safe. */
 public record SitesRun(KnownSites known, SitesOutput output) {
@@ -37,7 +35,7 @@ public record SitesRun(KnownSites known, SitesOutput output) {
    * @throws RunFailedException if too few sites consent, or the submitter gets no model
    */
   public ExitCode train(SitesRequest asked, boolean isSealed, Interruption interruption) {
-    String runId = newRunId(asked);
+    String runId = RunId.next(asked.config().seed());
     RunDirectory directory =
         RunDirectory.create(
             asked.config().own().outputDirectory().orElse(RunStore.DEFAULT.resolve(runId)));
@@ -72,8 +70,7 @@ public record SitesRun(KnownSites known, SitesOutput output) {
   /** Surveys the sites and prints the derived values. No run is proposed. */
   public ExitCode dryRun(SitesRequest asked, boolean isSealed) {
     SiteGroup sites = new SiteGroup(known, asked.selection(), true, CANNOT_START, output);
-    // The real run may follow within the same second.
-    SitesAgreement drafted = new SitesAgreement(asked, sites, newRunId(asked) + "-dry", isSealed);
+    SitesAgreement drafted = new SitesAgreement(asked, sites, RunId.next("dry"), isSealed);
     warnOfIdleKeys(drafted, asked);
     drafted.warnings().forEach(output::warn);
     DryRun.print(drafted.derived(), output.isJson(), output.console());
@@ -119,10 +116,6 @@ public record SitesRun(KnownSites known, SitesOutput output) {
       throw results.unknown();
     }
     return results;
-  }
-
-  private static String newRunId(SitesRequest asked) {
-    return RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), asked.config().seed());
   }
 
   private static String schemaOrigin(SiteRequest request) {
