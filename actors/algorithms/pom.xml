@@ -35,6 +35,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- So that a user's file can import starling on a node that lacks the package. -->
+        <directory>../../ops/python/starling</directory>
+        <includes>
+          <include>*.py</include>
+        </includes>
+        <targetPath>python/starling</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>dev.starling</groupId>
+      <artifactId>starling-algorithms</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.starling</groupId>
       <artifactId>starling-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

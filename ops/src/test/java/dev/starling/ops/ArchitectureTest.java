@@ -127,6 +127,8 @@ class ArchitectureTest {
           .orShould()
           .callMethod(ReadingVersion.class, "before", ReadingRule.class);
 
+  @ArchTest static final ArchRule pythonShouldSeeOnlyThePlatform = mayOnlySee("python", "platform");
+
   @ArchTest static final ArchRule paramsShouldSeeOnlyThePlatform = mayOnlySee("params", "platform");
 
   @ArchTest
@@ -138,7 +140,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule algorithmsShouldSeeNoLearner =
-      mayOnlySee("algorithm", "params", "random", "topology");
+      mayOnlySee("algorithm", "params", "random", "topology", "python");
 
   @ArchTest
   static final ArchRule gossipRatesShouldSeeNoLearner =
@@ -169,14 +171,15 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule modelsShouldSeeDataAndParameters =
-      mayOnlySee("model", "params", "random", "data", "learning", "algorithm");
+      mayOnlySee("model", "params", "random", "data", "learning", "algorithm", "python");
 
   @ArchTest
   static final ArchRule privacyShouldSeeOnlyWhatATaskNeeds =
       mayOnlySee("privacy", "platform", "model", "data", "learning", "params", "random");
 
   @ArchTest
-  static final ArchRule savedModelsShouldSeeModelsAndData = mayOnlySee("saved", "model", "data");
+  static final ArchRule savedModelsShouldSeeModelsAndData =
+      mayOnlySee("saved", "model", "data", "python");
 
   @ArchTest
   static final ArchRule keysShouldSeeOnlyWhatTheyConfigure =
@@ -198,6 +201,7 @@ class ArchitectureTest {
           "model",
           "data",
           "privacy",
+          "python",
           "saved");
 
   @ArchTest

@@ -1,6 +1,7 @@
 package dev.starling.config;
 
 import dev.starling.data.SourceSpec;
+import dev.starling.python.PythonCode;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,10 @@ final class FilePaths {
   static String absolute(String key, String text) {
     if (key.equals("data.source")) {
       return SourceSpec.parse(text).absolute();
+    }
+    if ((key.equals("run.model") || key.equals("algorithm.name")) && PythonCode.isNamedBy(text)) {
+      PythonCode code = PythonCode.parse(text);
+      return code.withFile(code.file().toAbsolutePath().normalize()).toString();
     }
     Pattern prefix = PREFIXES.get(key);
     Matcher parts = prefix == null ? null : prefix.matcher(text);

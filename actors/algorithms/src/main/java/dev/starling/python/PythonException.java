@@ -1,0 +1,8 @@
+package dev.starling.python;
+
+/** An exception in Python, with its traceback as the message, or the end of a worker process. */
+public final class PythonException extends RuntimeException {
+  PythonException(String message, Throwable cause) {
+    super(message, cause);
+  }
+}
