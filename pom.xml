@@ -568,7 +568,10 @@
               <OPENBLAS_CORETYPE>${test.blas.kernels}</OPENBLAS_CORETYPE>
               <OMP_NUM_THREADS>1</OMP_NUM_THREADS>
               <OPENBLAS_NUM_THREADS>1</OPENBLAS_NUM_THREADS>
+              <!-- The token of the tests and their child processes stays out of the home directory. -->
+              <XDG_CONFIG_HOME>${project.build.directory}/test-config</XDG_CONFIG_HOME>
             </environmentVariables>
+            <excludedEnvironmentVariables>STARLING_TOKEN,STARLING_TOKEN_FILE</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>

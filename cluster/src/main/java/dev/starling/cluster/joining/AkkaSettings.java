@@ -3,10 +3,14 @@ package dev.starling.cluster.joining;
 import akka.actor.BootstrapSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.cluster.tls.TlsCredential;
+import dev.starling.cluster.tls.TlsEngineProvider;
 import dev.starling.cluster.tls.TlsSettings;
 import java.io.IOException;
 import java.net.URL;
@@ -27,6 +31,7 @@ public final class AkkaSettings {
   private static final String PORT = "akka.remote.artery.canonical.port";
   private static final String BOUND_HOST = "akka.remote.artery.bind.hostname";
   private static final String BOUND_PORT = "akka.remote.artery.bind.port";
+  private static final String TRANSPORT = "akka.remote.artery.transport";
 
   private AkkaSettings() {}
 
@@ -77,6 +82,34 @@ public final class AkkaSettings {
         .withFallback(ConfigFactory.parseResources("starling-akka.conf"))
         .withFallback(ConfigFactory.defaultReference())
         .resolve();
+  }
+
+  /** Returns the configuration of a client that is not a member; port 0 picks a free port. */
+  public static Config ofClient(String host, int port, Config overrides) {
+    return ofClient(host, port, Optional.empty(), overrides);
+  }
+
+  /**
+   * Starts an actor system whose connections all use mutual TLS, whatever {@code config} says.
+   *
+   * @throws NodeException if the certificate files are unusable
+   */
+  public static ActorSystem<Void> start(
+      Behavior<Void> guardian, String name, Config config, TlsCredential credential) {
+    credential.certificates().ifPresent(TlsSettings::requireUsable);
+    ClassLoader classes =
+        Objects.requireNonNullElse(
+            Thread.currentThread().getContextClassLoader(), AkkaSettings.class.getClassLoader());
+    Config secured = config.withValue(TRANSPORT, ConfigValueFactory.fromAnyRef("tls-tcp"));
+    // A setup keeps the token out of the configuration, which Akka can log and sends in parts.
+    return ActorSystem.create(
+        guardian,
+        name,
+        BootstrapSetup.create(secured)
+            .withClassloader(new AkkaManifestsOnly(classes))
+            .and(
+                SSLEngineProviderSetup.create(
+                    system -> new TlsEngineProvider(system, credential))));
   }
 
   /** Starts an actor system. */

@@ -4,8 +4,9 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.tls.ShownCertificate;
 import dev.starling.cluster.tls.Subject;
-import dev.starling.cluster.tls.TlsIdentity;
-import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.cluster.tls.TlsCredential;
+import dev.starling.cluster.tls.TlsEndpoint;
+import dev.starling.cluster.tls.Token;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -41,19 +42,23 @@ public final class JoinProbe {
    * Checks that a node at this address is reachable with this node's TLS settings. If a name
    * resolves to several addresses, as localhost often does, each is tried.
    *
-   * @param tls this node's TLS settings; empty for plaintext
    * @param timeoutMs timeout for each address; at least 1
    * @return {@code node}, or its IP address if it was not found at the name's first address
    * @throws NodeException with one line that gives the cause and the remedy; a {@link
    *     SiteFoundException} if the node is a site
    */
-  public static HostPort require(HostPort node, Optional<TlsSettings> tls, int timeoutMs) {
-    Optional<TlsIdentity> identity = tls.map(TlsIdentity::read);
+  public static HostPort require(HostPort node, TlsCredential credential, int timeoutMs) {
+    return require(node, Optional.of(credential), timeoutMs);
+  }
+
+  public static HostPort require(
+      HostPort node, Optional<? extends TlsCredential> tls, int timeoutMs) {
+    Optional<TlsEndpoint> identity = tls.map(TlsCredential::endpoint);
     InetAddress[] addresses = addresses(node.host());
     try (Socket socket = connect(node, addresses, timeoutMs)) {
       socket.setSoTimeout(timeoutMs);
       if (identity.isPresent()) {
-        shakeHands(socket, node, identity.get());
+        shakeHands(socket, node, tls.get(), identity.get());
       } else {
         requirePlain(socket, node.toString());
       }
@@ -126,7 +131,8 @@ public final class JoinProbe {
     }
   }
 
-  private static void shakeHands(Socket plain, HostPort at, TlsIdentity identity)
+  private static void shakeHands(
+      Socket plain, HostPort at, TlsCredential credential, TlsEndpoint identity)
       throws IOException {
     String node = at.toString();
     try {
@@ -147,7 +153,7 @@ public final class JoinProbe {
                 .formatted(node),
             slow);
       } catch (IOException fault) {
-        throw new NodeException(tlsProblem(node, identity, shown, fault), fault);
+        throw new NodeException(tlsProblem(node, credential, shown, fault), fault);
       }
     } catch (GeneralSecurityException fault) {
       throw new NodeException("this Java cannot use the certificates: " + fault, fault);
@@ -155,7 +161,7 @@ public final class JoinProbe {
   }
 
   private static String tlsProblem(
-      String node, TlsIdentity identity, ShownCertificate shown, IOException fault)
+      String node, TlsCredential credential, ShownCertificate shown, IOException fault)
       throws CertificateException {
     if (shown.certificate().isEmpty()) {
       return "the node at "
@@ -164,6 +170,19 @@ public final class JoinProbe {
           + fault.getMessage()
           + "): set cluster.tls.* on that node too";
     }
+    boolean hasToken = Token.isIssuerOf(shown.certificate().get());
+    if (credential instanceof Token token) {
+      return hasToken
+          ? ("the node at %s has another token than the one in %s: run 'starling token' where its"
+                  + " cluster was started, and set %s here to what it prints")
+              .formatted(node, token.source(), Token.VARIABLE)
+          : "the node at " + node + " uses certificates, not a token: pass --tls DIR here too";
+    }
+    if (hasToken) {
+      return "the node at %s uses a token, not certificates: leave out the certificate here and set %s, or give that node a certificate too"
+          .formatted(node, Token.VARIABLE);
+    }
+    TlsEndpoint identity = credential.endpoint();
     if (!shown.isTrusted()) {
       return "the certificate of the node at "
           + node

@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509TrustManager;
@@ -36,31 +37,46 @@ public final class TlsEngineProvider implements SSLEngineProvider {
   private static final Logger LOG = LoggerFactory.getLogger(TlsEngineProvider.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
 
-  private final ReloadingIdentity identity;
+  private final Supplier<TlsEndpoint> endpoint;
   private final String protocol;
   private final String[] cipherSuites;
   private final boolean refusesSubmitters;
 
   /** Called by Akka through reflection. */
   public TlsEngineProvider(ActorSystem system) {
+    this(
+        system,
+        new TlsSettings(
+            Path.of(system.settings().config().getString(SETTINGS + ".key-file")),
+            Path.of(system.settings().config().getString(SETTINGS + ".cert-file")),
+            Path.of(system.settings().config().getString(SETTINGS + ".ca-cert-file"))));
+  }
+
+  public TlsEngineProvider(ActorSystem system, TlsCredential credential) {
     Config settings = system.settings().config().getConfig(SETTINGS);
-    protocol = settings.getString("protocol");
-    cipherSuites = settings.getStringList("enabled-algorithms").toArray(String[]::new);
     refusesSubmitters =
         settings.hasPath("refuse-submitters") && settings.getBoolean("refuse-submitters");
-    TlsSettings files =
-        new TlsSettings(
-            Path.of(settings.getString("key-file")),
-            Path.of(settings.getString("cert-file")),
-            Path.of(settings.getString("ca-cert-file")));
-    identity = new ReloadingIdentity(files, now(), LOG::warn);
+    if (credential instanceof TlsSettings files) {
+      protocol = settings.getString("protocol");
+      cipherSuites = settings.getStringList("enabled-algorithms").toArray(String[]::new);
+      endpoint = reloading(files, system);
+    } else {
+      protocol = TlsEndpoint.PROTOCOL;
+      cipherSuites = new String[] {TlsEndpoint.TOKEN_CIPHER_SUITE};
+      endpoint = credential::endpoint;
+    }
+    TransportShutdownWatchdog.start((ExtendedActorSystem) system);
+  }
+
+  private static Supplier<TlsEndpoint> reloading(TlsSettings files, ActorSystem system) {
+    ReloadingIdentity identity = new ReloadingIdentity(files, now(), LOG::warn);
     identity.checkExpiry(now());
     // A stable cluster opens no connection for months, so handshakes cannot drive the check.
     system
         .scheduler()
         .scheduleWithFixedDelay(
             CHECK_INTERVAL, CHECK_INTERVAL, () -> identity.checkExpiry(now()), system.dispatcher());
-    TransportShutdownWatchdog.start((ExtendedActorSystem) system);
+    return () -> identity.current(now());
   }
 
   @Override
@@ -89,7 +105,7 @@ public final class TlsEngineProvider implements SSLEngineProvider {
   }
 
   private SSLEngine engine(String hostname, int port) {
-    TlsIdentity current = identity.current(now());
+    TlsEndpoint current = endpoint.get();
     try {
       X509TrustManager trust =
           refusesSubmitters ? new SubmitterFilter(current.trust()) : current.trust();
@@ -106,7 +122,7 @@ public final class TlsEngineProvider implements SSLEngineProvider {
   private Option<Throwable> verifyPeer(String hostname, SSLSession session) {
     try {
       X509Certificate peer = (X509Certificate) session.getPeerCertificates()[0];
-      identity.current(now()).requireNameInCommon(peer, hostname);
+      endpoint.get().requireNameInCommon(peer, hostname);
       return Option.empty();
     } catch (GeneralSecurityException | IOException | NodeException refused) {
       return Option.apply(refused);

@@ -7,7 +7,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPrivateKey;
@@ -24,10 +23,6 @@ import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.agrona.concurrent.SystemEpochClock;
@@ -37,12 +32,10 @@ import org.agrona.concurrent.SystemEpochClock;
  * against each other. Without these checks a mistake would show only at the first connection, which
  * Akka retries for ever. Immutable.
  */
-public final class TlsIdentity {
+public final class TlsIdentity extends TlsEndpoint {
   private static final String KEY = "cluster.tls.key";
   private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
-  private static final String PROTOCOL = "TLSv1.2";
   private static final Integer DNS_NAME = 2;
-  private static final char[] NO_PASSWORD = {};
 
   private final TlsSettings files;
   private final RSAPrivateKey key;
@@ -107,18 +100,14 @@ public final class TlsIdentity {
     return refused(CertificateChain.CERTIFICATE, files.certificate(), what, cause);
   }
 
-  /** Returns the certificate, followed by its intermediates. */
+  @Override
   public List<X509Certificate> certificates() {
     return chain.certificates();
   }
 
+  @Override
   public RSAPrivateKey key() {
     return key;
-  }
-
-  /** Returns the name and the role in the certificate; empty if it carries no role. */
-  public Optional<Subject> subject() {
-    return Subject.of(chain.own());
   }
 
   /** Returns when the certificate, one of its intermediates or its authority expires first. */
@@ -141,12 +130,7 @@ public final class TlsIdentity {
                 expiry()));
   }
 
-  /**
-   * Checks that a peer's certificate shares a subject name with this node's, which is required in
-   * addition to a trusted authority.
-   *
-   * @param peer the certificate that the other node presented
-   */
+  @Override
   public void requireNameInCommon(X509Certificate peer, String node) throws CertificateException {
     Set<String> ours = subjectNames(chain.own());
     Set<String> theirs = subjectNames(peer);
@@ -181,6 +165,7 @@ public final class TlsIdentity {
   }
 
   /** Returns a trust manager that accepts chains to any of the authorities. */
+  @Override
   public X509TrustManager trust() throws GeneralSecurityException, IOException {
     KeyStore trusted = emptyStore();
     for (X509Certificate authority : chain.authorities()) {
@@ -194,32 +179,6 @@ public final class TlsIdentity {
         .map(X509TrustManager.class::cast)
         .findFirst()
         .orElseThrow();
-  }
-
-  /**
-   * Returns a factory of sockets that present this identity and verify peers with {@code trust}.
-   */
-  public SSLSocketFactory sockets(X509TrustManager trust)
-      throws GeneralSecurityException, IOException {
-    return context(PROTOCOL, trust).getSocketFactory();
-  }
-
-  SSLContext context(String protocol, X509TrustManager trust)
-      throws GeneralSecurityException, IOException {
-    KeyStore own = emptyStore();
-    own.setKeyEntry("own", key, NO_PASSWORD, chain.certificates().toArray(Certificate[]::new));
-    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(own, NO_PASSWORD);
-    SSLContext context = SSLContext.getInstance(protocol);
-    context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
-    return context;
-  }
-
-  private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-    // The store stays in memory. PKCS12 would spend 10,000 rounds of PBKDF2 on each use of the key.
-    KeyStore store = KeyStore.getInstance("JKS");
-    store.load(null, NO_PASSWORD);
-    return store;
   }
 
   static byte[] bytes(String setting, Path file) {

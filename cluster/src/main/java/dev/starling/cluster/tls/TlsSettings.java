@@ -15,7 +15,7 @@ import java.util.Optional;
  *     certificates of one cluster share a subject name
  * @param authority the certificates of one or more trusted authorities, in PEM
  */
-public record TlsSettings(Path key, Path certificate, Path authority) {
+public record TlsSettings(Path key, Path certificate, Path authority) implements TlsCredential {
   public static final String KEY_FILE = "tls.key";
   public static final String CERTIFICATE_FILE = "tls.pem";
   public static final String AUTHORITY_FILE = "ca.pem";
@@ -46,6 +46,11 @@ public record TlsSettings(Path key, Path certificate, Path authority) {
   public TlsSettings requireUsable() {
     TlsIdentity.read(this);
     return this;
+  }
+
+  @Override
+  public TlsIdentity endpoint() {
+    return TlsIdentity.read(this);
   }
 
   /** Returns the Akka settings that select {@link TlsEngineProvider}; they override the user's. */
