@@ -26,7 +26,7 @@ def own_address(nodes: Sequence[str]) -> str:
             parsed = ipaddress.ip_address(address.partition("%")[0])
             if not parsed.is_loopback and not (parsed.version == 6 and parsed.is_link_local):
                 return address
-    raise StarlingError('bind="auto" found no address beyond loopback: set bind to an address of this machine')
+    raise StarlingError("found no address beyond loopback for other machines: set bind to an address of this machine")
 
 
 def _host_of(node: str) -> str:

@@ -3,11 +3,12 @@ from __future__ import annotations
 
 import itertools
 import re
-import socket
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Mapping, Sequence
 
 from ._addresses import own_address
+from ._errors import StarlingError
+from ._log import LOG
 
 MAX_MEMBERS = 64
 # A member of any of these machines is enough, and each one costs a probe of all its ports.
@@ -27,23 +28,50 @@ class Job:
     local_processes: int | None
     hosts: Sequence[str]
 
+    @property
+    def spans_machines(self) -> bool:
+        return self.processes > (self.local_processes or 1)
 
-def find_job(variables: Mapping[str, str]) -> Job | None:
-    """Prefers torchrun, because one task of Slurm may run torchrun with many processes."""
-    slurm_name = None
-    if "SLURM_JOB_ID" in variables:
-        # The steps of one allocation, such as the runs of a sweep, are separate trainings.
-        slurm_name = "-".join(filter(None, ["slurm", variables["SLURM_JOB_ID"], variables.get("SLURM_STEP_ID")]))
-    if "RANK" in variables and (processes := _count(variables, "WORLD_SIZE")):
-        hosts = [variables["MASTER_ADDR"]] if variables.get("MASTER_ADDR") else []
-        run = variables.get("TORCHELASTIC_RUN_ID", "none")
-        if run == "none":
-            # A port is unique only on the master's machine, and jobs with other masters may share this one.
-            spans_machines = processes > (_count(variables, "LOCAL_WORLD_SIZE") or processes)
-            run = variables.get("MASTER_PORT", "")
-            run += f"-{hosts[0][:MAX_HOST_LENGTH]}" if run and hosts and spans_machines else ""
-        name = re.sub(r"[^A-Za-z0-9-]", "-", f"torchrun-{run}") if run else slurm_name
-        return Job("torchrun", name, processes, _count(variables, "LOCAL_WORLD_SIZE"), hosts)
+
+def find_job(variables: Mapping[str, str], has_group_name: bool) -> Job | None:
+    """Prefers torchrun, because one task of Slurm may run torchrun with many processes.
+
+    Separate torchruns in a step of Slurm are one job only if the script names its group: they may be a sweep.
+    """
+    slurm, torchrun = _slurm_job(variables), _torchrun_job(variables)
+    if slurm and torchrun and slurm.spans_machines and not torchrun.spans_machines:
+        if has_group_name:
+            return replace(slurm, processes=slurm.processes * torchrun.processes)
+        LOG.warning("starling: each torchrun of this step of Slurm trains a model of its own: pass group to join, so "
+                    "that they form one group")
+    return torchrun or slurm
+
+
+def _slurm_name(variables: Mapping[str, str]) -> str | None:
+    """The steps of one allocation, such as the runs of a sweep, are separate trainings."""
+    if "SLURM_JOB_ID" not in variables:
+        return None
+    return "-".join(filter(None, ["slurm", variables["SLURM_JOB_ID"], variables.get("SLURM_STEP_ID")]))
+
+
+def _torchrun_job(variables: Mapping[str, str]) -> Job | None:
+    if "RANK" not in variables or not (processes := _count(variables, "WORLD_SIZE")):
+        return None
+    hosts = [variables["MASTER_ADDR"]] if variables.get("MASTER_ADDR") else []
+    local_processes = _count(variables, "LOCAL_WORLD_SIZE")
+    run = variables.get("TORCHELASTIC_RUN_ID", "none")
+    if run == "none":
+        # A port is unique only on the master's machine, and jobs with other masters may share this one.
+        run = variables.get("MASTER_PORT", "")
+        run += f"-{hosts[0][:MAX_HOST_LENGTH]}" if run and hosts and processes > (local_processes or processes) else ""
+    name = re.sub(r"[^A-Za-z0-9-]", "-", f"torchrun-{run}") if run else _slurm_name(variables)
+    # Launchers that imitate torchrun, such as Kubeflow's, do not set LOCAL_WORLD_SIZE.
+    if local_processes is None and all(map(_is_loopback, hosts)):
+        local_processes = processes
+    return Job("torchrun", name, processes, local_processes, hosts)
+
+
+def _slurm_job(variables: Mapping[str, str]) -> Job | None:
     if "SLURM_PROCID" not in variables:
         return None
     # A batch script is one process, although it has the job's SLURM_NTASKS.
@@ -51,7 +79,8 @@ def find_job(variables: Mapping[str, str]) -> Job | None:
     processes = (_count(variables, "SLURM_STEP_NUM_TASKS")
                  or (None if in_batch_script else _count(variables, "SLURM_NTASKS")) or 1)
     hosts = expand_hosts(variables.get("SLURM_STEP_NODELIST") or variables.get("SLURM_JOB_NODELIST") or "")
-    return Job("Slurm", slurm_name, processes, processes if len(hosts) <= 1 or processes == 1 else None, hosts)
+    local_processes = processes if len(hosts) <= 1 or processes == 1 else None
+    return Job("Slurm", _slurm_name(variables), processes, local_processes, hosts)
 
 
 def expand_hosts(text: str) -> list[str]:
@@ -64,9 +93,8 @@ def expand_hosts(text: str) -> list[str]:
     return hosts
 
 
-def searches_other_machines(nodes: Sequence[str] | None) -> bool:
-    own = ("localhost", socket.gethostname().partition(".")[0])
-    return any(not node.startswith("127.") and node.partition(".")[0] not in own for node in nodes or [])
+def _is_loopback(address: str) -> bool:
+    return address.startswith(("127.", "localhost", "[::1]")) or address == "::1"
 
 
 def _expand_numbers(text: str) -> list[str]:
@@ -109,20 +137,48 @@ def with_run_defaults(variables: Mapping[str, str], nodes: Sequence[str] | None,
     return nodes, bind, min_members
 
 
-def with_job_defaults(job: Job | None, group: str | None, nodes: Sequence[str] | None, bind: str | None,
-                      min_members: int | None) -> tuple[str, Sequence[str] | None, str | None, int | None]:
-    """Fills in the arguments that are None. Without `bind`, the member stays on loopback and looks only there.
+def with_defaults(variables: Mapping[str, str], group: str | None, nodes: Sequence[str] | None, bind: str | None,
+                  min_members: int | None, ranks: int) -> tuple[str, Sequence[str] | None, str | None, int | None]:
+    """Fills in the arguments that are None, for a member that consists of `ranks` processes.
 
-    Only the job's own group waits for the job's processes: those that name a group may each name another one.
+    A job on several machines waits for all its members, so that a machine that cannot reach the others fails instead
+    of training alone. On one machine only the job's own group waits: processes that name a group may each name another.
     """
-    if job:
-        is_local = bind is None or bind.startswith(("127.", "localhost"))
-        if not is_local and nodes is None:
-            nodes = job.hosts[:MAX_NODES]
-        if group is None:
-            group = job.name
-            if min_members is None:
-                min_members = min((job.local_processes or 1) if is_local else job.processes, MAX_MEMBERS)
+    is_count_given = min_members is not None or restarts(variables) > 0
+    nodes, bind, min_members = with_run_defaults(variables, nodes, bind, min_members)
+    if job := find_job(variables, group is not None):
+        is_confined = (nodes is not None and not nodes) or (bind is not None and _is_loopback(bind))
+        if job.spans_machines and not is_confined:
+            nodes = nodes or job.hosts[:MAX_NODES]
+            bind = bind or _address_toward(nodes)
+            # In each task, starling-run waits for its own members unless --min-members says otherwise.
+            if not is_count_given and min_members in (None, local_size(variables)):
+                min_members = _awaited(job, job.processes * local_size(variables), ranks)
+        else:
+            if job.spans_machines and nodes is None:
+                LOG.warning("starling: %s has started %d processes, but with bind=%r this member meets only those on "
+                            "its own machine: leave out bind for one group, or pass nodes=[] for a group per machine",
+                            job.launcher, job.processes, bind)
+            if group is None and min_members is None:
+                min_members = _awaited(job, job.local_processes or 1, ranks)
+        group = job.name if group is None else group
     if group is None:
         raise TypeError("join needs the keyword group, unless torchrun or Slurm has started the process")
     return group, nodes, own_address(nodes or []) if bind == "auto" else bind, min_members
+
+
+def _awaited(job: Job, processes: int, ranks: int) -> int:
+    members = min(max(processes // ranks, 1), MAX_MEMBERS)
+    if members > 1:
+        LOG.info("starling: waiting for %d members of %s; min_members sets another number", members, job.launcher)
+    return members
+
+
+def _address_toward(nodes: Sequence[str]) -> str | None:
+    """A master on loopback may stand for several launchers on one machine, which then needs no network."""
+    try:
+        return own_address(nodes)
+    except StarlingError:
+        if all(map(_is_loopback, nodes)):
+            return None
+        raise

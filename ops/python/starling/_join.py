@@ -1,14 +1,13 @@
 """Joining a group."""
 from __future__ import annotations
 
-import dataclasses
 import functools
 import os
 import sys
 from typing import TYPE_CHECKING, Any, Iterable, Literal, Mapping, NoReturn, Sequence
 
 from . import _adam_correction, _outer_gain
-from ._environment import find_job, searches_other_machines, with_job_defaults, with_run_defaults
+from ._environment import with_defaults
 from ._errors import StarlingError
 from ._exclusion import Exclusion
 from ._job_record import MemberRecord
@@ -60,8 +59,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         nodes: HOST[:PORT] of machines on which to look for members; by default this machine. One machine that has a
             member is enough.
         bind: HOST[:PORT] at which the others reach this member, or "auto" for the address that leads to `nodes`;
-            by default 127.0.0.1. The member takes the first free port of 25600 to 25649 and 25700 to 25713, for TCP
-            and UDP, and the TCP port 50 higher for models.
+            by default 127.0.0.1, unless a launcher spans machines. The member takes the first free port of 25600 to
+            25649 and 25700 to 25713, for TCP and UDP, and the TCP port 50 higher for models.
         min_members: waits at the start for so many members; by default 1.
         join_timeout: longest wait in seconds for the members and their model; by default 300.
         state: a result of `Member.state_dict`, to resume a job. Load the model and the optimizer first. Without it,
@@ -121,15 +120,14 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
     Defaults from a launcher:
         `starling-run` provides `nodes`, `bind` and `min_members`. Keywords of the script take precedence.
         Under torchrun, `group` is `TORCHELASTIC_RUN_ID`, or else `MASTER_PORT`, on several machines with `MASTER_ADDR`.
-            With `bind`, `nodes` is `MASTER_ADDR`. Without `group`, `min_members` is `WORLD_SIZE` with `bind`, and
-            `LOCAL_WORLD_SIZE` without.
-        Under Slurm, `group` is `SLURM_JOB_ID` with `SLURM_STEP_ID`. With `bind`, `nodes` is the first four machines of
-            the step. Without `group`, `min_members` is the number of the step's tasks, but 1 for a step on several
-            machines without `bind`. If both launchers are in use, torchrun's variables count.
-        `nodes=[]` keeps the search on this machine under any launcher.
+            Under Slurm, it is `SLURM_JOB_ID` with `SLURM_STEP_ID`.
+        A job on several machines forms one group: `bind` is "auto", `nodes` is `MASTER_ADDR` or the first four
+            machines of the step, and `min_members` is the number of the job's processes. For a group per machine, pass
+            `nodes=[]`. In a sweep with several groups, pass `min_members`.
+        On one machine, `min_members` is the number of the job's processes there, unless the script names its `group`.
         With `process_group`, these numbers are divided by its size.
-        A script that names its `group` waits only if it passes `min_members`, because the processes of a sweep belong
-            to different groups.
+        If both launchers are in use, torchrun's variables count. With a separate torchrun on each machine, Slurm's
+            count if the script names its `group`.
 
     What is shared:
         Parameters with `requires_grad` at `join` are mixed, and so are `running_mean` and `running_var`. The
@@ -208,7 +206,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
     age = progress or max(map(steps_in_state, optimizers), default=0)
     ranks = None if process_group is None else Ranks(process_group)
     parameters, observer, gain = _adapt(model, optimizer, buffers, Exclusion(exclude), ranks, outer_gain)
-    group, nodes, bind, min_members = _with_defaults(group, nodes, bind, min_members, ranks.count if ranks else 1)
+    group, nodes, bind, min_members = with_defaults(os.environ, group, [nodes] if isinstance(nodes, str) else nodes,
+                                                    bind, min_members, ranks.count if ranks else 1)
     for earlier in members_of_this_thread(group) if replace else []:
         LOG.warning("starling: this process is already a member of the group '%s'; that earlier member leaves. Pass "
                     "replace=False to keep both", group)
@@ -256,26 +255,6 @@ def _exit_late(record: MemberRecord) -> NoReturn:
                 record.status.group)
     record.update(is_late=True)
     raise SystemExit(0) from None
-
-
-def _with_defaults(group: str | None, nodes: Sequence[str] | None, bind: str | None, min_members: int | None,
-                   ranks: int) -> tuple[str, Sequence[str] | None, str | None, int | None]:
-    nodes, bind, min_members = with_run_defaults(os.environ, nodes, bind, min_members)
-    if (job := find_job(os.environ)) and ranks > 1:
-        job = dataclasses.replace(job, processes=max(job.processes // ranks, 1),
-                                  local_processes=job.local_processes and max(job.local_processes // ranks, 1))
-    filled = with_job_defaults(job, group, [nodes] if isinstance(nodes, str) else nodes, bind, min_members)
-    if job and bind is None and job.processes != (job.local_processes or 1):
-        LOG.warning('starling: %s has started %d processes, but without bind this member meets only those on its own '
-                    'machine: pass bind="auto" to listen on the network', job.launcher, job.processes * ranks)
-    if group is not None and nodes is None and bind != "auto" and searches_other_machines(filled[1]):
-        LOG.warning("starling: under %s, this member joins those of the group '%s' on %s too. Pass nodes=[] for a "
-                    'group of this machine alone, or nodes or bind="auto" to confirm the search',
-                    job and job.launcher, group, ", ".join(filled[1] or []))
-    if job and min_members is None and filled[3] not in (None, 1):
-        LOG.info("starling: waiting for %d %s of %s; min_members sets another number", filled[3],
-                 "processes" if ranks == 1 else "process groups", job.launcher)
-    return filled
 
 
 def _adapt(model: Any, optimizer: Any, buffers: bool | str, exclusion: Exclusion,

@@ -4,50 +4,59 @@ import pytest
 from support import warnings_in
 
 from starling import StarlingError, _addresses
-from starling._environment import expand_hosts
+from starling._environment import expand_hosts, with_defaults
 
 TORCHRUN = {"RANK": "5", "WORLD_SIZE": "8", "LOCAL_WORLD_SIZE": "4", "MASTER_ADDR": "head", "MASTER_PORT": "29500",
             "TORCHELASTIC_RUN_ID": "none"}
 BATCH = {"SLURM_JOB_ID": "77", "SLURM_PROCID": "0", "SLURM_NTASKS": "6", "SLURM_JOB_NODELIST": "gpu[08-10]",
          "ENVIRONMENT": "BATCH"}
 SRUN = {**BATCH, "SLURM_STEP_NUM_TASKS": "6"}
+ONE_MACHINE = {**TORCHRUN, "WORLD_SIZE": "4"}
+HEAD = "--nodes=head --bind=10.0.0.5"
+GPUS = "--nodes=gpu08,gpu09,gpu10 --bind=10.0.0.5"
+STARLING_RUN = {"STARLING_LOCAL_SIZE": "4", "STARLING_MIN_MEMBERS": "4", "STARLING_RESTARTS": "0"}
 
 
-@pytest.mark.parametrize("variables, keywords, options, is_split", [
-    ({}, {"group": "g"}, "--group=g", False),
-    (TORCHRUN, {}, "--group=torchrun-29500-head --min-members=4", True),
-    ({**TORCHRUN, "WORLD_SIZE": "4", "TORCHELASTIC_RUN_ID": "a.1"}, {}, "--group=torchrun-a-1 --min-members=4", False),
-    ({**SRUN, **TORCHRUN}, {"group": "g", "bind": "here"}, "--group=g --nodes=head --bind=here", False),
-    ({**SRUN, **TORCHRUN}, {"bind": "here"},
-     "--group=torchrun-29500-head --nodes=head --bind=here --min-members=8", False),
-    ({**TORCHRUN, "WORLD_SIZE": "4"}, {}, "--group=torchrun-29500 --min-members=4", False),
-    ({**SRUN, "SLURM_STEP_NODELIST": "gpu08", "SLURM_STEP_ID": "3"}, {}, "--group=slurm-77-3 --min-members=6", False),
-    ({**SRUN, "SLURM_STEP_NODELIST": "gpu08"}, {"group": "trial-3"}, "--group=trial-3", False),
-    (TORCHRUN, {"bind": "here", "nodes": ["b"], "min_members": 1},
-     "--group=torchrun-29500-head --nodes=b --bind=here --min-members=1", False),
-    (SRUN, {"bind": "here"}, "--group=slurm-77 --nodes=gpu08,gpu09,gpu10 --bind=here --min-members=6", False),
-    (SRUN, {}, "--group=slurm-77 --min-members=1", True),
-    ({**SRUN, "SLURM_STEP_NODELIST": "gpu08"}, {}, "--group=slurm-77 --min-members=6", False),
-    (BATCH, {}, "--group=slurm-77 --min-members=1", False),
+@pytest.mark.parametrize("variables, keywords, options, warning", [
+    ({}, {"group": "g"}, "--group=g", ""),
+    (TORCHRUN, {}, f"--group=torchrun-29500-head {HEAD} --min-members=8", ""),
+    (TORCHRUN, {"group": "g"}, f"--group=g {HEAD} --min-members=8", ""),
+    (TORCHRUN, {"group": "g", "min_members": 2}, f"--group=g {HEAD} --min-members=2", ""),
+    (TORCHRUN, {"group": "g", "nodes": []}, "--group=g", ""),
+    (TORCHRUN, {"nodes": []}, "--group=torchrun-29500-head --min-members=4", ""),
+    (TORCHRUN, {"group": "g", "bind": "127.0.0.1"}, "--group=g --bind=127.0.0.1", "only those on its own machine"),
+    (TORCHRUN, {"bind": "here", "nodes": "b"}, "--group=torchrun-29500-head --nodes=b --bind=here --min-members=8", ""),
+    ({**TORCHRUN, "LOCAL_WORLD_SIZE": ""}, {}, f"--group=torchrun-29500 {HEAD} --min-members=8", ""),
+    ({**TORCHRUN, "LOCAL_WORLD_SIZE": "", "MASTER_ADDR": "127.0.0.1"}, {"group": "g"}, "--group=g", ""),
+    (ONE_MACHINE, {}, "--group=torchrun-29500 --min-members=4", ""),
+    ({**ONE_MACHINE, "TORCHELASTIC_RUN_ID": "a.1"}, {}, "--group=torchrun-a-1 --min-members=4", ""),
+    ({**SRUN, **TORCHRUN}, {"group": "g"}, f"--group=g {HEAD} --min-members=8", ""),
+    ({**SRUN, **ONE_MACHINE}, {"group": "g"}, f"--group=g {GPUS} --min-members=24", ""),
+    ({**SRUN, **ONE_MACHINE}, {}, "--group=torchrun-29500 --min-members=4", "trains a model of its own"),
+    (SRUN, {}, f"--group=slurm-77 {GPUS} --min-members=6", ""),
+    ({**SRUN, **STARLING_RUN}, {}, f"--group=slurm-77 {GPUS} --min-members=24", ""),
+    ({**SRUN, **STARLING_RUN, "STARLING_RESTARTS": "1"}, {}, f"--group=slurm-77 {GPUS} --min-members=4", ""),
+    ({**SRUN, **STARLING_RUN, "STARLING_MIN_MEMBERS": "9"}, {}, f"--group=slurm-77 {GPUS} --min-members=9", ""),
+    ({**SRUN, "SLURM_STEP_NODELIST": "gpu08", "SLURM_STEP_ID": "3"}, {}, "--group=slurm-77-3 --min-members=6", ""),
+    ({**SRUN, "SLURM_STEP_NODELIST": "gpu08"}, {"group": "trial-3"}, "--group=trial-3", ""),
+    (BATCH, {}, "--group=slurm-77 --min-members=1", ""),
 ])
-def test_the_job_gives_defaults_but_never_an_address_to_listen_on(
-        fake, monkeypatch, caplog, variables, keywords, options, is_split):
+def test_a_job_on_several_machines_forms_one_group_unless_the_script_confines_it(
+        fake, monkeypatch, caplog, variables, keywords, options, warning):
     monkeypatch.setattr("os.environ", variables)
+    monkeypatch.setattr(_addresses, "_sources_toward", lambda host: ["10.0.0.5"])
     _, node = fake(np.ones(1), **{"group": None, **keywords})
     assert " ".join(node.command[4:]) == options
-    assert ("meets only those on its own machine" in warnings_in(caplog)) == is_split
-    assert "group" not in keywords or "waiting for" not in caplog.text
+    assert warning in warnings_in(caplog) and bool(warning) == bool(warnings_in(caplog))
 
 
-@pytest.mark.parametrize("keywords, nodes, warns", [
-    ({}, ["--nodes=head"], True), ({"nodes": []}, [], False), ({"nodes": ["head"]}, ["--nodes=head"], False),
-    ({"group": None}, ["--nodes=head"], False)])
-def test_a_named_group_says_that_it_spans_the_jobs_machines_and_can_stay_on_its_own(
-        fake, monkeypatch, caplog, keywords, nodes, warns):
-    monkeypatch.setattr("os.environ", TORCHRUN)
-    _, node = fake(np.ones(1), **{"group": "g", "bind": "here", **keywords})
-    assert [option for option in node.command if option.startswith("--nodes")] == nodes
-    assert ("Pass nodes=[]" in warnings_in(caplog)) == warns
+def test_a_machine_without_a_network_fails_unless_the_master_is_on_loopback(monkeypatch, tmp_path):
+    monkeypatch.setattr(_addresses, "_sources_toward", lambda host: ["127.0.0.1"])
+    monkeypatch.setattr(_addresses, "NETWORK_TABLES", tmp_path)
+    with pytest.raises(StarlingError, match="no address beyond loopback"):
+        with_defaults(TORCHRUN, "g", None, None, None, ranks=1)
+    local = {**TORCHRUN, "MASTER_ADDR": "localhost"}
+    assert with_defaults(local, "g", None, None, None, ranks=4) == ("g", ["localhost"], None, 2)
 
 
 def test_bind_auto_takes_an_interface_if_all_names_lead_to_loopback(monkeypatch, tmp_path):
